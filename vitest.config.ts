@@ -46,7 +46,7 @@ export default defineConfig({
           include: [e2e],
           exclude: [isolated],
           isolate: false,
-          globalSetup: './test/e2e/needs.ts',
+          globalSetup: './test/e2e/prerequisites.ts',
           // the default of one second is too short beside other tests
           expect: { poll: { timeout: 30_000 } },
         },

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { type Addition, addition, additions } from '../shared/catalog/additions.ts';
-import { earlyRemovals, type Program } from '../shared/catalog/removals.ts';
+import { earlyRemovals, type KubernetesBinary } from '../shared/catalog/removals.ts';
 
 const path = join(import.meta.dirname, '../shared/catalog/additions.json');
 const binaries = addition.shape.flags.keyof().options;
@@ -13,7 +13,8 @@ const binaries = addition.shape.flags.keyof().options;
 const captured = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, group = '']) => group);
 
 function withVersion(all: readonly Addition[], folder: string): Addition[] {
-  const runBinary = (program: Program, flag: string): string => execFileSync(join(folder, program), [flag], { encoding: 'utf8' });
+  const runBinary = (program: KubernetesBinary, flag: string): string =>
+    execFileSync(join(folder, program), [flag], { encoding: 'utf8' });
   // older versions list names that later ones still accept but hide
   const minor = Math.max(Number(/v1\.(\d+)/.exec(runBinary('kubelet', '--version'))?.[1]), earlyRemovals.minor);
   const help = new Map(binaries.map((program) => [program, runBinary(program, '--help')]));
@@ -23,7 +24,7 @@ function withVersion(all: readonly Addition[], folder: string): Addition[] {
     const known = new Set([earlyRemovals, ...all].flatMap(select));
     return [...new Set([...(existing ? select(existing) : []), ...found.filter((name) => !known.has(name))])].sort();
   };
-  const parseFlags = (program: Program): string[] =>
+  const parseFlags = (program: KubernetesBinary): string[] =>
     captured(help.get(program) ?? '', /^ {2,6}(?:-\w, )?--([a-z][\w-]*)/gm).map((name) => name.replaceAll('_', '-'));
   const plugins = captured(allHelp, /list of admission plugins: ([^.]*)\./g).flatMap((names) => names.split(', '));
   const entry = addition.parse({

@@ -20,7 +20,7 @@ export async function writeArchive(name: string, folder: string, files: readonly
 }
 
 /** Every regular file below a folder, as paths from there, in a fixed order. */
-export const filesBelow = async (folder: string): Promise<string[]> =>
+export const listFilesRecursively = async (folder: string): Promise<string[]> =>
   (await readdir(folder, { recursive: true, withFileTypes: true }))
     .flatMap((entry) => (entry.isFile() ? [relative(folder, join(entry.parentPath, entry.name))] : []))
     .sort();

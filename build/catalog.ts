@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { checksumIn } from '../electron/engine/bundle/build/program.ts';
+import { findChecksum } from '../electron/engine/bundle/build/binaries.ts';
 import { digestsData, pinnedDigest } from '../shared/catalog/digests.ts';
-import { components } from '../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../shared/catalog/downloads.ts';
 import { addOnChoices, networkChoices } from '../shared/components/chosen.ts';
 import { kubeadmImages } from './kubeadm-constants.ts';
 import { catalogData, type Release } from '../shared/catalog/releases.ts';
@@ -44,7 +44,7 @@ async function refreshRelease(release: Release): Promise<Release> {
 const downloads = (releases: readonly Release[]): ReadonlyMap<string, string> =>
   new Map(
     releases.flatMap((release) =>
-      components.flatMap(({ version, url, checksum }) => {
+      binaryDownloads.flatMap(({ version, url, checksum }) => {
         const componentVersion = version({ ...release, patch: release.newest });
         return (['amd64', 'arm64'] as const).map(
           (arch) => [url(componentVersion, arch), checksum(componentVersion, arch)] as const,
@@ -75,7 +75,7 @@ async function newDigests(releases: readonly Release[]): Promise<[string, string
   const unknown = [...downloads(releases)].filter(([url]) => pinnedDigest(url) === undefined);
   return await Promise.all(
     unknown.map(async ([url, checksum]): Promise<[string, string]> => {
-      const found = checksumIn(await fetchText(checksum), url.slice(url.lastIndexOf('/') + 1));
+      const found = findChecksum(await fetchText(checksum), url.slice(url.lastIndexOf('/') + 1));
       if (found === undefined) throw new Error(`${checksum}: no digest of ${url}`);
       return [url, found.replace('sha256:', '')];
     }),

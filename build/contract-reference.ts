@@ -1,7 +1,7 @@
 // `npx tsx build/contract-reference.ts` prints the reference of the contract between the UI and the engine.
 import { readdir, readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { block } from './json-reference.ts';
+import { renderSchemaBlock } from './json-reference.ts';
 import { clusterStatus } from '../shared/cluster/status.ts';
 import { clusterSummary } from '../shared/contract/clusters.ts';
 import { contract } from '../shared/contract/engine-api.ts';
@@ -36,7 +36,7 @@ const common = Object.entries<z.ZodType>({
 function renderSchema(schema: z.ZodType): string {
   const names = z.registry<{ id: string }>();
   for (const [id, one] of common) if (one !== schema) names.add(one, { id });
-  return block(schema, names);
+  return renderSchemaBlock(schema, names);
 }
 
 function renderOrLink(schema: z.ZodType): string {

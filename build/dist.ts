@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { sizeText } from '../shared/model/text/size.ts';
+import { formatSize } from '../shared/model/text/size.ts';
 import { version } from '../package.json' with { type: 'json' };
-import { filesBelow, writeArchive } from './archive.ts';
+import { listFilesRecursively, writeArchive } from './archive.ts';
 import { packExecutable } from './executable.ts';
 import type { Target } from './node-runtime.ts';
 import { type Packed, packApplication } from './packaged.ts';
@@ -49,7 +49,7 @@ async function buildInstaller(target: string): Promise<string> {
 /** Archives the packed application, for systems without a native package. */
 async function buildArchive(): Promise<string> {
   const { folder } = await application();
-  return await writeArchive(`barque-desktop-${version}-linux-${process.arch}`, folder, await filesBelow(folder), out);
+  return await writeArchive(`barque-desktop-${version}-linux-${process.arch}`, folder, await listFilesRecursively(folder), out);
 }
 
 /** Only macOS has the tool that signs its executables, and Windows keeps no file modes for the others. */
@@ -91,7 +91,7 @@ for (const [name, buildPackage] of Object.entries(packages)) {
   if (requested.length > 0 && !requested.includes(name)) continue;
   try {
     const path = await buildPackage();
-    console.log(`made      ${name.padEnd(18)} ${path} (${sizeText((await stat(path)).size)})`);
+    console.log(`made      ${name.padEnd(18)} ${path} (${formatSize((await stat(path)).size)})`);
     builtCount += 1;
   } catch (error) {
     console.error(`not made  ${name.padEnd(18)} ${failureReason(error)}`);

@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import manifest from '../package.json' with { type: 'json' };
-import { filesBelow, writeArchive } from './archive.ts';
-import { buildRenderer } from './face.ts';
-import { nodeParty, nodeRuntime, type Target, targetHere } from './node-runtime.ts';
-import { copyBeside, forNode } from './programs.ts';
-import { papers, writePapers } from './third-party.ts';
+import { listFilesRecursively, writeArchive } from './archive.ts';
+import { buildRenderer } from './renderer.ts';
+import { nodeThirdParty, nodeRuntime, type Target, hostTarget } from './node-runtime.ts';
+import { copyRuntimeFiles, nodeBuildOptions } from './programs.ts';
+import { legalFiles, writeLegalFiles } from './third-party.ts';
 
 const run = promisify(execFile);
 const postject = fileURLToPath(import.meta.resolve('postject/dist/cli.js'));
@@ -29,10 +29,10 @@ export async function buildExecutable(folder: string, runtime: string, generator
   const [cliSources, uiSources] = await Promise.all([
     bundle(join(folder, 'barque.cjs')),
     buildRenderer(join(assetsDir, 'face')),
-    mkdir(assetsDir, { recursive: true }).then(() => copyBeside(assetsDir)),
+    mkdir(assetsDir, { recursive: true }).then(() => copyRuntimeFiles(assetsDir)),
   ]);
   const assets = Object.fromEntries(
-    (await filesBelow(assetsDir)).map((file) => [file.split(sep).join('/'), resolve(assetsDir, file)]),
+    (await listFilesRecursively(assetsDir)).map((file) => [file.split(sep).join('/'), resolve(assetsDir, file)]),
   );
   await writeFile(join(folder, 'names'), JSON.stringify(Object.keys(assets)));
   const settings = {
@@ -55,14 +55,14 @@ export async function buildExecutable(folder: string, runtime: string, generator
   await run(process.execPath, [postject, executable, 'NODE_SEA_BLOB', join(folder, 'blob'), ...injectOptions]);
   // Apple silicon requires a signature; an ad hoc one needs no certificate
   if (isMac) await run('codesign', ['--sign', '-', executable]);
-  await writePapers(folder, [...cliSources, ...uiSources], [await nodeParty()]);
+  await writeLegalFiles(folder, [...cliSources, ...uiSources], [await nodeThirdParty()]);
   return executable;
 }
 
 /** Bundles the command line as CommonJS, as a single executable needs it. Returns its source files. */
 async function bundle(outfile: string): Promise<string[]> {
   const { metafile } = await build({
-    ...forNode,
+    ...nodeBuildOptions,
     entryPoints: ['electron/cli/executable.ts'],
     outfile,
     format: 'cjs',
@@ -78,6 +78,6 @@ async function bundle(outfile: string): Promise<string[]> {
 export async function packExecutable(target: Target, out: string): Promise<string> {
   const name = `barque-${manifest.version}-${target}`;
   const folder = join(out, 'work', name);
-  const executable = await buildExecutable(folder, await nodeRuntime(target), await nodeRuntime(targetHere));
-  return await writeArchive(name, folder, [basename(executable), ...papers], out);
+  const executable = await buildExecutable(folder, await nodeRuntime(target), await nodeRuntime(hostTarget));
+  return await writeArchive(name, folder, [basename(executable), ...legalFiles], out);
 }

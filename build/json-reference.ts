@@ -68,7 +68,7 @@ function renderObject({ properties = {}, required = [] }: Shape, indent: string)
 }
 
 /** A schema as a block of Markdown, an alternative on each line. Schemas in `names` are given by their names. */
-export const block = (schema: z.ZodType, names = named): string => {
+export const renderSchemaBlock = (schema: z.ZodType, names = named): string => {
   const shape = toShape(schema, names);
   return ['```ts', ...(shape.oneOf ?? shape.anyOf ?? [shape]).map((one) => renderShape(one, '')), '```'].join('\n');
 };
@@ -78,7 +78,7 @@ export function jsonReference(definitions: readonly CommandDefinition[]): string
   const rows = definitions.flatMap(({ words, json }) =>
     json ? [`| \`${words}\` | ${json.map((type) => `[${type}](#${type})`).join(', ')} |`] : [],
   );
-  const lines = Object.entries(jsonLines).map(([type, schema]) => `### ${type}\n\n${block(schema)}`);
+  const lines = Object.entries(jsonLines).map(([type, schema]) => `### ${type}\n\n${renderSchemaBlock(schema)}`);
   return `# What \`--json\` prints
 
 This file is made from the schemas in electron/cli/json-lines.ts: \`npx vitest run electron/cli/command-line -u\` writes it anew.
@@ -92,13 +92,13 @@ ${rows.join('\n')}
 
 In the shapes below, \`?\` marks a field that may be absent. A \`Problem\` has a stable \`code\` and the values that its text is made of:
 
-${block(problem, z.registry<{ id: string }>())}
+${renderSchemaBlock(problem, z.registry<{ id: string }>())}
 
 ## run
 
 The events of a run, as they happen, with [notes](#note) between them:
 
-${block(runEvent)}
+${renderSchemaBlock(runEvent)}
 
 ## Other lines
 

@@ -40,13 +40,13 @@ const runtimes = {
 export type Target = keyof typeof runtimes;
 
 /** The target that runs on this machine. */
-export const targetHere: Target =
+export const hostTarget: Target =
   process.platform === 'win32'
     ? 'windows-x64'
     : `${process.platform === 'darwin' ? 'macos' : 'linux'}-${process.arch === 'arm64' ? 'arm64' : 'x64'}`;
 
 /** The third-party entry for Node.js. The Python package omits its licence, so this repository has a copy for each version. */
-export const nodeParty = async (): Promise<ThirdParty> => ({
+export const nodeThirdParty = async (): Promise<ThirdParty> => ({
   name: 'node',
   version,
   license: 'MIT',

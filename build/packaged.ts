@@ -4,14 +4,14 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import whole from '../package.json' with { type: 'json' };
-import { buildRenderer } from './face.ts';
+import { buildRenderer } from './renderer.ts';
 import { buildDesktop } from './programs.ts';
-import { writePapers } from './third-party.ts';
+import { writeLegalFiles } from './third-party.ts';
 
 const root = dirname(import.meta.dirname);
 const config = join(root, 'build', 'electron-builder.yml');
 
-export interface Packing {
+export interface PackOptions {
   /** The directory of an Electron runtime (its file `version` has the version); if absent, electron-builder downloads the one in package.json. */
   readonly runtime?: string | undefined;
   /** Whether a debugger may be attached to its main process, for tests. */
@@ -27,7 +27,7 @@ export interface Packed {
 }
 
 /** Packs the desktop application for this platform into `folder`. @throws the errors of electron-builder */
-export async function packApplication(folder: string, { runtime, inspectable = false }: Packing = {}): Promise<Packed> {
+export async function packApplication(folder: string, { runtime, inspectable = false }: PackOptions = {}): Promise<Packed> {
   const application = join(folder, 'application');
   await rm(folder, { recursive: true, force: true });
   await mkdir(application, { recursive: true });
@@ -41,7 +41,7 @@ export async function packApplication(folder: string, { runtime, inspectable = f
   const texts = [
     'Its licence is in LICENSE.electron.txt, and those of Chromium and Node.js in it are in LICENSES.chromium.html.',
   ];
-  await writePapers(join(application, 'papers'), sources.flat(), [
+  await writeLegalFiles(join(application, 'papers'), sources.flat(), [
     { name: 'electron', version: electronVersion, license: 'MIT', texts },
   ]);
   const settings = {

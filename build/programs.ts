@@ -11,7 +11,7 @@ const withoutZodLocales: Plugin = {
 };
 
 /** The common options for all programs that run in Node.js. */
-export const forNode = {
+export const nodeBuildOptions = {
   bundle: true,
   platform: 'node',
   target: 'node20',
@@ -29,7 +29,7 @@ const chunkNames = 'part-[hash]';
 /** Builds `barque` (a small file, and parts that a command loads when it is called), `barque-web` and `barque-desktop`. Returns the paths of their sources. */
 export async function buildPrograms(outdir = 'dist'): Promise<readonly string[]> {
   const { metafile } = await build({
-    ...forNode,
+    ...nodeBuildOptions,
     entryPoints: { barque: 'electron/cli/barque.ts', 'barque-web': 'electron/cli/barque-web.ts' },
     outdir,
     outExtension: { '.js': '.mjs' },
@@ -43,18 +43,18 @@ export async function buildPrograms(outdir = 'dist'): Promise<readonly string[]>
   const staleChunks = (await readdir(outdir)).filter((name) => name.startsWith('part-') && !built.has(name));
   await Promise.all(staleChunks.map((name) => rm(join(outdir, name), { force: true })));
   await build({
-    ...forNode,
+    ...nodeBuildOptions,
     entryPoints: ['electron/desktop/launcher.ts'],
     outfile: join(outdir, 'barque-desktop.mjs'),
     format: 'esm',
     banner: { js: '#!/usr/bin/env node' },
   });
-  await copyBeside(outdir);
+  await copyRuntimeFiles(outdir);
   return Object.keys(metafile.inputs);
 }
 
 /** Copies the files that are read at run time: the node helper and the hash worker. */
-export async function copyBeside(outdir: string): Promise<void> {
+export async function copyRuntimeFiles(outdir: string): Promise<void> {
   for (const path of ['electron/engine/node/helper', 'electron/engine/bundle/hash/hash-thread.mjs'])
     await cp(path, join(outdir, basename(path)), { recursive: true });
 }
@@ -64,7 +64,7 @@ export async function buildDesktop(outdir = 'dist/desktop'): Promise<readonly st
   await rm(outdir, { recursive: true, force: true });
   const built = await Promise.all([
     build({
-      ...forNode,
+      ...nodeBuildOptions,
       entryPoints: { main: 'electron/desktop/main.ts', engine: 'electron/desktop/engine-main.ts' },
       outdir,
       outExtension: { '.js': '.mjs' },
@@ -77,7 +77,7 @@ export async function buildDesktop(outdir = 'dist/desktop'): Promise<readonly st
     }),
     // a sandboxed preload script has to be CommonJS
     build({
-      ...forNode,
+      ...nodeBuildOptions,
       entryPoints: { preload: 'electron/preload/preload.ts' },
       outdir,
       outExtension: { '.js': '.cjs' },
@@ -86,6 +86,6 @@ export async function buildDesktop(outdir = 'dist/desktop'): Promise<readonly st
       metafile: true,
     }),
   ]);
-  await copyBeside(outdir);
+  await copyRuntimeFiles(outdir);
   return built.flatMap(({ metafile }) => Object.keys(metafile.inputs));
 }

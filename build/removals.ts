@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { z } from 'zod';
 import { type Release, releases } from '../shared/catalog/releases.ts';
-import { type Program, type Removal, removal } from '../shared/catalog/removals.ts';
+import { type KubernetesBinary, type Removal, removal } from '../shared/catalog/removals.ts';
 
 const path = join(import.meta.dirname, '../shared/catalog/removals.json');
 
@@ -56,7 +56,7 @@ const captured = (files: readonly string[], pattern: RegExp): string[] =>
   files.flatMap((file) => [...file.matchAll(pattern)].map(([, group = '']) => group));
 
 /** Whether a package's names are not this binary's flags: importing a package for a type does not register its flags. */
-function isForeign(importPath: string, program: Program): boolean {
+function isForeign(importPath: string, program: KubernetesBinary): boolean {
   if (importPath === 'k8s.io/cloud-provider/options') return program !== 'kube-controller-manager';
   if (importPath === 'k8s.io/kubernetes/pkg/kubelet/config') return program !== 'kubelet';
   // no flags, but a role that is called like --cloud-provider
@@ -65,7 +65,7 @@ function isForeign(importPath: string, program: Program): boolean {
 }
 
 /** The source files of a binary and its transitive imports. */
-function collectFiles(program: Program, sources: Sources): string[] {
+function collectFiles(program: KubernetesBinary, sources: Sources): string[] {
   const packages = new Set([`k8s.io/kubernetes/cmd/${program}`]);
   for (const one of packages)
     for (const imported of captured(sources(one), /^(?:import |\t)(?:[\w.]+ )?"(k8s\.io\/[^"]+)"/gm))
@@ -141,7 +141,7 @@ function parseKubeadmGates(sources: Sources): Names {
 const parsePlugins = (files: readonly string[]): Names =>
   namesWith('NodeRestriction', captured(files, /\bPluginName(?: string)?\s*=\s*"([A-Z]\w*)"/g), captured(files, /"([A-Z]\w*)"/g));
 
-const byProgram = <T>(select: (program: Program) => T): Record<Program, T> => ({
+const byProgram = <T>(select: (program: KubernetesBinary) => T): Record<KubernetesBinary, T> => ({
   'kube-apiserver': select('kube-apiserver'),
   'kube-controller-manager': select('kube-controller-manager'),
   'kube-scheduler': select('kube-scheduler'),
@@ -153,7 +153,7 @@ interface ReleaseNames {
   readonly gates: Gates;
   readonly kubeadmGates: Names;
   readonly admissionPlugins: Names;
-  readonly flags: Record<Program, Names>;
+  readonly flags: Record<KubernetesBinary, Names>;
 }
 
 function scanRelease(release: Release): ReleaseNames {

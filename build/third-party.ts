@@ -18,14 +18,14 @@ export interface ThirdParty extends z.infer<typeof manifest> {
 }
 
 /** The licence and SBOM files in every package. */
-export const papers = ['LICENSE.txt', 'THIRD-PARTY.txt', 'sbom.json'] as const;
+export const legalFiles = ['LICENSE.txt', 'THIRD-PARTY.txt', 'sbom.json'] as const;
 
 /**
  * Writes the licence and SBOM files into a folder.
  * @param sources the bundled source files: paths from the top of the repository
  * @param more parts that no source file belongs to, such as a runtime
  */
-export async function writePapers(folder: string, sources: readonly string[], more: readonly ThirdParty[]): Promise<void> {
+export async function writeLegalFiles(folder: string, sources: readonly string[], more: readonly ThirdParty[]): Promise<void> {
   const all = [...(await findNpmPackages(sources)), ...more];
   await mkdir(folder, { recursive: true });
   await copyFile(join(import.meta.dirname, '..', 'LICENSE'), join(folder, 'LICENSE.txt'));

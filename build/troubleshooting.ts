@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { knownCauses } from '../shared/causes/causes.ts';
 import type { Language } from '../shared/model/language.ts';
-import { sentencesFor } from '../shared/model/sentence.ts';
+import { selectMessages } from '../shared/model/front-end-message.ts';
 import { explain, type ProblemCode, problemCodes } from '../shared/problems/problem.ts';
 import { problemSamples } from '../shared/problems/samples.ts';
 
@@ -46,14 +46,14 @@ const bulletList = (title: string, items: readonly string[]) =>
 
 function causes(language: Language): string[] {
   const labels = labelsByLanguage[language];
-  return knownCauses.flatMap(({ id, of: component, line, words: messages, commands }) => {
+  return knownCauses.flatMap(({ id, source: component, pattern, messages, commands }) => {
     const { what, todo } = messages[language]('…', '…', '…');
     return [
       `### ${id}`,
       `${escapeMarkdown(what)}${language === 'zh' ? '。' : '.'}`,
       '',
-      `- ${labels.pattern} (${component}): \`${line.source.replaceAll('`', "'")}\``,
-      ...bulletList(labels.todo, sentencesFor('cli', todo).map(escapeMarkdown)),
+      `- ${labels.pattern} (${component}): \`${pattern.source.replaceAll('`', "'")}\``,
+      ...bulletList(labels.todo, selectMessages('cli', todo).map(escapeMarkdown)),
       ...bulletList(
         labels.commands,
         (commands?.('…', '…', '…') ?? []).map((command) => `\`${command}\``),

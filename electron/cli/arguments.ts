@@ -70,7 +70,7 @@ export interface Arguments extends z.infer<typeof optionsSchema> {
   readonly operand: string | undefined;
 }
 
-export const argumentsOf = (operand: string | undefined, values: Readonly<Record<string, unknown>>): Arguments => ({
+export const parseArguments = (operand: string | undefined, values: Readonly<Record<string, unknown>>): Arguments => ({
   ...optionsSchema.parse(values),
   operand,
 });
@@ -78,20 +78,21 @@ export const argumentsOf = (operand: string | undefined, values: Readonly<Record
 /** An invalid invocation, with the reason in both languages. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
-  readonly said: Readonly<Record<Language, string>>;
+  readonly localizedMessage: Readonly<Record<Language, string>>;
 
   constructor(reason: string | Readonly<Record<Language, string>>) {
     const localized = typeof reason === 'string' ? { en: reason, zh: reason } : reason;
     super(localized.en);
-    this.said = localized;
+    this.localizedMessage = localized;
   }
 }
 
 /** The error for an invalid value. @param expected describes the valid values */
-export function wrongValue(value: string, expected: string | Readonly<Record<Language, string>>): UsageError {
+export function invalidValueError(value: string, expected: string | Readonly<Record<Language, string>>): UsageError {
   const localized = typeof expected === 'string' ? { en: expected, zh: expected } : expected;
   return new UsageError({ en: `${value}: expected ${localized.en}`, zh: `${value}：应为 ${localized.zh}` });
 }
 
 /** The error for a missing option or operand. */
-export const missing = (en: string, zh = en): UsageError => new UsageError({ en: `${en} is missing`, zh: `缺少 ${zh}` });
+export const missingArgumentError = (en: string, zh = en): UsageError =>
+  new UsageError({ en: `${en} is missing`, zh: `缺少 ${zh}` });

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { describe, expect, it } from 'vitest';
-import { askSecret } from './ask-secret.ts';
+import { promptForSecret } from './ask-secret.ts';
 
 /** A terminal that records its output. */
 function fakeTerminal() {
@@ -23,7 +23,7 @@ describe('askSecret', () => {
     ['an empty line', '\r', ''],
   ])('reads %s without echo', async (_, keys, secret) => {
     const { raw, shown, ...tty } = fakeTerminal();
-    const answer = askSecret('Password for m1', tty, neverAborted);
+    const answer = promptForSecret('Password for m1', tty, neverAborted);
     for (const byte of Buffer.from(keys)) tty.input.write(Buffer.from([byte]));
     expect(await answer).toBe(secret);
     expect(shown).toEqual(['Password for m1: ', '\n']);
@@ -33,7 +33,7 @@ describe('askSecret', () => {
   it('rejects when Ctrl-C aborts the signal, and restores the terminal', async () => {
     const controller = new AbortController();
     const { raw, ...tty } = fakeTerminal();
-    const answer = askSecret(
+    const answer = promptForSecret(
       'Password',
       { ...tty, interrupt: () => controller.abort(new Error('interrupted')) },
       controller.signal,
@@ -42,7 +42,7 @@ describe('askSecret', () => {
     await expect(answer).rejects.toThrow('interrupted');
     expect(raw).toEqual([true, false]);
     expect(tty.input.listenerCount('data')).toBe(0);
-    await expect(askSecret('Password', tty, controller.signal)).rejects.toThrow('interrupted');
+    await expect(promptForSecret('Password', tty, controller.signal)).rejects.toThrow('interrupted');
     expect(raw).toEqual([true, false]);
   });
 });

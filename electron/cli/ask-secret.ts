@@ -12,7 +12,11 @@ export interface Terminal {
  * Prompts for a secret without echo. Enter submits, Backspace erases a character, Ctrl-U erases the line.
  * @throws the signal's reason
  */
-export async function askSecret(question: string, { input, output, interrupt }: Terminal, signal: AbortSignal): Promise<string> {
+export async function promptForSecret(
+  question: string,
+  { input, output, interrupt }: Terminal,
+  signal: AbortSignal,
+): Promise<string> {
   signal.throwIfAborted();
   input.setRawMode(true);
   output.write(`${question}: `);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cut, padTo, widthOf } from './columns.ts';
+import { truncateToWidth, padTo, displayWidth } from './columns.ts';
 
 describe('terminal columns', () => {
   test.each([
@@ -13,7 +13,7 @@ describe('terminal columns', () => {
     ['🚢', 2],
     ['█░…', 3],
   ])('%j is %i columns wide', (text, columns) => {
-    expect(widthOf(text)).toBe(columns);
+    expect(displayWidth(text)).toBe(columns);
   });
 
   const mixedWidthText = fc.string({ unit: fc.constantFrom('a', ' ', '节', '🚢', '𠀀', '-'), maxLength: 40 });
@@ -21,11 +21,11 @@ describe('terminal columns', () => {
   test('truncates a text to the longest prefix that fits', () => {
     fc.assert(
       fc.property(mixedWidthText, fc.nat(60), (text, width) => {
-        const truncated = cut(text, width);
+        const truncated = truncateToWidth(text, width);
         expect(text.startsWith(truncated)).toBe(true);
         expect(() => encodeURIComponent(truncated), 'half a character').not.toThrow();
-        expect(widthOf(truncated)).toBeLessThanOrEqual(width);
-        if (truncated !== text) expect(widthOf(truncated)).toBeGreaterThanOrEqual(width - 1);
+        expect(displayWidth(truncated)).toBeLessThanOrEqual(width);
+        if (truncated !== text) expect(displayWidth(truncated)).toBeGreaterThanOrEqual(width - 1);
       }),
     );
   });
@@ -33,7 +33,7 @@ describe('terminal columns', () => {
   test('pads to the same width in every writing system', () => {
     fc.assert(
       fc.property(mixedWidthText, fc.nat(60), (text, width) => {
-        expect(widthOf(padTo(text, width))).toBe(Math.max(width, widthOf(text)));
+        expect(displayWidth(padTo(text, width))).toBe(Math.max(width, displayWidth(text)));
       }),
     );
   });

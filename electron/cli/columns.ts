@@ -5,14 +5,14 @@ const wideCharacter =
 const characterWidth = (character: string): number => (wideCharacter.test(character) ? 2 : 1);
 
 /** The width of a text in terminal columns. */
-export function widthOf(text: string): number {
+export function displayWidth(text: string): number {
   let columns = 0;
   for (const character of text) columns += characterWidth(character);
   return columns;
 }
 
 /** Truncates a text to `width` columns without splitting a character. */
-export function cut(text: string, width: number): string {
+export function truncateToWidth(text: string, width: number): string {
   let columns = 0;
   let prefix = '';
   for (const character of text) {
@@ -24,11 +24,11 @@ export function cut(text: string, width: number): string {
 }
 
 /** Pads a text with spaces to this many columns; a wider text stays unchanged. */
-export const padTo = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - widthOf(text)));
+export const padTo = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - displayWidth(text)));
 
 /** Formats rows as a table, with each column as wide as its widest cell. */
-export function tableOf(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ''))));
+export function formatTable(rows: readonly (readonly string[])[]): string {
+  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column] ?? ''))));
   const formatRow = (row: readonly string[]) => row.map((cell, i) => padTo(cell, widths[i] ?? 0)).join('  ');
   return rows.map((row) => `${formatRow(row).trimEnd()}\n`).join('');
 }

@@ -3,8 +3,8 @@ import type { Finding } from '../../shared/preflight/check.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { printable } from '../runtime/printable.ts';
-import { askSecret } from './ask-secret.ts';
-import { problemLines } from './explain.ts';
+import { promptForSecret } from './ask-secret.ts';
+import { formatProblem } from './explain.ts';
 import { jsonLine } from './json-lines.ts';
 
 /**
@@ -34,7 +34,7 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
   const { stdin, stdout, stderr } = process;
   const labels = { warning: { en: 'warning', zh: '警告' }, problem: { en: 'problem', zh: '问题' } };
   const printProblem = (kind: keyof typeof labels, problem: Problem) =>
-    stderr.write(`${labels[kind][language]}: ${printable(problemLines(problem, language).join('\n'))}\n`);
+    stderr.write(`${labels[kind][language]}: ${printable(formatProblem(problem, language).join('\n'))}\n`);
   let queue: Promise<unknown> = Promise.resolve();
   /** Shows one prompt at a time: two readers of one terminal would steal each other's input, and one would echo a secret. */
   const enqueue = <T>(ask: () => Promise<T>): Promise<T> => {
@@ -89,7 +89,7 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
     confirm: async (question, signal) =>
       /^(y|yes|是|好)$/i.test((await enqueue(() => line(`${question} [y/N] `, signal))).trim()),
     secret: (question, signal) =>
-      enqueue(() => askSecret(printable(question), { input: stdin, output: stderr, interrupt }, signal)),
+      enqueue(() => promptForSecret(printable(question), { input: stdin, output: stderr, interrupt }, signal)),
     line: (question, signal) => enqueue(() => line(question, signal)),
     lines: (prompt, signal) => enqueue(() => lines(prompt, signal)),
   };

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { explain, type Problem, problem, type ProblemCode, problemCodes } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { problemSamples } from '../../shared/problems/samples.ts';
-import { problemLines } from './explain.ts';
+import { formatProblem } from './explain.ts';
 
 const listSamples = (code: ProblemCode): Problem[] => problemSamples[code].map((params) => ({ code, params }));
 const everyCode = problemCodes.map((code) => [code] as const);
@@ -57,14 +57,14 @@ describe('a formatted problem', () => {
   const full = problem('check.cpus', { found: 1, expected: 2 }, { host: 'm1', evidence: ['processor: 0'] });
 
   test("starts with the host and the code, and ends with the host's output", () => {
-    expect(problemLines(full, 'en')).toEqual([
+    expect(formatProblem(full, 'en')).toEqual([
       'm1: Too few processors for a master  [check.cpus]',
       '    found: 1',
       '    expected: 2 or more (kubeadm requires it)',
       '    to do: Add processors to the machine',
       '    it said: processor: 0',
     ]);
-    expect(problemLines(full, 'zh')[0]).toBe('m1: master 的处理器不足  [check.cpus]');
+    expect(formatProblem(full, 'zh')[0]).toBe('m1: master 的处理器不足  [check.cpus]');
   });
 
   test("shows the known cause first, and only the tail of the host's output", () => {
@@ -72,7 +72,10 @@ describe('a formatted problem', () => {
       'modprobe: FATAL: Module vxlan not found in directory /lib/modules/6.1.0-9',
       ...Array<string>(30).fill('noise'),
     ];
-    const lines = problemLines(problem('command.failed', { command: 'kubeadm join', status: 1 }, { host: 'w1', evidence }), 'en');
+    const lines = formatProblem(
+      problem('command.failed', { command: 'kubeadm join', status: 1 }, { host: 'w1', evidence }),
+      'en',
+    );
     expect(lines.slice(0, 7)).toEqual([
       'w1: A command failed: kubeadm join  [command.failed]',
       '    cause: The running kernel has no module vxlan',
@@ -86,6 +89,6 @@ describe('a formatted problem', () => {
   });
 
   test('names no host if there is none', () => {
-    expect(problemLines({ ...full, host: undefined }, 'en')[0]).toBe('Too few processors for a master  [check.cpus]');
+    expect(formatProblem({ ...full, host: undefined }, 'en')[0]).toBe('Too few processors for a master  [check.cpus]');
   });
 });

@@ -1,7 +1,7 @@
-import { causesOf } from '../../shared/problems/cause-of.ts';
+import { findProblemCauses } from '../../shared/problems/find-causes.ts';
 import { explain, isNotice, type Problem } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { sentencesFor } from '../../shared/model/sentence.ts';
+import { selectMessages } from '../../shared/model/front-end-message.ts';
 
 const messages = {
   en: {
@@ -30,7 +30,7 @@ const messages = {
 const maxEvidenceLines = 20;
 
 /** Formats a problem: host, summary, known cause, found and expected values, remedies, and the tail of the host's output. */
-export function problemLines(problem: Problem, language: Language): string[] {
+export function formatProblem(problem: Problem, language: Language): string[] {
   const text = explain(problem, language);
   const msg = messages[language];
   const { path, line } = problem.params;
@@ -50,15 +50,15 @@ export function problemLines(problem: Problem, language: Language): string[] {
 }
 
 function formatCause(problem: Problem, language: Language): string[] {
-  const [first] = causesOf(problem);
+  const [first] = findProblemCauses(problem);
   if (first === undefined) return [];
   const { cause, line, named: captures } = first;
-  const { what, todo } = cause.words[language](...captures);
+  const { what, todo } = cause.messages[language](...captures);
   const msg = messages[language];
   return [
     `    ${msg.cause}: ${what}`,
-    `    ${cause.of} ${msg.says}: ${line}`,
-    ...sentencesFor('cli', todo).map((one) => `    ${msg.todo}: ${one}`),
+    `    ${cause.source} ${msg.says}: ${line}`,
+    ...selectMessages('cli', todo).map((one) => `    ${msg.todo}: ${one}`),
     ...(cause.commands?.(...captures) ?? []).map((command) => `    ${msg.run}: ${command}`),
   ];
 }

@@ -1,8 +1,8 @@
 import { allOf, type Answer, type HealthReport } from '../../shared/cluster/health-report.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { healthWords } from '../../shared/health/problems/words.ts';
+import { healthLabels } from '../../shared/health/problems/labels.ts';
 import { padTo } from './columns.ts';
-import { problemLines } from './explain.ts';
+import { formatProblem } from './explain.ts';
 
 const messages = {
   en: { health: 'health', findings: 'findings', more: (count: number) => `${count} more; --json has all of them`, none: 'none' },
@@ -13,8 +13,8 @@ const maxFindings = 50;
 const maxHosts = 10;
 
 /** Formats the three health answers (works, redundancy, reboot), each with the hosts for which it is not yes. */
-export function answerLines({ works, masters, reboots }: HealthReport, language: Language): string[] {
-  const msg = healthWords[language];
+export function formatHealthAnswers({ works, masters, reboots }: HealthReport, language: Language): string[] {
+  const msg = healthLabels[language];
   const line = (question: string, answers: readonly (readonly [host: string, answer: Answer])[]): string => {
     const overall = allOf(answers.map(([, answer]) => answer));
     const hosts =
@@ -36,13 +36,13 @@ export function answerLines({ works, masters, reboots }: HealthReport, language:
   ];
 }
 
-export function findingLines({ findings }: HealthReport, language: Language): string[] {
+export function formatFindings({ findings }: HealthReport, language: Language): string[] {
   const msg = messages[language];
   return [
     msg.findings,
     ...findings.slice(0, maxFindings).flatMap(({ severity, problem }) => {
-      const [title = '', ...rest] = problemLines(problem, language);
-      const label = healthWords[language].severities[severity];
+      const [title = '', ...rest] = formatProblem(problem, language);
+      const label = healthLabels[language].severities[severity];
       return [`  ${severity === 'advice' ? label : label.toUpperCase()}  ${title}`, ...rest.map((one) => `  ${one}`)];
     }),
     ...(findings.length > maxFindings ? [`  ${msg.more(findings.length - maxFindings)}`] : []),

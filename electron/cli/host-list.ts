@@ -1,9 +1,9 @@
-import { assumptions } from '../../shared/spec/import/assumed.ts';
+import { assumptions } from '../../shared/spec/import/assumptions.ts';
 import { clusterFields } from '../../shared/spec/import/found.ts';
-import { codeOfLeft, reasons, subjects } from '../../shared/spec/import/left.ts';
+import { skippedItemCode, reasons, skippedKinds } from '../../shared/spec/import/skipped.ts';
 import type { Imported } from '../../shared/spec/import/rows.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { tableOf } from './columns.ts';
+import { formatTable } from './columns.ts';
 
 const messages = {
   en: { nodes: 'Nodes:', settings: 'Settings from the list:', assumed: 'Assumed, check these:', left: 'Not taken:', colon: ': ' },
@@ -11,15 +11,15 @@ const messages = {
 };
 
 /** Summarises what an import used, assumed and skipped, like the UI's preview. Contains no secret. */
-export function importSummary({ nodes, settings, assumed, left: skipped }: Imported, language: Language): string[] {
+export function importSummary({ nodes, settings, assumed, skipped }: Imported, language: Language): string[] {
   const msg = messages[language];
-  const table = (rows: readonly (readonly string[])[]): string[] => tableOf(rows).split('\n').filter(Boolean);
+  const table = (rows: readonly (readonly string[])[]): string[] => formatTable(rows).split('\n').filter(Boolean);
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const skippedLines = [...new Set(skipped.map(({ why: reason }) => reason))].map((reason) => {
     const entries = skipped.filter((one) => one.why === reason);
-    const names = entries.map(({ what, name }) => `${subjects[what][language]} ${name}`);
-    const [code] = entries.flatMap((one) => codeOfLeft(one) ?? []);
+    const names = entries.map(({ what, name }) => `${skippedKinds[what][language]} ${name}`);
+    const [code] = entries.flatMap((one) => skippedItemCode(one) ?? []);
     return `${reasons[reason][language]}${msg.colon}${names.join(', ')}${code === undefined ? '' : ` [${code}]`}`;
   });
   const lines = [

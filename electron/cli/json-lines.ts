@@ -7,7 +7,7 @@ import { bundleManifest } from '../../shared/model/bundle.ts';
 import { inventory } from '../../shared/model/inventory.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 import { scan } from '../../shared/cluster/scan/scan.ts';
-import { erasure, handOver } from '../../shared/model/key-records.ts';
+import { erasureRecord, handoverRecord } from '../../shared/model/key-records.ts';
 import { statusLine } from './status-json.ts';
 
 const count = z.int().min(0);
@@ -129,14 +129,14 @@ export const jsonLines = {
     type: z.literal('vault'),
     state: z.enum(['plain', 'locked', 'unlocked']).describe('`locked` and `unlocked` are encrypted'),
     protectors: z.array(z.string()).describe('what opens it besides its passphrase'),
-    handedOver: z.array(handOver),
-    erased: erasure.optional(),
+    handedOver: z.array(handoverRecord),
+    erased: erasureRecord.optional(),
   }),
-  'handed-over': handOver.extend({
+  'handed-over': handoverRecord.extend({
     type: z.literal('handed-over'),
     leftOut: z.array(z.string()).describe('backups that could not be opened'),
   }),
-  forgotten: erasure.extend({ type: z.literal('forgotten') }),
+  forgotten: erasureRecord.extend({ type: z.literal('forgotten') }),
   'known-hosts': z.strictObject({
     type: z.literal('known-hosts'),
     keys: z.array(
@@ -195,10 +195,10 @@ type DeepReadonly<T> = T extends readonly (infer Item)[]
 export type JsonLine = { [T in JsonLineType]: DeepReadonly<z.output<(typeof jsonLines)[T]>> }[JsonLineType];
 
 /** Serialises one object as a line of JSON. */
-export const jsonLine = (line: JsonLine): string => `${asciiControls(JSON.stringify(line))}\n`;
+export const jsonLine = (line: JsonLine): string => `${escapeControlCharacters(JSON.stringify(line))}\n`;
 
 /** Escapes control and invisible characters in JSON, so that it keeps its value and cannot affect a terminal. */
-export const asciiControls = (json: string): string =>
+export const escapeControlCharacters = (json: string): string =>
   json.replace(/[\p{Cc}\p{Cf}]/gu, (match) =>
     Array.from({ length: match.length }, (_, index) => `\\u${match.charCodeAt(index).toString(16).padStart(4, '0')}`).join(''),
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { languageOf } from './language.ts';
+import { detectLanguage } from './language.ts';
 
 test.each([
   [undefined, {}, 'en'],
@@ -11,5 +11,5 @@ test.each([
   ['zh-CN', { LANG: 'C' }, 'zh'],
   ['ZH', {}, 'zh'],
 ])('--lang %s with the environment %j gives %s', (option, environment, expected) => {
-  expect(languageOf(option, environment)).toBe(expected);
+  expect(detectLanguage(option, environment)).toBe(expected);
 });

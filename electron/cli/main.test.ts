@@ -10,9 +10,9 @@ import { createWorkspace } from '../engine/workspace/workspace.ts';
 import { jsonLines } from './json-lines.ts';
 import { main } from './main.ts';
 import { webhookSecret } from '../../shared/spec/draft/secret-names.ts';
-import { service } from '../engine/reports/notify/service.fixture.ts';
+import { startWebhookServer } from '../engine/reports/notify/service.fixture.ts';
 import { saveRenewal } from '../engine/workspace/renewal-record.ts';
-import { practise } from '../engine/simulator/practise.fixture.ts';
+import { startPractice } from '../engine/simulator/practice.fixture.ts';
 
 const anyJsonLine = z.union(Object.values(jsonLines));
 
@@ -64,14 +64,14 @@ describe('barque', () => {
   });
 
   test('certs list --notify calls the webhook only if certificates are about to expire', async () => {
-    const practice = await practise(1, 0);
+    const practice = await startPractice(1, 0);
     onTestFinished(() => practice.close());
     await practice.deploy();
     const { vault, dir: workspace } = practice.workspace;
     await vault.set('ssh.password', practice.hosts.credentials.password);
     const list = (...more: string[]) => barque('certs', 'list', '-w', workspace, ...more);
     expect((await list('--notify')).err).toContain(webhookSecret);
-    const { got: received, url } = await service(200);
+    const { got: received, url } = await startWebhookServer(200);
     await vault.set(webhookSecret, url);
     expect([(await list('--notify')).exit, (await list('--within', '400')).exit, received]).toEqual([0, 1, []]);
     await list('--notify', '--within', '400');
@@ -80,19 +80,19 @@ describe('barque', () => {
   });
 
   test('scan covers all nodes of the cluster, like the UI, even one that is missing from the spec', async () => {
-    const practice = await practise(1, 1);
+    const practice = await startPractice(1, 1);
     onTestFinished(() => practice.close());
     await practice.deploy();
     const { spec, workspace, hosts } = practice;
     await workspace.vault.set('ssh.password', hosts.credentials.password);
-    await workspace.keepSpec(JSON.stringify({ ...spec, nodes: spec.nodes.slice(0, 1) }));
+    await workspace.saveSpec(JSON.stringify({ ...spec, nodes: spec.nodes.slice(0, 1) }));
     const { exit, out } = await barque('scan', '-w', workspace.dir, '--json');
     const { listeners } = z.object({ listeners: z.array(z.object({ host: z.string() })) }).parse(JSON.parse(out));
     expect([exit, new Set(listeners.map(({ host }) => host))]).toEqual([0, new Set(spec.nodes.map(({ name }) => name))]);
   });
 
   test('certs list warns about an unfinished renewal, like the UI', async () => {
-    const practice = await practise(1, 0);
+    const practice = await startPractice(1, 0);
     onTestFinished(() => practice.close());
     await practice.deploy();
     const { vault, dir: workspace } = practice.workspace;
@@ -207,11 +207,11 @@ describe('barque spec', () => {
 
 describe('--json', () => {
   test('plan prints each step with its dependencies, resources and diffs', async () => {
-    const practice = await practise(1, 0);
+    const practice = await startPractice(1, 0);
     onTestFinished(() => practice.close());
     const { hosts, workspace } = practice;
     await workspace.vault.set('ssh.password', hosts.credentials.password);
-    await workspace.keepSpec(JSON.stringify(practice.spec));
+    await workspace.saveSpec(JSON.stringify(practice.spec));
     const { out } = await barque('plan', '-w', workspace.dir, '-b', hosts.bundle, '--yes', '--json');
     const { kubernetes, steps } = jsonLines.plan.parse(JSON.parse(out.trimEnd().split('\n').at(-1) ?? ''));
     expect(kubernetes).toBe(practice.spec.kubernetes.version);

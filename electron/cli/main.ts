@@ -1,15 +1,15 @@
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { UsageError } from './arguments.ts';
-import { readCommandLine, usageOf, WrongCall } from './command-line/program.ts';
-import { programWords } from './command-line/program-words.ts';
+import { parseCommandLine, formatUsage, InvalidInvocation } from './command-line/program.ts';
+import { programMessages } from './command-line/program-messages.ts';
 import { openConsole } from './console.ts';
 import { exit, type Exit } from './exit.ts';
-import { languageOf } from './language.ts';
+import { detectLanguage } from './language.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function main(argv: readonly string[], environment: NodeJS.ProcessEnv): Promise<Exit> {
   const lang = /--lang[= ](\w+)/.exec(argv.join(' '))?.[1];
-  const language = languageOf(lang, environment);
+  const language = detectLanguage(lang, environment);
   const cancel = new AbortController();
   const interrupt = () => {
     cancel.abort();
@@ -18,19 +18,19 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
   const console = openConsole(language, argv.includes('--json'), interrupt);
   let commandWords: readonly string[] = argv;
   try {
-    const parsed = readCommandLine(argv, language);
+    const parsed = parseCommandLine(argv, language);
     if ('prints' in parsed) {
       console.print(parsed.prints);
       return exit.success;
     }
     commandWords = parsed.definition.words.split(' ');
     const ignored = [...parsed.given.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
-    for (const name of ignored) console.note(programWords[language].ignored(`--${name}`, parsed.definition.words));
+    for (const name of ignored) console.note(programMessages[language].ignored(`--${name}`, parsed.definition.words));
     return await parsed.definition.run(parsed.given, console, cancel.signal);
   } catch (error) {
     if (error instanceof UsageError) {
       process.stderr.write(
-        `${error.said[language]}\n${error instanceof WrongCall ? error.usage : usageOf(commandWords, language)}`,
+        `${error.localizedMessage[language]}\n${error instanceof InvalidInvocation ? error.usage : formatUsage(commandWords, language)}`,
       );
       return exit.usage;
     }

@@ -2,9 +2,9 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { specIn } from '../engine/workspace/spec-text.ts';
+import { parseSpecOrThrow } from '../engine/workspace/spec-text.ts';
 import type { Console } from './console.ts';
-import { askForSpec } from './new-spec.ts';
+import { promptForSpec } from './new-spec.ts';
 
 let dir: string;
 beforeEach(async () => {
@@ -41,8 +41,8 @@ it.each([
 ])('a spec for %s has scheduled backups, and automatic renewal is %s', async (version, autoRenew) => {
   const file = join(dir, 'prod.yaml');
   const { console } = scriptedConsole('10.0.0.11 m1', '', '', version, '', '', '10.0.0.5', file);
-  await askForSpec(console, {}, signal);
-  const { backup, certificates } = specIn(await readFile(file, 'utf8'));
+  await promptForSpec(console, {}, signal);
+  const { backup, certificates } = parseSpecOrThrow(await readFile(file, 'utf8'));
   expect([backup, certificates.autoRenew]).toEqual([{ interval: '6h', retention: 14 }, autoRenew]);
 });
 
@@ -50,9 +50,9 @@ it('creates a spec from typed hosts and the default answers', async () => {
   const file = join(dir, 'prod.yaml');
   const hosts = ['10.0.0.11 m1', '10.0.0.12 m2', '10.0.0.13 m3', '10.0.0.21 w1', ''];
   const { console, unusedAnswers } = scriptedConsole(...hosts, '', 'ops', '', '10.0.0.5', file);
-  expect(await askForSpec(console, { kubernetes: '1.34.4' }, signal)).toBe(file);
+  expect(await promptForSpec(console, { kubernetes: '1.34.4' }, signal)).toBe(file);
   expect(unusedAnswers).toEqual([]);
-  const spec = specIn(await readFile(file, 'utf8'));
+  const spec = parseSpecOrThrow(await readFile(file, 'utf8'));
   expect(spec.nodes.map(({ name, roles }) => [name, ...roles])).toEqual([
     ['m1', 'master'],
     ['m2', 'master'],
@@ -81,8 +81,8 @@ it('names hosts after their assigned roles if only addresses are typed', async (
     '10.0.0.5',
     file,
   );
-  await askForSpec(console, { kubernetes: '1.34.4' }, signal);
-  const names = specIn(await readFile(file, 'utf8')).nodes.map(({ name }) => name);
+  await promptForSpec(console, { kubernetes: '1.34.4' }, signal);
+  const names = parseSpecOrThrow(await readFile(file, 'utf8')).nodes.map(({ name }) => name);
   expect(names).toEqual(['master01', 'master02', 'master03', 'worker01']);
   expect(output.join()).not.toContain('worker02');
 });
@@ -93,7 +93,7 @@ it('prompts again after an invalid answer or an existing file name', async () =>
   const hosts = ['10.0.0.300 m1 master', '', '10.0.0.11 m1 master', ''];
   const answers = ['Not a name', 'site', '9', '1.34.4', 'root', 'telnet', 'agent', '10.0.0.11', '10.0.0.5'];
   const { console, output, unusedAnswers } = scriptedConsole(...hosts, ...answers, existing, file);
-  expect(await askForSpec(console, {}, signal)).toBe(file);
+  expect(await promptForSpec(console, {}, signal)).toBe(file);
   expect(unusedAnswers).toEqual([]);
   expect(output.filter((line) => /^[a-z]+\.[a-z-]+$/.test(line))).toEqual([
     'import.value',
@@ -109,8 +109,8 @@ it('imports the CNI from an inventory, and shows what was used, assumed and skip
   const variables = 'kube_version=v1.34.4\nkube_network_plugin=calico\nvip=192.0.2.5\nansible_password=hunter2\ncolour=red';
   await writeFile(list, `[masters]\n192.0.2.11\n[all:vars]\n${variables}\n`);
   const { console, output } = scriptedConsole('', '', '', '', '', file);
-  await askForSpec(console, { list }, signal);
-  expect(specIn(await readFile(file, 'utf8'))).toMatchObject({
+  await promptForSpec(console, { list }, signal);
+  expect(parseSpecOrThrow(await readFile(file, 'utf8'))).toMatchObject({
     network: { plugin: { kind: 'calico' } },
     endpoint: { address: '192.0.2.5' },
   });
@@ -127,8 +127,8 @@ it('imports the hosts and settings of another installer', async () => {
     'all: { vars: { ansible_user: ops, kube_version: v1.34.4 }, children: { kube_control_plane: { hosts: { m1: { ansible_host: 192.0.2.11 } } } } }\n',
   );
   const { console } = scriptedConsole('', '', '', '', '192.0.2.5', file);
-  await askForSpec(console, { list }, signal);
-  const { nodes, access, kubernetes } = specIn(await readFile(file, 'utf8'));
+  await promptForSpec(console, { list }, signal);
+  const { nodes, access, kubernetes } = parseSpecOrThrow(await readFile(file, 'utf8'));
   expect(nodes).toMatchObject([{ name: 'm1', address: '192.0.2.11', roles: ['master'] }]);
   expect([access.user, kubernetes.version]).toEqual(['ops', '1.34.4']);
 });
@@ -137,8 +137,8 @@ it('rejects a file without hosts before any prompt', async () => {
   const list = join(dir, 'photo.png');
   await writeFile(list, Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0]));
   const { console } = scriptedConsole();
-  await expect(askForSpec(console, { list }, signal)).rejects.toMatchObject({ problems: [{ code: 'import.refused' }] });
-  await expect(askForSpec(console, { list: join(dir, 'none') }, signal)).rejects.toMatchObject({
+  await expect(promptForSpec(console, { list }, signal)).rejects.toMatchObject({ problems: [{ code: 'import.refused' }] });
+  await expect(promptForSpec(console, { list: join(dir, 'none') }, signal)).rejects.toMatchObject({
     problems: [{ code: 'import.unreadable' }],
   });
 });

@@ -2,19 +2,19 @@ import { writeFile } from 'node:fs/promises';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import type { Draft, NodeDraft } from '../../shared/spec/draft/draft.ts';
 import { newDraft, withoutImpossibleRenewal } from '../../shared/spec/draft/new-draft.ts';
-import type { Place } from '../../shared/spec/draft/place.ts';
-import { specOf } from '../../shared/spec/draft/spec.ts';
+import type { FieldLocation } from '../../shared/spec/draft/field-location.ts';
+import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
 import { importText } from '../../shared/spec/import/nodes.ts';
-import { type Imported, named } from '../../shared/spec/import/rows.ts';
-import { withSettings } from '../../shared/spec/import/with-settings.ts';
+import { type Imported, withGeneratedNames } from '../../shared/spec/import/rows.ts';
+import { applyImportedSettings } from '../../shared/spec/import/with-settings.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
 import { readHostList } from '../engine/use-cases/drafts.ts';
-import { tableOf } from './columns.ts';
+import { formatTable } from './columns.ts';
 import type { Console } from './console.ts';
-import { warnOfEndOfLife } from './end-of-life.ts';
+import { warnIfEndOfLife } from './warnings.ts';
 import { importSummary } from './host-list.ts';
-import { usualAddress } from '../../shared/spec/draft/document.ts';
+import { defaultEndpointAddress } from '../../shared/spec/draft/document.ts';
 
 const messages = {
   en: {
@@ -64,7 +64,7 @@ type KnownInputs = { readonly list?: string | undefined; readonly kubernetes?: s
  * @param known a host list in any format that the UI imports, and the bundle's Kubernetes version
  * @throws {ProblemError} `import.*`, `spec.*` if the host list is invalid
  */
-export async function askForSpec(console: Console, known: KnownInputs, signal: AbortSignal): Promise<string> {
+export async function promptForSpec(console: Console, known: KnownInputs, signal: AbortSignal): Promise<string> {
   const msg = messages[console.language];
   const ask = async (question: string, defaultValue: string): Promise<string> =>
     (await console.line(`${question}${defaultValue && ` [${defaultValue}]`}: `, signal)).trim() || defaultValue;
@@ -81,7 +81,7 @@ export async function askForSpec(console: Console, known: KnownInputs, signal: A
       if (next && isAnswered) draft = next;
     }
   draft = withoutImpossibleRenewal(draft);
-  warnOfEndOfLife(console, draft.kubernetes);
+  warnIfEndOfLife(console, draft.kubernetes);
   if (draft.access.auth === 'key') console.note(msg.key);
   throwAll(findProblemsAt(draft, () => true));
   for (;;) {
@@ -124,7 +124,7 @@ function buildQuestions({ endpoint }: Draft, { kubernetes }: KnownInputs, msg: (
       apply: ({ access, ...draft }, auth) =>
         auth === 'password' || auth === 'key' || auth === 'agent' ? { ...draft, access: { ...access, auth } } : undefined,
     },
-    ...(usualAddress(endpoint.kind) !== ''
+    ...(defaultEndpointAddress(endpoint.kind) !== ''
       ? []
       : [
           {
@@ -167,7 +167,7 @@ function buildDraft(imported: Imported, console: Console): Draft {
   const generatedNames = new Set(
     imported.assumed.flatMap(({ why: reason, nodes: names }) => (reason === 'name' && masters > 0 ? names : [])),
   );
-  const finalNodes = named(
+  const finalNodes = withGeneratedNames(
     nodes.map((node, i): NodeDraft => ({
       ...node,
       ...(i < masters && { roles: 'master' }),
@@ -186,10 +186,10 @@ function buildDraft(imported: Imported, console: Console): Draft {
   if (secrets.length > 0) console.note(msg.secrets);
   if (masters > 0 && nodes.length > 0) {
     console.note(msg.masters);
-    console.note(tableOf(finalNodes.slice(0, masters).map(({ name, address }) => [name, address])).trimEnd());
+    console.note(formatTable(finalNodes.slice(0, masters).map(({ name, address }) => [name, address])).trimEnd());
   }
   return {
-    ...withSettings(newDraft('prod'), settings),
+    ...applyImportedSettings(newDraft('prod'), settings),
     nodes: finalNodes,
     ...(access && { access }),
     ...(bastion && { bastion }),
@@ -200,14 +200,14 @@ function buildDraft(imported: Imported, console: Console): Draft {
 const findHostProblems = ({ problems }: Imported, draft: Draft): readonly Problem[] =>
   problems.length > 0 ? problems : findProblemsAt(draft, ({ node }) => node !== undefined);
 
-function findProblemsAt(draft: Draft, matches: (place: Place) => boolean): readonly Problem[] {
-  const result = specOf(draft);
+function findProblemsAt(draft: Draft, matches: (place: FieldLocation) => boolean): readonly Problem[] {
+  const result = draftToSpec(draft);
   return 'problems' in result ? result.problems.flatMap(({ problem, places }) => (places.some(matches) ? [problem] : [])) : [];
 }
 
 /** Writes the spec of a valid draft; returns false if the file exists. */
 async function writeNewSpec(path: string, draft: Draft): Promise<boolean> {
-  const result = specOf(draft);
+  const result = draftToSpec(draft);
   if ('problems' in result) return false;
   try {
     await writeFile(path, result.text, { flag: 'wx' });

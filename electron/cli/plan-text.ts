@@ -1,8 +1,8 @@
 import type { Language } from '../../shared/model/language.ts';
-import { wordsOf } from '../../shared/operations/step-kinds.ts';
+import { stepLabel } from '../../shared/operations/step-kinds.ts';
 import { changeSummary } from '../../shared/operations/summary.ts';
-import { lineOf } from '../../shared/plan/resources/kind-of.ts';
-import { phaseWords, phases } from '../../shared/plan/phases.ts';
+import { formatResource } from '../../shared/plan/resources/kind-of.ts';
+import { phaseLabels, phases } from '../../shared/plan/phases.ts';
 import type { PlanResult } from '../engine/use-cases/plans.ts';
 
 const messages = {
@@ -11,19 +11,21 @@ const messages = {
 };
 
 /** Formats a plan: phases, steps, and the changes of each, with file diffs. */
-export function planText({ steps, diffs: resourceDiffs, changes }: PlanResult, language: Language): string {
+export function formatPlan({ steps, diffs: resourceDiffs, changes }: PlanResult, language: Language): string {
   const msg = messages[language];
   const lines: string[] = [];
   for (const phase of phases) {
     const phaseSteps = steps.filter((step) => step.phase === phase);
-    if (phaseSteps.length > 0) lines.push(`== ${phaseWords[phase][language]}`);
+    if (phaseSteps.length > 0) lines.push(`== ${phaseLabels[phase][language]}`);
     for (const step of phaseSteps) {
       const risk = step.risk === 'irreversible' ? `  [${msg.irreversible}]` : '';
-      lines.push(`  ${step.host}: ${wordsOf(step.title, language)}${risk}`);
+      lines.push(`  ${step.host}: ${stepLabel(step.title, language)}${risk}`);
       // one for each resource that differs, in the same order
       const diffs = step.changes.values();
       for (const { state, resource } of resourceDiffs.get(step.id) ?? []) {
-        lines.push(state === 'satisfied' ? `    = ${lineOf(resource)}  (${msg.satisfied})` : `    ~ ${lineOf(resource)}`);
+        lines.push(
+          state === 'satisfied' ? `    = ${formatResource(resource)}  (${msg.satisfied})` : `    ~ ${formatResource(resource)}`,
+        );
         if (state === 'unsatisfied') lines.push(...(diffs.next().value?.differences ?? []).map((line) => `        ${line}`));
       }
     }

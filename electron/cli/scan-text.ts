@@ -1,5 +1,5 @@
 import type { Language } from '../../shared/model/language.ts';
-import { benchmark, differing, reasons, type Scan, wantedWords } from '../../shared/cluster/scan/scan.ts';
+import { benchmark, groupDeviations, deviationReasons, type Scan, formatExpectedValue } from '../../shared/cluster/scan/scan.ts';
 import { padTo } from './columns.ts';
 
 const messages = {
@@ -20,15 +20,15 @@ const messages = {
 };
 
 /** Formats a scan: deviations from the benchmark with their ids and reasons, and the TLS settings of each listener. */
-export function scanText({ items, listeners }: Scan, language: Language): string {
+export function formatScan({ items, listeners }: Scan, language: Language): string {
   const msg = messages[language];
   const recommended = items.filter(({ state }) => state === 'recommended').length;
   return [
     benchmark,
     msg.counts(recommended, items.length),
-    ...differing(items).flatMap(({ id, subject, found, wanted, hosts }) => [
-      `  ${padTo(id, 7)} ${subject}: ${found} (${msg.wanted}: ${wantedWords(wanted, language)})  ${hosts.join(', ')}`,
-      ...(reasons[id] === undefined ? [] : [`          ${reasons[id][language]}`]),
+    ...groupDeviations(items).flatMap(({ id, subject, found, wanted, hosts }) => [
+      `  ${padTo(id, 7)} ${subject}: ${found} (${msg.wanted}: ${formatExpectedValue(wanted, language)})  ${hosts.join(', ')}`,
+      ...(deviationReasons[id] === undefined ? [] : [`          ${deviationReasons[id][language]}`]),
     ]),
     ...(listeners.length === 0 ? [] : [msg.listeners]),
     ...listeners.map(({ host, component, port, protocol = msg.unreachable, cipher = '', issuer = '', old: legacyProtocols }) =>

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { exampleSpec } from '../../shared/spec/example.ts';
 import { createWorkspace } from '../engine/workspace/workspace.ts';
-import { given } from './given.fixture.ts';
+import { parseTestArguments } from './arguments.fixture.ts';
 import type { Console } from './console.ts';
 import { openSession } from './session.ts';
 
@@ -34,7 +34,7 @@ test('takes the local node only from --local, never from the workspace', async (
   const intent = { schema: 'barque-intent/v1', bundle: '/media/site.barque', local: 'master-1' };
   await writeFile(join(dir, 'intent.json'), JSON.stringify(intent), { mode: 0o600 });
   const open = async (...argv: string[]) =>
-    await openSession(given('status', '-w', dir, ...argv), nonInteractiveConsole, false, signal);
+    await openSession(parseTestArguments('status', '-w', dir, ...argv), nonInteractiveConsole, false, signal);
   expect((await open()).reach.local).toBeUndefined();
   expect((await open()).deployed?.bundle).toBe('/media/site.barque');
   expect((await open('--local', 'master-2')).reach.local).toBe('master-2');

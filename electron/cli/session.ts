@@ -1,8 +1,8 @@
 import { maxTimeoutFactor, timeoutFactor } from '../../shared/model/timeout-factor.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import * as sessions from '../engine/use-cases/session.ts';
-import { type ClusterLocation, specAt, type Workspace, workspaceAt } from '../engine/use-cases/workspaces.ts';
-import { type Arguments, missing, wrongValue } from './arguments.ts';
+import { type ClusterLocation, loadSpecAt, type Workspace, openWorkspaceAt } from '../engine/use-cases/workspaces.ts';
+import { type Arguments, missingArgumentError, invalidValueError } from './arguments.ts';
 import type { Console } from './console.ts';
 import { vaultAccess } from './vault.ts';
 
@@ -25,10 +25,15 @@ const messages = {
 
 /** Opens a session from a command's options, prompting on the terminal. `create` allows a new workspace. */
 export async function openSession(args: Arguments, console: Console, create: boolean, signal: AbortSignal): Promise<Session> {
-  return sessions.openSession(sessionOptions(args, console, create, signal), signal);
+  return sessions.openSession(buildSessionOptions(args, console, create, signal), signal);
 }
 
-export function sessionOptions(args: Arguments, console: Console, create: boolean, signal: AbortSignal): sessions.SessionOptions {
+export function buildSessionOptions(
+  args: Arguments,
+  console: Console,
+  create: boolean,
+  signal: AbortSignal,
+): sessions.SessionOptions {
   const msg = messages[console.language];
   const askLogin = ({ host, text, echo }: sessions.LoginQuestion, abort: AbortSignal) =>
     (echo ? console.line : console.secret)(`${msg.loginPrompt(host, text)} `, abort);
@@ -48,15 +53,15 @@ export function sessionOptions(args: Arguments, console: Console, create: boolea
 }
 
 /** The workspace that `-w` or `-f` names. `create` allows a new one. */
-export const givenWorkspace = async (args: Arguments, create = false): Promise<Workspace> =>
-  workspaceAt(parseLocation(args), create);
+export const loadWorkspaceFromArgs = async (args: Arguments, create = false): Promise<Workspace> =>
+  openWorkspaceAt(parseLocation(args), create);
 
 /** The spec that `-f` or `-w` names. */
-export const givenSpec = async (args: Arguments): Promise<ClusterSpec> => specAt(parseLocation(args));
+export const loadSpecFromArgs = async (args: Arguments): Promise<ClusterSpec> => loadSpecAt(parseLocation(args));
 
 function parseLocation({ file, workspace: dir }: Arguments): ClusterLocation {
   if (file !== undefined) return { file, dir };
-  if (dir === undefined) throw missing('-f SPEC or -w DIR', '-f 配置 或 -w 目录');
+  if (dir === undefined) throw missingArgumentError('-f SPEC or -w DIR', '-f 配置 或 -w 目录');
   return { dir };
 }
 
@@ -64,7 +69,7 @@ function parseTimeoutFactor(text = '1'): number {
   const { data } = timeoutFactor.safeParse(Number(text));
   if (data !== undefined) return data;
   const expected = { en: `a whole number from 1 to ${maxTimeoutFactor}`, zh: `1 到 ${maxTimeoutFactor} 的整数` };
-  throw wrongValue(`--timeout-factor ${text}`, expected);
+  throw invalidValueError(`--timeout-factor ${text}`, expected);
 }
 
 async function confirmHostKey(

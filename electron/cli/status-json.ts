@@ -9,7 +9,7 @@ import {
 } from '../../shared/cluster/status.ts';
 import { healthFinding, healthReport } from '../../shared/cluster/health-report.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { findingText } from '../../shared/health/problems/words.ts';
+import { findingText } from '../../shared/health/problems/labels.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 
 const health = {
@@ -36,7 +36,7 @@ export const statusLine = clusterStatus.extend({
   warnings: z.array(problem).describe('alarms of etcd, and members that are close to their quota'),
 });
 
-export function statusLineOf(
+export function buildStatusLine(
   { health: report, ...status }: ClusterStatus,
   language: Language = 'en',
 ): z.infer<typeof statusLine> {

@@ -1,13 +1,19 @@
 import { expect, it } from 'vitest';
 import type { HealthReport } from '../../shared/cluster/health-report.ts';
-import { statusIn } from '../../shared/cluster/status.ts';
+import { buildClusterStatus } from '../../shared/cluster/status.ts';
 import { problem } from '../../shared/problems/problem.ts';
-import { observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { clusterUid, specOf } from '../../test/fixtures/site.ts';
-import { statusMetrics } from './status-metrics.ts';
+import { buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { clusterUid, buildTestSpec } from '../../test/fixtures/site.ts';
+import { formatStatusMetrics } from './status-metrics.ts';
 
-const spec = specOf();
-const observation = { record: recordFor(spec), observed: observedOf(spec), vipHolders: ['m1'], problems: [], mounts: new Map() };
+const spec = buildTestSpec();
+const observation = {
+  record: buildTestRecord(spec),
+  observed: buildObservedHosts(spec),
+  vipHolders: ['m1'],
+  problems: [],
+  mounts: new Map(),
+};
 const lostFileFinding = (path: string) =>
   ({
     question: 'reboot',
@@ -25,10 +31,10 @@ const health: HealthReport = {
     { host: 'm2', survives: 'unknown', lacks: [] },
   ],
 };
-const status = { ...statusIn(spec, clusterUid, { ...observation, backups: [], skipped: [] }), health };
+const status = { ...buildClusterStatus(spec, clusterUid, { ...observation, backups: [], skipped: [] }), health };
 
 it('emits each series once, with NaN for unknown values', () => {
-  const samples = statusMetrics('prod', status).match(/^barque_.*/gm) ?? [];
+  const samples = formatStatusMetrics('prod', status).match(/^barque_.*/gm) ?? [];
   expect(samples).toEqual(
     expect.arrayContaining([
       'barque_cluster_healthy{cluster="prod"} 0',
@@ -42,5 +48,5 @@ it('emits each series once, with NaN for unknown values', () => {
 });
 
 it('escapes label values', () => {
-  expect(statusMetrics('a"} 1\n\\', status)).toContain('barque_cluster_healthy{cluster="a\\"} 1\\n\\\\"} 0\n');
+  expect(formatStatusMetrics('a"} 1\n\\', status)).toContain('barque_cluster_healthy{cluster="a\\"} 1\\n\\\\"} 0\n');
 });

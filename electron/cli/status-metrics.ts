@@ -1,5 +1,5 @@
 import { type Answer, healthFinding } from '../../shared/cluster/health-report.ts';
-import { backedUpIn, type ClusterStatus, isHealthy } from '../../shared/cluster/status.ts';
+import { latestBackupTime, type ClusterStatus, isHealthy } from '../../shared/cluster/status.ts';
 
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
@@ -8,7 +8,7 @@ const values: Readonly<Record<Answer, number>> = { yes: 1, no: 0, unknown: NaN }
 const escapeLabel = (text: string): string => text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
 
 /** Formats the status in Prometheus' text format. Unobserved values are NaN, which satisfies no comparison. */
-export function statusMetrics(cluster: string, status: ClusterStatus): string {
+export function formatStatusMetrics(cluster: string, status: ClusterStatus): string {
   const { at, health, expires, scheduled, etcd } = status;
   const gauge = (name: string, help: string, samples: readonly Sample[]): string[] => [
     `# HELP barque_${name} ${help}`,
@@ -26,7 +26,7 @@ export function statusMetrics(cluster: string, status: ClusterStatus): string {
     const key = JSON.stringify(labels);
     counts.set(key, [labels, (counts.get(key)?.[1] ?? 0) + 1]);
   }
-  const lastBackupAt = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
   const members = etcd.filter((member) => 'version' in member);
   return [
     ...gauge('status_timestamp_seconds', 'When the cluster was checked.', [[{}, at / 1000]]),

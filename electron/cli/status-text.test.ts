@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
+import { emptyHost, buildEtcdMember, buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
 import { lvsSpec, runningDirector } from '../../test/fixtures/directors.ts';
-import { checkedStatus } from '../../test/fixtures/health.ts';
-import { specOf } from '../../test/fixtures/site.ts';
-import { statusText } from './status-text.ts';
+import { buildStatusWithHealth } from '../../test/fixtures/health.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { formatStatus } from './status-text.ts';
 
-const spec = specOf();
+const spec = buildTestSpec();
 const masters = ['m1', 'm2', 'm3'];
-const renderStatus = (change: Parameters<typeof observedOf>[1], vipHolders = ['m1']) => {
-  const observed = observedOf(spec, change);
+const renderStatus = (change: Parameters<typeof buildObservedHosts>[1], vipHolders = ['m1']) => {
+  const observed = buildObservedHosts(spec, change);
   const observation = {
-    record: recordFor(spec),
+    record: buildTestRecord(spec),
     observed,
     vipHolders,
     problems: [],
@@ -18,7 +18,7 @@ const renderStatus = (change: Parameters<typeof observedOf>[1], vipHolders = ['m
     backups: [],
     skipped: ['helm/m2'],
   };
-  return statusText(checkedStatus(spec, observation), 'en').replace(/ {2,}/g, '  ');
+  return formatStatus(buildStatusWithHealth(spec, observation), 'en').replace(/ {2,}/g, '  ');
 };
 
 test('shows the state of the cluster, and the skipped steps of its deployment', () => {
@@ -36,8 +36,8 @@ test('shows the state of the cluster, and the skipped steps of its deployment', 
 
 test('shows an unreachable host as unknown, and distinguishes rejected credentials from no response', () => {
   const text = renderStatus({
-    m1: { api: { kind: 'refuses', said: 'x509' }, etcd: { ...memberOf('m1', masters), hasLeader: false } },
-    m2: { ...bare, reached: false },
+    m1: { api: { kind: 'refuses', said: 'x509' }, etcd: { ...buildEtcdMember('m1', masters), hasLeader: false } },
+    m2: { ...emptyHost, reached: false },
     w1: { mark: undefined, signs: [] },
   });
   expect(text).toMatch(/^ {2}UNKNOWN {2}m2: The host is unreachable over SSH/m);
@@ -56,7 +56,7 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
   const sizes = { dbSize: 2 ** 31, dbSizeInUse: 2 ** 29, quota: 2 ** 31 };
   const text = renderStatus(
     Object.fromEntries(
-      masters.map((host) => [host, { etcd: { ...memberOf(host, masters), ...sizes, alarms: ['NOSPACE' as const] } }]),
+      masters.map((host) => [host, { etcd: { ...buildEtcdMember(host, masters), ...sizes, alarms: ['NOSPACE' as const] } }]),
     ),
   );
   for (const line of ['etcd is full (NOSPACE)', 'm2  ALARM NOSPACE  3.6.5', 'm2  2 GiB of 2 GiB (100 %)  512 MiB in use'])
@@ -65,16 +65,16 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
 
 test('shows how many masters may still fail, counting an unreachable one as failed', () => {
   expect(renderStatus({})).toContain('survives the loss of 1 master.');
-  expect(renderStatus({ m2: { ...bare, reached: false } })).toContain('No further master may fail');
+  expect(renderStatus({ m2: { ...emptyHost, reached: false } })).toContain('No further master may fail');
 });
 
 test("lists the endpoint's own hosts with the endpoint's labels", () => {
   const withLvs = lvsSpec(3, 4);
-  const status = checkedStatus(withLvs, {
-    ...{ record: recordFor(withLvs), observed: observedOf(withLvs), endpointHosts: [runningDirector(3, [11, 13])] },
+  const status = buildStatusWithHealth(withLvs, {
+    ...{ record: buildTestRecord(withLvs), observed: buildObservedHosts(withLvs), endpointHosts: [runningDirector(3, [11, 13])] },
     ...{ vipHolders: ['lvs-10-0-0-3'], problems: [], mounts: new Map(), backups: [], skipped: [] },
   });
-  expect(statusText(status, 'en').replace(/ {2,}/g, '  ')).toContain(
+  expect(formatStatus(status, 'en').replace(/ {2,}/g, '  ')).toContain(
     'LVS directors\n  lvs-10-0-0-3  forwards to m1, m3\n  lvs-10-0-0-4  unknown: host unreachable\n',
   );
 });

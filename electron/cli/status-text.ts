@@ -1,20 +1,20 @@
 import {
   alarmsOf,
-  backedUpIn,
+  latestBackupTime,
   type ClusterStatus,
-  endpointHostsIn,
+  endpointHostStatuses,
   type HostStatus,
-  meaningOf,
+  deriveDisplayState,
   type MemberStatus,
-  supportOf,
+  findUpstreamSupport,
   toleratedFailures,
 } from '../../shared/cluster/status.ts';
-import { answerLines, findingLines } from './health-text.ts';
-import { stateWords, toleranceWords } from '../../shared/cluster/problems/words.ts';
+import { formatHealthAnswers, formatFindings } from './health-text.ts';
+import { clusterStateLabels, formatFailureTolerance } from '../../shared/cluster/problems/labels.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { titleIn } from '../../shared/operations/run/skipping.ts';
+import { stepTitleFromId } from '../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../shared/operations/step-kinds.ts';
-import { binarySizeText, sizeText } from '../../shared/model/text/size.ts';
+import { formatBinarySize, formatSize } from '../../shared/model/text/size.ts';
 import { padTo } from './columns.ts';
 import { declarationOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
@@ -121,13 +121,13 @@ const messages = {
 };
 
 /** Formats the status of a cluster; faults are in capitals. */
-export function statusText(status: ClusterStatus, language: Language): string {
+export function formatStatus(status: ClusterStatus, language: Language): string {
   const { at, state, health, hosts, nodes, etcd, apiServers, vip, skipped, scheduled, etcdDisks, expires } = status;
-  const lastBackupAt = backedUpIn(status);
+  const lastBackupAt = latestBackupTime(status);
   const msg = messages[language];
-  const stateKey = meaningOf(status);
+  const stateKey = deriveDisplayState(status);
   const tolerated = toleratedFailures(status);
-  const support = supportOf(status);
+  const support = findUpstreamSupport(status);
   const row = (...cells: string[]) =>
     `  ${cells
       .map((cell) => padTo(cell, 26))
@@ -145,19 +145,19 @@ export function statusText(status: ClusterStatus, language: Language): string {
   const databases = etcd.flatMap((member) => {
     if (!('version' in member)) return [];
     const { host, dbSize, dbSizeInUse, quota } = member;
-    const size = binarySizeText(dbSize);
+    const size = formatBinarySize(dbSize);
     const usage =
-      quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, binarySizeText(quota), Math.floor((100 * dbSize) / quota));
-    return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(binarySizeText(dbSizeInUse)))];
+      quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, formatBinarySize(quota), Math.floor((100 * dbSize) / quota));
+    return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse)))];
   });
   const details = 'said' in state ? state.said : [];
   const formatDisk = ({ usage }: HostStatus): string =>
     usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
   return [
     msg.state,
-    row(stateWords[language][stateKey] ?? stateKey, msg.checkedAt(new Date(at).toISOString())),
+    row(clusterStateLabels[language][stateKey] ?? stateKey, msg.checkedAt(new Date(at).toISOString())),
     ...details.map((line) => `    ${line}`),
-    ...(health ? answerLines(health, language) : []),
+    ...(health ? formatHealthAnswers(health, language) : []),
     msg.hosts,
     ...hosts.map((h) =>
       row(h.name, h.address, h.reached ? msg.reachable : msg.unreachable, msg.belongs[h.belongs], formatDisk(h)),
@@ -172,24 +172,24 @@ export function statusText(status: ClusterStatus, language: Language): string {
     msg.apiServers,
     ...apiServers.map((api) => row(api.host, msg.apis[api.state])),
     ...(vip === undefined ? [] : [msg.vip, row(vip.address, vip.holders.join(', ') || msg.noHolder)]),
-    ...endpointHostsIn(status).flatMap((one, index) => {
+    ...endpointHostStatuses(status).flatMap((one, index) => {
       const { plural, status: describeHost } = declarationOfHost(one.host).words;
       return [...(index === 0 ? [plural[language]] : []), row(one.host, describeHost(one)[language])];
     }),
     ...(lastBackupAt === undefined ? [] : [msg.backup, row(...backupTimeCells(lastBackupAt))]),
     ...(scheduled === undefined ? [] : [msg.scheduled, ...scheduledRows(scheduled)]),
-    ...(tolerated === undefined ? [] : [msg.quorum, row(toleranceWords(tolerated, language))]),
+    ...(tolerated === undefined ? [] : [msg.quorum, row(formatFailureTolerance(tolerated, language))]),
     ...(etcdDisks.length === 0 ? [] : [msg.disks]),
-    ...etcdDisks.map(({ host, free, size }) => row(host, msg.free(sizeText(free), sizeText(size)))),
+    ...etcdDisks.map(({ host, free, size }) => row(host, msg.free(formatSize(free), formatSize(size)))),
     ...(expires === undefined ? [] : [msg.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),
     ...(support === undefined
       ? []
       : [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]),
     ...(skipped.length === 0
       ? []
-      : [msg.skipped, ...skipped.map((step) => `  ${step}  ${skipCost(titleIn(step), language) ?? ''}`)]),
+      : [msg.skipped, ...skipped.map((step) => `  ${step}  ${skipCost(stepTitleFromId(step), language) ?? ''}`)]),
     // last, so that they stay on the screen
-    ...(health ? findingLines(health, language) : []),
+    ...(health ? formatFindings(health, language) : []),
     '',
   ].join('\n');
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { UsageError } from './arguments.ts';
-import { untilOf } from './until.ts';
+import { parseUntil } from './until.ts';
 
 test('resolves a time to today if it is still ahead, otherwise to tomorrow', () => {
   const evening = new Date(2026, 11, 31, 22, 0);
-  expect(untilOf('23:30', evening)).toEqual(new Date(2026, 11, 31, 23, 30));
-  expect(untilOf('2:00', evening)).toEqual(new Date(2027, 0, 1, 2, 0));
+  expect(parseUntil('23:30', evening)).toEqual(new Date(2026, 11, 31, 23, 30));
+  expect(parseUntil('2:00', evening)).toEqual(new Date(2027, 0, 1, 2, 0));
 });
 
 test.each(['', '2', '24:00', '02:60', '2am'])('rejects %j', (time) => {
-  expect(() => untilOf(time)).toThrow(UsageError);
+  expect(() => parseUntil(time)).toThrow(UsageError);
 });

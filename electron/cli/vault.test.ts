@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { openVault } from '../engine/use-cases/vault.ts';
 import { createWorkspace, type Workspace } from '../engine/workspace/workspace.ts';
-import { given } from './given.fixture.ts';
+import { parseTestArguments } from './arguments.fixture.ts';
 import type { Console } from './console.ts';
 import { vaultAccess } from './vault.ts';
 
@@ -38,7 +38,7 @@ async function openWithInput(typed: readonly string[], ...options: string[]) {
     line: () => Promise.reject(new Error('asked for a line')),
     lines: () => Promise.reject(new Error('asked for lines')),
   };
-  const access = vaultAccess(given('status', '-w', workspace.dir, ...options), console, signal);
+  const access = vaultAccess(parseTestArguments('status', '-w', workspace.dir, ...options), console, signal);
   const result = await openVault(workspace, access, signal).then(
     () => workspace.vault.state(),
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].code : String(error)),

@@ -30,13 +30,13 @@ export function vaultAccess(args: Arguments, console: Console, signal: AbortSign
   return {
     passphrase: args.passphrase === undefined ? undefined : { file: args.passphrase },
     askPassphrase: console.interactive ? askPassphrase : undefined,
-    askNewPassphrase: args.yes ? undefined : (cluster) => askNew(msg.choose(cluster), console, signal),
+    askNewPassphrase: args.yes ? undefined : (cluster) => promptNewPassphrase(msg.choose(cluster), console, signal),
     onWarning: (problem) => console.warnings([{ check: 'vault', ...warning(problem) }]),
   };
 }
 
 /** Asks twice for a new passphrase; undefined if there is no terminal or the answer is empty. */
-export async function askNew(question: string, console: Console, signal: AbortSignal): Promise<string | undefined> {
+export async function promptNewPassphrase(question: string, console: Console, signal: AbortSignal): Promise<string | undefined> {
   if (!console.interactive) return undefined;
   const msg = messages[console.language];
   for (;;) {

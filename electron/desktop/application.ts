@@ -3,19 +3,19 @@ import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
 import type { Settings } from '../../shared/contract/application.ts';
 import { rendererFiles } from '../engine/api/renderer-files.ts';
-import { foldersOf } from '../engine/api/folders.ts';
+import { resolveFolders } from '../engine/api/folders.ts';
 import { programFolder } from '../runtime/program-files.ts';
 import { EngineProcess } from './engine-process.ts';
-import { confine } from './face-protocol.ts';
+import { restrictSession } from './ui-protocol.ts';
 import { setApplicationMenu } from './menu.ts';
-import { hashFor, bundleIn } from './opened-file.ts';
+import { bundleRouteHash, findBundleArgument } from './opened-file.ts';
 import { page } from './scheme.ts';
-import { keepingAwake } from './wake.ts';
-import { confineContents, connectRenderers, openWindow } from './window.ts';
-import { language, words } from './words.ts';
+import { createSuspendBlocker } from './wake.ts';
+import { restrictNavigation, connectRenderers, openWindow } from './window.ts';
+import { systemLanguage, desktopMessages } from './messages.ts';
 
 const moduleDir = import.meta.dirname;
-const { config } = foldersOf(process.env);
+const { config } = resolveFolders(process.env);
 app.setPath('userData', join(config, 'window'));
 
 /** Reads the settings that the engine process writes. The reader is loaded lazily, because it would delay the window. */
@@ -25,7 +25,7 @@ async function readSettings(): Promise<Settings> {
 }
 
 /** The bundle that the application was opened with, until a window shows it. */
-let pendingBundle = bundleIn(process.argv.slice(1), process.cwd());
+let pendingBundle = findBundleArgument(process.argv.slice(1), process.cwd());
 let show = (): void => undefined;
 const openWith = (file: string | undefined) => {
   pendingBundle = file;
@@ -41,11 +41,11 @@ if (app.requestSingleInstanceLock()) void app.whenReady().then(run);
 else app.quit();
 
 async function run(): Promise<void> {
-  confine(session.defaultSession, rendererFiles(programFolder('../face', import.meta.url)));
-  confineContents();
+  restrictSession(session.defaultSession, rendererFiles(programFolder('../face', import.meta.url)));
+  restrictNavigation();
   setApplicationMenu();
 
-  const setBusy = keepingAwake(powerSaveBlocker);
+  const setBusy = createSuspendBlocker(powerSaveBlocker);
   const engine = new EngineProcess(
     join(moduleDir, 'engine.mjs'),
     (busy) => {
@@ -76,7 +76,7 @@ async function run(): Promise<void> {
     await load(window);
   };
   const load = async (window: BrowserWindow) => {
-    const address = page + hashFor(pendingBundle);
+    const address = page + bundleRouteHash(pendingBundle);
     pendingBundle = undefined;
     await window.loadURL(address);
   };
@@ -93,8 +93,8 @@ async function run(): Promise<void> {
   const confirmClose = async (window: BrowserWindow | undefined) => {
     if (isDialogOpen) return;
     isDialogOpen = true;
-    const { language: preferred = language() } = await readSettings().catch((): Settings => ({}));
-    const msg = words[preferred];
+    const { language: preferred = systemLanguage() } = await readSettings().catch((): Settings => ({}));
+    const msg = desktopMessages[preferred];
     const question: MessageBoxOptions = {
       type: 'question',
       message: msg.running,
@@ -113,7 +113,7 @@ async function run(): Promise<void> {
     isQuitting = true;
     void engine.close().finally(() => app.exit(0));
   };
-  app.on('second-instance', (_event, argv, folder) => openWith(bundleIn(argv.slice(1), folder)));
+  app.on('second-instance', (_event, argv, folder) => openWith(findBundleArgument(argv.slice(1), folder)));
   app.on('activate', () => show());
   app.on('window-all-closed', () => {
     if (!engine.busy) app.quit();

@@ -1,4 +1,4 @@
 /** The IPC message with which the page requests a channel to the engine. */
-export const engineWanted = 'engine-wanted';
+export const engineRequest = 'engine-wanted';
 /** The reply, which carries the channel's port. */
 export const engineChannel = 'engine';

@@ -3,7 +3,7 @@ import type { MessagePortMain } from 'electron';
 import manifest from '../../package.json' with { type: 'json' };
 import type { Port } from '../../shared/contract/wire.ts';
 import { openEngine } from '../engine/api/engine.ts';
-import { foldersOf } from '../engine/api/folders.ts';
+import { resolveFolders } from '../engine/api/folders.ts';
 import { serve } from '../engine/api/serve.ts';
 import { letHeapGrow } from '../runtime/heap.ts';
 import { type FromEngineProcess, toEngine } from './engine-messages.ts';
@@ -13,11 +13,11 @@ letHeapGrow();
 const send = (message: FromEngineProcess) => process.parentPort.postMessage(message);
 let protector: SystemProtector | undefined;
 const engine = openEngine({
-  ...foldersOf(process.env),
+  ...resolveFolders(process.env),
   host: 'desktop',
   version: manifest.version,
   systemProtector: () => protector,
-  onAsked: () => send({ type: 'asked' }),
+  onQuestion: () => send({ type: 'asked' }),
 });
 engine.onBusy((busy) => send({ type: 'busy', busy }));
 
@@ -31,7 +31,7 @@ process.parentPort.on('message', ({ data, ports: [port] }) => {
       protector = message.name === undefined ? undefined : new SystemProtector(message.name, send);
       break;
     case 'kept':
-      protector?.answered(message);
+      protector?.handleReply(message);
       break;
     case 'close':
       void engine.close().finally(() => process.exit(0));

@@ -1,6 +1,6 @@
 import { type MessagePortMain, utilityProcess, type UtilityProcess } from 'electron';
 import { fromEngineProcess, type ToEngine } from './engine-messages.ts';
-import { keep, systemKeeper } from './system-keeper.ts';
+import { callKeyring, detectKeyring } from './keyring.ts';
 
 /** Runs the engine in its own process, and restarts it for the next page if it has exited. */
 export class EngineProcess {
@@ -49,9 +49,9 @@ export class EngineProcess {
       const received = fromEngineProcess.parse(message);
       if (received.type === 'busy') this.#setBusy(received.busy);
       else if (received.type === 'asked') this.#onPrompt();
-      else void keep(received.how, received.bytes).then((bytes) => send({ type: 'kept', id: received.id, bytes }));
+      else void callKeyring(received.how, received.bytes).then((bytes) => send({ type: 'kept', id: received.id, bytes }));
     });
-    void systemKeeper().then((name) => send({ type: 'keeper', name }));
+    void detectKeyring().then((name) => send({ type: 'keeper', name }));
     child.once('exit', () => {
       this.#process = undefined;
       this.#setBusy(false);

@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, 
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { languageOf } from '../cli/language.ts';
+import { detectLanguage } from '../cli/language.ts';
 
 const messages = {
   en: {
@@ -20,7 +20,7 @@ const messages = {
     noElectron: `未安装 Electron，或无法下载其运行时。安装它（npm install -g electron@45）需要 Node.js 22.12 或更高版本，当前为 ${process.versions.node}。`,
     web: '请在本机的浏览器中使用 Barque。',
   },
-}[languageOf(undefined, process.env)];
+}[detectLanguage(undefined, process.env)];
 
 const { env, platform } = process;
 const cliArgs = process.argv.slice(2);

@@ -1,9 +1,9 @@
 import { app, Menu, type MenuItemConstructorOptions } from 'electron';
-import { language, words } from './words.ts';
+import { systemLanguage, desktopMessages } from './messages.ts';
 
 /** The application's menu, with only the usual entries of the operating system. */
 export function setApplicationMenu(): void {
-  const msg = words[language()];
+  const msg = desktopMessages[systemLanguage()];
   const first: MenuItemConstructorOptions[] = process.platform === 'darwin' ? [{ role: 'appMenu' }] : [];
   const template: MenuItemConstructorOptions[] = [
     ...first,

@@ -8,7 +8,7 @@ function fakeKeyring() {
   const protector = new SystemProtector('keychain', (message) => requests.push(fromEngineProcess.parse(message)));
   const answer = (bytes?: (input: string) => string) => {
     for (const message of requests.splice(0).reverse())
-      if (message.type === 'keep') protector.answered({ type: 'kept', id: message.id, bytes: bytes?.(message.bytes) });
+      if (message.type === 'keep') protector.handleReply({ type: 'kept', id: message.id, bytes: bytes?.(message.bytes) });
   };
   return { protector, answer };
 }

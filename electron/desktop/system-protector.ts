@@ -23,7 +23,7 @@ export class SystemProtector implements KeyProtector {
     return Buffer.from(await this.#request('recover', encrypted), 'base64');
   }
 
-  answered({ id, bytes }: KeyringReply): void {
+  handleReply({ id, bytes }: KeyringReply): void {
     this.#pending.get(id)?.(bytes);
     this.#pending.delete(id);
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keepingAwake } from './wake.ts';
+import { createSuspendBlocker } from './wake.ts';
 
 /** A blocker that records its active blocks. */
 function fakeBlocker() {
@@ -18,7 +18,7 @@ function fakeBlocker() {
 describe('the suspend blocker', () => {
   it('holds a single block during a run and releases it afterwards', () => {
     const power = fakeBlocker();
-    const setBusy = keepingAwake(power);
+    const setBusy = createSuspendBlocker(power);
     expect(power.active.size).toBe(0);
     setBusy(true);
     setBusy(true);
@@ -29,7 +29,7 @@ describe('the suspend blocker', () => {
 
   it("blocks again for each run, even if a block's id is 0", () => {
     const power = fakeBlocker();
-    const setBusy = keepingAwake(power);
+    const setBusy = createSuspendBlocker(power);
     for (const round of [0, 1]) {
       setBusy(true);
       expect([...power.active]).toEqual([round]);

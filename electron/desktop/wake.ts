@@ -5,7 +5,7 @@ export interface Blocker {
 }
 
 /** Keeps the computer awake while something is running. */
-export function keepingAwake(blocker: Blocker): (busy: boolean) => void {
+export function createSuspendBlocker(blocker: Blocker): (busy: boolean) => void {
   let blockId: number | undefined;
   return (busy) => {
     if (busy) blockId ??= blocker.start('prevent-app-suspension');

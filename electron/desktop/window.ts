@@ -1,5 +1,5 @@
 import { app, BrowserWindow, ipcMain, type IpcMainEvent, MessageChannelMain } from 'electron';
-import { engineChannel, engineWanted } from './channels.ts';
+import { engineChannel, engineRequest } from './channels.ts';
 import type { EngineProcess } from './engine-process.ts';
 import { page } from './scheme.ts';
 
@@ -34,7 +34,7 @@ export function openWindow(preload: string): BrowserWindow {
 }
 
 /** The window only ever shows its own page: no navigation, no new windows, no embedded pages. The page may reload itself. */
-export function confineContents(): void {
+export function restrictNavigation(): void {
   app.on('web-contents-created', (_event, contents) => {
     contents.on('will-navigate', (event) => {
       if (event.url.split('#')[0] !== page) event.preventDefault();
@@ -51,7 +51,7 @@ const isFromRenderer = ({ sender, senderFrame }: IpcMainEvent): boolean =>
 
 /** Connects the page to the engine, again after each reload. */
 export function connectRenderers(engine: EngineProcess): void {
-  ipcMain.on(engineWanted, (event) => {
+  ipcMain.on(engineRequest, (event) => {
     if (!isFromRenderer(event)) return;
     const { port1, port2 } = new MessageChannelMain();
     engine.connect(port1);

@@ -1,13 +1,13 @@
 // The only connection between the page and the application: it gives the page one end of a channel to the engine, and nothing
 // else.
 import { contextBridge, ipcRenderer } from 'electron';
-import { engineWanted, engineChannel } from '../desktop/channels.ts';
+import { engineRequest, engineChannel } from '../desktop/channels.ts';
 
 // its presence tells the page that it runs in the desktop application
 contextBridge.exposeInMainWorld('barque', {});
 
 window.addEventListener('message', ({ source, data }) => {
-  if (source === window && data === 'barque-engine-wanted') ipcRenderer.send(engineWanted);
+  if (source === window && data === 'barque-engine-wanted') ipcRenderer.send(engineRequest);
 });
 ipcRenderer.on(engineChannel, ({ ports }) => {
   window.postMessage('barque-engine', window.location.origin, ports);

@@ -22,7 +22,7 @@ export const programFile: ProgramFiles['file'] = (path, module) => files.file(pa
 export const programFolder: ProgramFiles['folder'] = (path, module) => files.folder(path, module);
 
 /** Switches to the files embedded in the single executable. Their names are paths relative to the bundled program. */
-export function useFilesWithin(names: readonly string[], read: (name: string) => Buffer): void {
+export function useEmbeddedFiles(names: readonly string[], read: (name: string) => Buffer): void {
   files = {
     file: read,
     folder: (path) => {

@@ -10,19 +10,20 @@ export interface Guard {
    * Whether a request was meant for this server, and came from one of its pages or from no page. A foreign name that resolves to
    * this address (DNS rebinding) has a different Host; a foreign page has a different Origin.
    */
-  readonly mayAsk: (request: IncomingMessage) => boolean;
+  readonly allowsRequest: (request: IncomingMessage) => boolean;
   /** Whether a WebSocket may be opened: only by a page of this server that has the token. */
-  readonly mayConnect: (request: IncomingMessage) => boolean;
+  readonly allowsWebSocket: (request: IncomingMessage) => boolean;
 }
 
 /** @param name the host name in the URL that carries the token */
-export function guardOf(name: string, port: number, token: string): Guard {
+export function createGuard(name: string, port: number, token: string): Guard {
   const hosts = [name, '127.0.0.1', 'localhost'].map((host) => `${host}:${port}`);
   const origins = hosts.map((host) => `http://${host}`);
   const isOwnHost = ({ headers }: IncomingMessage) => hosts.includes(headers.host ?? '');
   return {
-    mayAsk: (request) => isOwnHost(request) && (request.headers.origin === undefined || origins.includes(request.headers.origin)),
-    mayConnect: (request) => {
+    allowsRequest: (request) =>
+      isOwnHost(request) && (request.headers.origin === undefined || origins.includes(request.headers.origin)),
+    allowsWebSocket: (request) => {
       const { origin, host = '', 'sec-websocket-protocol': offered = '' } = request.headers;
       const [first, second = '', ...more] = offered.split(',').map((word) => word.trim());
       return (

@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openEngine } from '../engine/api/engine.ts';
-import { foldersOf } from '../engine/api/folders.ts';
+import { resolveFolders } from '../engine/api/folders.ts';
 import { makeDirectory, writeDurably } from '../engine/util/durable-file.ts';
 import { serveWeb, type WebOptions } from './server.ts';
 
@@ -50,7 +50,7 @@ export interface WebApplication {
 
 /** Starts an engine and serves its UI. @throws the error of listening on the port */
 export async function launchWeb({ version, ...options }: WebOptions & { readonly version: string }): Promise<WebApplication> {
-  const folders = foldersOf(process.env);
+  const folders = resolveFolders(process.env);
   const engine = openEngine({ ...folders, host: 'web', version });
   const host = await serveWeb(engine.api, options).catch(async (error: unknown) => {
     await engine.close();

@@ -5,12 +5,12 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
 import { jsonPort } from '../../shared/contract/json-port.ts';
 import { serve } from '../engine/api/serve.ts';
-import { contentPolicy, rendererFiles, type Served } from '../engine/api/renderer-files.ts';
-import { type Guard, guardOf, subprotocol } from './guard.ts';
+import { contentPolicy, rendererFiles, type ServedFile } from '../engine/api/renderer-files.ts';
+import { type Guard, createGuard, subprotocol } from './guard.ts';
 
 export interface WebOptions {
   /** The files of the built UI, by their names. */
-  readonly face: ReadonlyMap<string, Buffer>;
+  readonly uiFiles: ReadonlyMap<string, Buffer>;
   /** 0 chooses any free port. */
   readonly port: number;
 }
@@ -32,7 +32,7 @@ const pingIntervalMs = 30_000;
 
 /** Serves the UI on 127.0.0.1 only, and connects it to the engine for whoever has the token. */
 export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions): Promise<WebHost> {
-  const files = rendererFiles(options.face);
+  const files = rendererFiles(options.uiFiles);
   const token = randomBytes(32).toString('base64url');
   const server = createServer({ maxHeaderSize: 16 * 1024 });
   await new Promise<void>((resolve, reject) => {
@@ -42,7 +42,7 @@ export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions)
   // A previous user of a fixed port may have left a service worker on its origin, which would receive the token. So use a random
   // name: browsers resolve every name under .localhost to loopback.
   const name = options.port === 0 ? '127.0.0.1' : `barque-${randomBytes(8).toString('hex')}.localhost`;
-  const guard = guardOf(name, port, token);
+  const guard = createGuard(name, port, token);
   const sockets = new WebSocketServer({
     noServer: true,
     maxPayload: maxMessageBytes,
@@ -53,7 +53,7 @@ export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions)
   server.on('upgrade', (request, socket, head) => {
     // the HTTP server no longer handles this socket's errors, and an unhandled one would crash the process
     socket.on('error', () => socket.destroy());
-    if (request.url !== '/engine' || !guard.mayConnect(request) || sockets.clients.size >= maxConnections) {
+    if (request.url !== '/engine' || !guard.allowsWebSocket(request) || sockets.clients.size >= maxConnections) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
       // the peer's close is only noticed while the socket is read
       socket.resume();
@@ -98,12 +98,12 @@ const adaptWebSocket = (socket: WebSocket) =>
 function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
-  files: ReadonlyMap<string, Served>,
+  files: ReadonlyMap<string, ServedFile>,
   guard: Guard,
   port: number,
 ): void {
   const end = (status: number) => void response.writeHead(status, { Connection: 'close' }).end();
-  if (!guard.mayAsk(request)) {
+  if (!guard.allowsRequest(request)) {
     end(403);
     return;
   }
@@ -120,7 +120,7 @@ function handleRequest(
     ...securityHeaders(port),
     'Content-Type': file.type,
     'Content-Length': file.content.length,
-    'Cache-Control': file.lasting ? 'private, max-age=31536000, immutable' : 'no-store',
+    'Cache-Control': file.isImmutable ? 'private, max-age=31536000, immutable' : 'no-store',
   });
   response.end(request.method === 'HEAD' ? undefined : file.content);
 }

@@ -8,7 +8,7 @@ export interface Connection {
 }
 
 /** Wraps a port to track whether it has closed. */
-export function watched(port: Port): { readonly port: Port; readonly connection: Connection } {
+export function trackConnection(port: Port): { readonly port: Port; readonly connection: Connection } {
   const listeners = new Set<() => void>();
   let lost = false;
   return {
@@ -34,7 +34,7 @@ export function watched(port: Port): { readonly port: Port; readonly connection:
 /** The default is for an in-page engine, as in tests, which never disconnects. */
 export const ConnectionContext = createContext<Connection>({ isLost: () => false, subscribe: () => () => undefined });
 
-export function useIsLost(): boolean {
+export function useIsDisconnected(): boolean {
   const { isLost, subscribe } = useContext(ConnectionContext);
   return useSyncExternalStore(subscribe, isLost);
 }

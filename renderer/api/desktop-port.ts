@@ -4,7 +4,7 @@ import type { Port } from '../../shared/contract/wire.ts';
  * Connects to the desktop application's engine. After each load, the preload script sends this page one end of a MessageChannel.
  * Returns undefined outside the desktop application.
  */
-export async function desktopPort(): Promise<Port | undefined> {
+export async function openDesktopPort(): Promise<Port | undefined> {
   if (!('barque' in window)) return undefined;
   const channel = await new Promise<MessagePort>((resolve) => {
     const handleMessage = ({ source, data, ports: [port] }: MessageEvent) => {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { useEngine, type Engine } from './engine.tsx';
-import { problemsOf } from './problems-of.ts';
+import { toProblems } from './to-problems.ts';
 
 export interface Action<A extends readonly unknown[]> {
   /** Starts the action; ignored while it is running. */
@@ -40,7 +40,7 @@ export function useAction<A extends readonly unknown[]>(
     };
     action(engine, controller.signal, ...args).then(
       () => finish([]),
-      (error: unknown) => finish(problemsOf(error)),
+      (error: unknown) => finish(toProblems(error)),
     );
   };
   return { run, ...state };

@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useEngine, type Engine } from './engine.tsx';
-import { problemsOf, type Problems } from './problems-of.ts';
+import { toProblems, type Problems } from './to-problems.ts';
 
 /** The state of a request to the engine. */
-export type Asked<T> =
+export type QueryState<T> =
   | { readonly state: 'loading' }
   | { readonly state: 'failed'; readonly problems: Problems }
   | { readonly state: 'answered'; readonly answer: T };
@@ -15,9 +15,12 @@ export type Asked<T> =
 export function useCall<T>(
   key: string,
   request: (engine: Engine, signal: AbortSignal) => Promise<T>,
-): readonly [Asked<T>, refetch: () => void] {
+): readonly [QueryState<T>, refetch: () => void] {
   const engine = useEngine();
-  const [cached, setCached] = useState<{ readonly key: string; readonly query: Asked<T> }>({ key, query: { state: 'loading' } });
+  const [cached, setCached] = useState<{ readonly key: string; readonly query: QueryState<T> }>({
+    key,
+    query: { state: 'loading' },
+  });
   const [attempt, setAttempt] = useState(0);
   const requestRef = useRef(request);
   useEffect(() => {
@@ -25,12 +28,12 @@ export function useCall<T>(
   });
   useEffect(() => {
     const controller = new AbortController();
-    const update = (query: Asked<T>) => {
+    const update = (query: QueryState<T>) => {
       if (!controller.signal.aborted) setCached({ key, query });
     };
     requestRef.current(engine, controller.signal).then(
       (answer) => update({ state: 'answered', answer }),
-      (error: unknown) => update({ state: 'failed', problems: problemsOf(error) }),
+      (error: unknown) => update({ state: 'failed', problems: toProblems(error) }),
     );
     return () => controller.abort();
   }, [engine, key, attempt]);

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { useEngine, type Engine } from './engine.tsx';
-import { problemsOf, type Problems } from './problems-of.ts';
+import { toProblems, type Problems } from './to-problems.ts';
 
 /** The state of a stream. */
-export type Streaming =
+export type StreamState =
   { readonly state: 'open' } | { readonly state: 'ended' } | { readonly state: 'failed'; readonly problems: Problems };
 
 /** Whether the stream failed because the engine is gone. */
-export const isLost = (stream: Streaming): boolean =>
+export const isDisconnected = (stream: StreamState): boolean =>
   stream.state === 'failed' && stream.problems.some(({ code }) => code === 'engine.disconnected');
 
 /**
@@ -18,9 +18,9 @@ export function useStream<T>(
   key: string,
   open: (engine: Engine, signal: AbortSignal) => AsyncIterable<T>,
   onItem: (item: T) => void,
-): Streaming {
+): StreamState {
   const engine = useEngine();
-  const [cached, setCached] = useState<{ readonly key: string; readonly streaming: Streaming }>({
+  const [cached, setCached] = useState<{ readonly key: string; readonly streaming: StreamState }>({
     key,
     streaming: { state: 'open' },
   });
@@ -37,12 +37,12 @@ export function useStream<T>(
         callbacks.current.onItem(item);
       }
     };
-    const update = (streaming: Streaming) => {
+    const update = (streaming: StreamState) => {
       if (!controller.signal.aborted) setCached({ key, streaming });
     };
     consume().then(
       () => update({ state: 'ended' }),
-      (error: unknown) => update({ state: 'failed', problems: problemsOf(error) }),
+      (error: unknown) => update({ state: 'failed', problems: toProblems(error) }),
     );
     return () => controller.abort();
   }, [engine, key]);

@@ -5,11 +5,11 @@ import type { Port } from '../../shared/contract/wire.ts';
 const tokenKey = 'barque-token';
 
 /** Extracts the access token from the URL that Barque printed, or from its fragment. */
-export const tokenIn = (address: string): string | undefined => /^(?:.*#)?([\w-]{43})$/.exec(address.trim())?.[1];
+export const parseAccessToken = (address: string): string | undefined => /^(?:.*#)?([\w-]{43})$/.exec(address.trim())?.[1];
 
 /** Reads the access token from the URL, or from sessionStorage after a reload. Removes it from the address bar immediately. */
 function readToken(): string {
-  const fromUrl = tokenIn(window.location.hash);
+  const fromUrl = parseAccessToken(window.location.hash);
   if (fromUrl !== undefined) {
     window.sessionStorage.setItem(tokenKey, fromUrl);
     window.history.replaceState(null, '', window.location.pathname);
@@ -21,7 +21,7 @@ function readToken(): string {
  * Connects to the engine that serves this page, over a WebSocket; `refused` if the server answers, but this tab has no valid
  * token. If the server does not answer, the port is closed.
  */
-export async function webPort(): Promise<Port | 'refused'> {
+export async function openWebPort(): Promise<Port | 'refused'> {
   const socket = new WebSocket(`ws://${window.location.host}/engine`, ['barque', readToken() || 'none']);
   const opened = await new Promise<boolean>((resolve) => {
     socket.addEventListener('open', () => resolve(true));

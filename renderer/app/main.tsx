@@ -1,15 +1,15 @@
 import { connectEngine } from '../api/client.ts';
-import { watched } from '../api/connection.tsx';
-import { desktopPort } from '../api/desktop-port.ts';
-import { webPort } from '../api/web-port.ts';
-import { start, startWithoutAccess } from './start.tsx';
+import { trackConnection } from '../api/connection.tsx';
+import { openDesktopPort } from '../api/desktop-port.ts';
+import { openWebPort } from '../api/web-port.ts';
+import { startUi, startWithoutAccess } from './start.tsx';
 
 const element = document.getElementById('face');
 if (element !== null) {
-  const rawPort = (await desktopPort()) ?? (await webPort());
+  const rawPort = (await openDesktopPort()) ?? (await openWebPort());
   if (rawPort === 'refused') startWithoutAccess(element);
   else {
-    const { port, connection } = watched(rawPort);
-    start(element, connectEngine(port), connection);
+    const { port, connection } = trackConnection(rawPort);
+    startUi(element, connectEngine(port), connection);
   }
 }

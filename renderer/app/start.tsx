@@ -9,20 +9,20 @@ import { App } from '../shell/app.tsx';
 import { NoAccess } from '../shell/no-access.tsx';
 import { Themed } from '../shell/themed.tsx';
 import { createPreferences, type Preferences, PreferencesContext } from '../store/preferences.tsx';
-import { rememberedSettings, rememberSettings } from '../store/remembered.ts';
+import { readCachedSettings, cacheSettings } from '../store/settings-cache.ts';
 
 /** Renders the UI immediately with the cached settings, because the engine may still be starting. */
-export function start(element: HTMLElement, engine: Engine, connection?: Connection): void {
+export function startUi(element: HTMLElement, engine: Engine, connection?: Connection): void {
   const signal = new AbortController().signal;
   const saveSettings = (settings: Settings) => {
-    rememberSettings(settings);
+    cacheSettings(settings);
     // If a setting cannot be saved, that is not worth an error message.
     engine['application.saveSettings'](settings, signal).catch(() => undefined);
   };
   // Without an engine the first screen reports that itself.
-  const saved = engine['application.info']({}, signal).then(({ settings }) => settings, rememberedSettings);
-  void saved.then(rememberSettings);
-  const preferences = createPreferences(rememberedSettings(), saveSettings, saved);
+  const saved = engine['application.info']({}, signal).then(({ settings }) => settings, readCachedSettings);
+  void saved.then(cacheSettings);
+  const preferences = createPreferences(readCachedSettings(), saveSettings, saved);
   const app = (
     <EngineProvider engine={engine}>
       <App />
@@ -33,7 +33,7 @@ export function start(element: HTMLElement, engine: Engine, connection?: Connect
 
 /** Renders the page for a tab without an access token, which prompts for the URL that has one. */
 export function startWithoutAccess(element: HTMLElement): void {
-  render(element, createPreferences(rememberedSettings(), rememberSettings), <NoAccess />);
+  render(element, createPreferences(readCachedSettings(), cacheSettings), <NoAccess />);
 }
 
 const render = (element: HTMLElement, preferences: StoreApi<Preferences>, content: ReactNode): void =>

@@ -7,12 +7,12 @@ import { useRef, type ReactElement } from 'react';
 export function useChooseFile({
   label,
   accept,
-  take: onFile,
+  onFile,
 }: {
   readonly label: string;
   /** File extensions with their dots, separated by commas. */
   readonly accept: string;
-  readonly take: (file: File) => void;
+  readonly onFile: (file: File) => void;
 }): { readonly choose: () => void; readonly input: ReactElement } {
   const ref = useRef<HTMLInputElement>(null);
   return {

@@ -1,13 +1,13 @@
 import { Button } from '@mantine/core';
 import { useEffect, useState } from 'react';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 
 const confirmationMs = 2000;
 
 /** Copies a text to the clipboard, and confirms it for a moment. */
 export function CopyButton({ text, label }: { readonly text: string; readonly label?: string }) {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return undefined;

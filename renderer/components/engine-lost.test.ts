@@ -2,13 +2,15 @@ import { MantineProvider } from '@mantine/core';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, it, vi } from 'vitest';
-import { EngineLost } from './engine-lost.tsx';
+import { DisconnectedNotice } from './engine-lost.tsx';
 
 afterEach(() => vi.unstubAllGlobals());
 
 const renderWithProtocol = (protocol: string): string => {
   vi.stubGlobal('window', { location: { protocol } });
-  return renderToStaticMarkup(createElement(MantineProvider, { env: 'test' }, createElement(EngineLost, { at: 0 })));
+  return renderToStaticMarkup(
+    createElement(MantineProvider, { env: 'test' }, createElement(DisconnectedNotice, { lastEventAt: 0 })),
+  );
 };
 
 it('offers no reload in a browser, where another process may have taken the port, and asks for the printed URL', () => {

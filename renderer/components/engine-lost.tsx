@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
-import { clock } from '../locales/format.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
+import { formatClockTime } from '../locales/format.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
 
 /**
  * Warns that the engine is disconnected, so the state of the run is unknown. The desktop application reconnects on reload. A
@@ -9,13 +9,13 @@ import { shell } from '../locales/shell.ts';
  * asks for the passphrase. Only the URL that Barque prints can be trusted.
  * @param lastEventAt the time of the run's latest event, in ms since the epoch
  */
-export function EngineLost({ at: lastEventAt }: { readonly at: number }) {
-  const messages = useWords(shell);
+export function DisconnectedNotice({ lastEventAt }: { readonly lastEventAt: number }) {
+  const messages = useMessages(shellMessages);
   const language = useLanguage();
   const inBrowser = window.location.protocol.startsWith('http');
   return (
     <article className="problem warning" role="alert" aria-label={messages.lost}>
-      <p>{lastEventAt > 0 ? messages.lostSince(clock(lastEventAt, language)) : messages.lostNothing}</p>
+      <p>{lastEventAt > 0 ? messages.lostSince(formatClockTime(lastEventAt, language)) : messages.lostNothing}</p>
       <ul className="remedies">
         <li>{messages.lostStart}</li>
         {inBrowser && <li>{messages.lostAddress}</li>}

@@ -1,17 +1,17 @@
 import { useEffect, useRef, useState } from 'react';
-import { shared } from '../locales/shared.ts';
-import { useWords } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
+import { useMessages } from '../locales/language.tsx';
 
 /** The host output attached to a problem. Scrolled to the end if no line matches a known cause. */
 export function Evidence({
   lines,
-  telling: causeLines,
+  causeLines,
 }: {
   readonly lines: readonly string[];
   /** The lines with known causes, the most likely first. They are highlighted, and the view starts at the first one. */
-  readonly telling: readonly string[];
+  readonly causeLines: readonly string[];
 }) {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const [open, setOpen] = useState(causeLines.length === 0);
   const outputRef = useRef<HTMLPreElement>(null);
   const firstCauseRef = useRef<HTMLElement>(null);

@@ -1,32 +1,32 @@
 import { Button, Modal } from '@mantine/core';
 import type { ReactNode } from 'react';
 import type { Action } from '../api/use-action.ts';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 import { ProblemList } from './problem-card.tsx';
 
 /** A form in a dialog: an explanation, the fields, and a button. */
 export function FormDialog({
   title,
   lead,
-  does: action,
-  word: submitLabel = title,
+  action,
+  submitLabel = title,
   dangerous = false,
-  ready: canSubmit,
+  canSubmit,
   close,
   children,
 }: {
   readonly title: string;
   readonly lead?: string;
-  readonly does: Action<readonly []>;
+  readonly action: Action<readonly []>;
   /** The text of the button; by default the title. */
-  readonly word?: string;
+  readonly submitLabel?: string;
   readonly dangerous?: boolean;
-  readonly ready: boolean;
+  readonly canSubmit: boolean;
   readonly close: () => void;
   readonly children: ReactNode;
 }) {
-  const common = useWords(shared);
+  const common = useMessages(commonMessages);
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <form

@@ -2,9 +2,9 @@ import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
 import { useAction } from '../api/use-action.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
-import { hashOf } from '../router/route.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
+import { routeToHash } from '../router/route.ts';
 import type { ChangedKey } from '../store/cluster.ts';
 import { useClusterStore } from '../store/use-cluster.tsx';
 import { ProblemList } from './problem-card.tsx';
@@ -24,27 +24,27 @@ const loginProblemCodes: ReadonlySet<string> = new Set([
 export const HostRemedy = (props: Props) => (
   <>
     <Remedy {...props} />
-    <PracticeRepair node={props.problem.host} repaired={props.mended} />
+    <PracticeRepair node={props.problem.host} onRepaired={props.onResolved} />
   </>
 );
 
 interface Props {
   readonly problem: Problem;
-  readonly mended: () => void;
+  readonly onResolved: () => void;
 }
 
-function Remedy({ problem, mended: onResolved }: Props) {
-  const messages = useWords(shared);
+function Remedy({ problem, onResolved }: Props) {
+  const messages = useMessages(commonMessages);
   const { dir } = useClusterStore().getState().summary;
   const keyChange = parseChangedKey(problem);
-  if (keyChange !== undefined) return <CompareKeys changed={keyChange} accepted={onResolved} />;
+  if (keyChange !== undefined) return <CompareKeys changed={keyChange} onAccepted={onResolved} />;
   if (!loginProblemCodes.has(problem.code)) return null;
   return (
     <Button
       size="xs"
       variant="default"
       component="a"
-      href={hashOf({ page: 'cluster', dir, step: 'nodes', field: 'access.auth', node: problem.host })}
+      href={routeToHash({ page: 'cluster', dir, step: 'nodes', field: 'access.auth', node: problem.host })}
     >
       {messages.changeLogin}
     </Button>
@@ -62,12 +62,12 @@ function parseChangedKey({ code, host, params }: Problem): (ChangedKey & { reado
 /** Shows both fingerprints. The new key is only trusted after the operator has confirmed that the host itself shows it. */
 function CompareKeys({
   changed,
-  accepted: onAccepted,
+  onAccepted,
 }: {
   readonly changed: NonNullable<ReturnType<typeof parseChangedKey>>;
-  readonly accepted: () => void;
+  readonly onAccepted: () => void;
 }) {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const store = useClusterStore();
   const [opened, setOpened] = useState(false);
   const [compared, setCompared] = useState(false);

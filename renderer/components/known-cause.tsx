@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Recognised } from '../../shared/causes/recognise.ts';
-import { sentencesFor } from '../../shared/model/sentence.ts';
+import type { RecognisedCause } from '../../shared/causes/recognise.ts';
+import { selectMessages } from '../../shared/model/front-end-message.ts';
 import { useLanguage } from '../locales/language.tsx';
 import { Commands } from './copy-button.tsx';
 import { Prose } from './prose.tsx';
@@ -8,27 +8,27 @@ import { Prose } from './prose.tsx';
 /** The known cause of a problem: its description, the matching log line, and the remedies. */
 export function KnownCause({
   recognised: { cause, line, named: captures },
-  nameOf: renderName,
+  renderName,
 }: {
-  readonly recognised: Recognised;
-  readonly nameOf?: ((name: string) => ReactNode) | undefined;
+  readonly recognised: RecognisedCause;
+  readonly renderName?: ((name: string) => ReactNode) | undefined;
 }) {
-  const { what, todo } = cause.words[useLanguage()](...captures);
+  const { what, todo } = cause.messages[useLanguage()](...captures);
   const commands = cause.commands?.(...captures) ?? [];
   return (
     <div className="cause">
       <p>
         <strong>
-          <Prose text={what} nameOf={renderName} />
+          <Prose text={what} renderName={renderName} />
         </strong>
       </p>
       <p className="says">
-        <span className="chip">{cause.of}</span> <mark>{line}</mark>
+        <span className="chip">{cause.source}</span> <mark>{line}</mark>
       </p>
       <ul>
-        {sentencesFor('window', todo).map((sentence) => (
+        {selectMessages('window', todo).map((sentence) => (
           <li key={sentence}>
-            <Prose text={sentence} nameOf={renderName} />
+            <Prose text={sentence} renderName={renderName} />
           </li>
         ))}
       </ul>

@@ -1,8 +1,8 @@
 import { Button, TextInput } from '@mantine/core';
 import { startTransition, useEffect, useState, type ReactNode } from 'react';
-import { shared } from '../locales/shared.ts';
-import { useWords } from '../locales/language.tsx';
-import { mostWithoutFilter, textIn, wanted, worstFirst } from './filter.ts';
+import { commonMessages } from '../locales/shared.ts';
+import { useMessages } from '../locales/language.tsx';
+import { maxRowsWithoutFilter, toSearchText, filterRows, sortByUrgency } from './filter.ts';
 
 /** The number of rows that fit into the smallest window. */
 const defaultInitialRows = 10;
@@ -13,17 +13,17 @@ export interface ListOptions<Row> {
   /** How many rows are shown initially. */
   readonly first?: number;
   /** The text that the filter matches; by default all values of the row. */
-  readonly textOf?: (row: Row) => string;
+  readonly getSearchText?: (row: Row) => string;
   /** How much a row needs attention. A truncated list shows the most urgent rows first. */
   readonly urgency?: (row: Row) => number;
 }
 
 export interface LongList<Row> {
-  readonly shown: readonly Row[];
+  readonly visibleRows: readonly Row[];
   /** A field to filter the list, if it is long. */
   readonly filter: ReactNode;
   /** Rendered below the list: the "Show all" button, or a note that nothing matches. */
-  readonly more: ReactNode;
+  readonly showMore: ReactNode;
 }
 
 /**
@@ -32,18 +32,18 @@ export interface LongList<Row> {
  */
 export function useLongList<Row>(
   rows: readonly Row[],
-  { first = defaultInitialRows, textOf: getSearchText = textIn, urgency }: ListOptions<Row> = {},
+  { first = defaultInitialRows, getSearchText = toSearchText, urgency }: ListOptions<Row> = {},
 ): LongList<Row> {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const [showAll, setShowAll] = useState(false);
   const [query, setQuery] = useState('');
-  const isLong = rows.length > mostWithoutFilter;
-  const sorted = urgency && rows.length > first ? worstFirst(rows, urgency) : rows;
-  const matches = isLong ? wanted(sorted, query, getSearchText) : sorted;
+  const isLong = rows.length > maxRowsWithoutFilter;
+  const sorted = urgency && rows.length > first ? sortByUrgency(rows, urgency) : rows;
+  const matches = isLong ? filterRows(sorted, query, getSearchText) : sorted;
   const isTruncated = !showAll && matches.length > first;
   const count = useIncrementalCount(isTruncated ? first : matches.length, first);
   return {
-    shown: matches.slice(0, count),
+    visibleRows: matches.slice(0, count),
     filter: isLong && (
       <TextInput
         className="filter"
@@ -55,7 +55,7 @@ export function useLongList<Row>(
         onChange={({ currentTarget: { value } }) => startTransition(() => setQuery(value))}
       />
     ),
-    more: isTruncated ? (
+    showMore: isTruncated ? (
       <div className="more">
         <Button size="xs" variant="subtle" onClick={() => setShowAll(true)}>
           {messages.showAll(matches.length)}

@@ -1,25 +1,25 @@
 import { createContext, Fragment, useContext } from 'react';
-import { type Block, blocksOf, type Span } from '../../shared/model/text/markdown.ts';
+import { type Block, parseMarkdown, type Span } from '../../shared/model/text/markdown.ts';
 import { Commands } from './copy-button.tsx';
 
 /** Maps a document's link to a URL in the UI. Returns undefined for links that leave the UI, which are rendered as text. */
-export type AddressOf = (to: string) => string | undefined;
-const LinkContext = createContext<AddressOf>(() => undefined);
+export type LinkResolver = (to: string) => string | undefined;
+const LinkContext = createContext<LinkResolver>(() => undefined);
 
 /** A document that Barque wrote in Markdown. */
 export const Markdown = ({ text }: { readonly text: string }) => (
   <div className="document" tabIndex={0}>
-    <Blocks blocks={blocksOf(text)} />
+    <Blocks blocks={parseMarkdown(text)} />
   </div>
 );
 
 /** Parts of a document, for a page that arranges them itself. */
 export const LinkedBlocks = ({
   blocks,
-  addressOf: resolveLink,
+  resolveLink,
 }: {
   readonly blocks: readonly Block[];
-  readonly addressOf: AddressOf;
+  readonly resolveLink: LinkResolver;
 }) => (
   <LinkContext value={resolveLink}>
     <Blocks blocks={blocks} />

@@ -1,4 +1,4 @@
-import { littleSpace } from '../../shared/cluster/advice.ts';
+import { evictionFreeFraction } from '../../shared/cluster/advice.ts';
 
 export type Tone = 'ok' | 'warn' | 'bad';
 
@@ -13,7 +13,7 @@ export const usedPercent = ({ free, size }: { readonly free: number; readonly si
 
 export function spaceTone({ free, size }: { readonly free: number; readonly size: number }): Tone {
   const freeRatio = free / Math.max(1, size);
-  return freeRatio < littleSpace / 2 ? 'bad' : freeRatio < littleSpace ? 'warn' : 'ok';
+  return freeRatio < evictionFreeFraction / 2 ? 'bad' : freeRatio < evictionFreeFraction ? 'warn' : 'ok';
 }
 
 /** A bar for the used part of a disk, as in `df`. Sizes are in bytes. */

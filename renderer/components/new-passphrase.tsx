@@ -1,18 +1,18 @@
 import { PasswordInput } from '@mantine/core';
 import { useState } from 'react';
-import { isLongEnough, shortestPassphrase } from '../../shared/model/passphrase.ts';
-import { clusterWords } from '../locales/cluster.ts';
-import { useWords } from '../locales/language.tsx';
+import { isLongEnough, minPassphraseLength } from '../../shared/model/passphrase.ts';
+import { clusterMessages } from '../locales/cluster.ts';
+import { useMessages } from '../locales/language.tsx';
 
 /** Inputs for a new passphrase and its confirmation; `onChange` receives undefined while they differ. */
 export function NewPassphrase({
   label,
-  choose: onChange,
+  onChange,
 }: {
   readonly label: string;
-  readonly choose: (passphrase: string | undefined) => void;
+  readonly onChange: (passphrase: string | undefined) => void;
 }) {
-  const messages = useWords(clusterWords);
+  const messages = useMessages(clusterMessages);
   const [entered, setEntered] = useState('');
   const [confirmation, setConfirmation] = useState('');
   const notify = (first: string, second: string) => onChange(isLongEnough(first) && first === second ? first : undefined);
@@ -23,7 +23,7 @@ export function NewPassphrase({
         label={label}
         required
         autoComplete="new-password"
-        description={messages.passphraseRule(shortestPassphrase)}
+        description={messages.passphraseRule(minPassphraseLength)}
         value={entered}
         onChange={({ currentTarget: { value } }) => {
           setEntered(value);

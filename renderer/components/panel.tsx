@@ -3,13 +3,13 @@ import { useId, type ReactNode } from 'react';
 /** A titled section of a screen. */
 export function Panel({
   title,
-  aside: headerExtra,
+  headerExtra,
   flush = false,
   children,
 }: {
   readonly title?: ReactNode;
   /** To the right of the title: a count or a button. */
-  readonly aside?: ReactNode;
+  readonly headerExtra?: ReactNode;
   /** Whether the content extends to the edges, like tables. */
   readonly flush?: boolean;
   readonly children: ReactNode;

@@ -2,20 +2,20 @@ import { Button, type ButtonProps, Modal, TextInput } from '@mantine/core';
 import { type ReactNode, useState, type SubmitEvent } from 'react';
 import type { Output } from '../../shared/contract/engine-api.ts';
 import { useCall } from '../api/use-call.ts';
-import { bytes } from '../locales/format.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import { formatByteSize } from '../locales/format.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 import { useLongList } from './long-list.tsx';
-import { Answer } from './states.tsx';
+import { QueryResult } from './states.tsx';
 
 type Entry = Output<'application.folder'>['entries'][number];
 /** What the picker selects. A workspace is a directory; a bundle is a directory or a file. */
-export type Wanted = 'bundle' | 'workspace' | 'folder' | 'file';
+export type PickerTarget = 'bundle' | 'workspace' | 'folder' | 'file';
 
 const icons: Readonly<Record<Entry['kind'], string>> = { folder: '▸', file: '·', bundle: '◆', workspace: '◆' };
 const isFile = ({ kind, size }: Entry) => kind === 'file' || (kind === 'bundle' && size > 0);
 /** Whether a click selects the entry. A click on any other directory opens it. */
-const isSelectable = (entry: Entry, target: Wanted) =>
+const isSelectable = (entry: Entry, target: PickerTarget) =>
   target === 'file' ? isFile(entry) : target !== 'folder' && entry.kind === target;
 const joinPath = (folder: string, name: string) =>
   folder.endsWith('/') || folder.endsWith('\\') ? folder + name : `${folder}/${name}`;
@@ -26,19 +26,19 @@ const maxEntries = 200;
 /** A button with a dialog for browsing the directories of the engine's machine; the same in a browser and on the desktop. */
 export function BrowseButton({
   title,
-  wanted: target,
-  choose: onSelect,
+  target,
+  onSelect,
   children,
   ...buttonProps
 }: {
   readonly title: string;
-  readonly wanted: Wanted;
-  readonly choose: (path: string) => void;
+  readonly target: PickerTarget;
+  readonly onSelect: (path: string) => void;
   /** The button's label; "Browse…" by default. */
   readonly children?: ReactNode;
   readonly 'aria-label'?: string;
 } & Pick<ButtonProps, 'variant' | 'size' | 'loading'>) {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   const handleSelect = (path: string) => {
     setOpened(false);
@@ -56,14 +56,14 @@ export function BrowseButton({
         size="lg"
         closeButtonProps={{ 'aria-label': messages.close }}
       >
-        <Folders wanted={target} choose={handleSelect} />
+        <Folders target={target} onSelect={handleSelect} />
       </Modal>
     </>
   );
 }
 
-function Folders({ wanted: target, choose: onSelect }: { readonly wanted: Wanted; readonly choose: (path: string) => void }) {
-  const messages = useWords(shared);
+function Folders({ target, onSelect }: { readonly target: PickerTarget; readonly onSelect: (path: string) => void }) {
+  const messages = useMessages(commonMessages);
   const [path, setPath] = useState<string | undefined>(undefined);
   const [pathInput, setPathInput] = useState<string | undefined>(undefined);
   const [folder, refetch] = useCall(path ?? '', (engine, signal) =>
@@ -98,9 +98,9 @@ function Folders({ wanted: target, choose: onSelect }: { readonly wanted: Wanted
         )}
       </form>
       <div className="entries">
-        <Answer of={folder} again={refetch}>
-          {(listing) => <Entries key={listing.path} folder={listing} wanted={target} choose={onSelect} go={navigate} />}
-        </Answer>
+        <QueryResult query={folder} onRetry={refetch}>
+          {(listing) => <Entries key={listing.path} folder={listing} target={target} onSelect={onSelect} navigate={navigate} />}
+        </QueryResult>
       </div>
     </div>
   );
@@ -108,18 +108,18 @@ function Folders({ wanted: target, choose: onSelect }: { readonly wanted: Wanted
 
 function Entries({
   folder: { path, parent, entries },
-  wanted: target,
-  choose: onSelect,
-  go: navigate,
+  target,
+  onSelect,
+  navigate,
 }: {
   readonly folder: Output<'application.folder'>;
-  readonly wanted: Wanted;
-  readonly choose: (path: string) => void;
-  readonly go: (path: string) => void;
+  readonly target: PickerTarget;
+  readonly onSelect: (path: string) => void;
+  readonly navigate: (path: string) => void;
 }) {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const language = useLanguage();
-  const { shown: visibleRows, filter, more: showMore } = useLongList(entries, { first: maxEntries, textOf: ({ name }) => name });
+  const { visibleRows, filter, showMore } = useLongList(entries, { first: maxEntries, getSearchText: ({ name }) => name });
   return (
     <>
       {filter}
@@ -144,7 +144,7 @@ function Entries({
               </span>
               <span>{entry.name}</span>
               <span className={`kind-${entry.kind}`}>{entry.kind === 'file' ? '' : messages.kinds[entry.kind]}</span>
-              <span className="quiet number">{isFile(entry) ? bytes(entry.size, language) : ''}</span>
+              <span className="quiet number">{isFile(entry) ? formatByteSize(entry.size, language) : ''}</span>
             </button>
           </li>
         ))}

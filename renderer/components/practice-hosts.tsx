@@ -3,8 +3,8 @@ import type { PracticeHost } from '../../shared/contract/practice.ts';
 import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
 import { useAction } from '../api/use-action.ts';
 import { useCall } from '../api/use-call.ts';
-import { deploy } from '../locales/deploy.ts';
-import { useWords } from '../locales/language.tsx';
+import { runPageMessages } from '../locales/run.ts';
+import { useMessages } from '../locales/language.tsx';
 import { useCluster } from '../store/use-cluster.tsx';
 
 /** Returns the simulated hosts; empty for a real cluster, and while loading. */
@@ -15,23 +15,17 @@ export function usePracticeHosts(): readonly PracticeHost[] {
 }
 
 /** Finds the simulated host of a node row. After a replacement, the host's name differs from the node's. */
-export const hostOf = (hosts: readonly PracticeHost[], row: NodeDraft | undefined): PracticeHost | undefined =>
+export const findPracticeHost = (hosts: readonly PracticeHost[], row: NodeDraft | undefined): PracticeHost | undefined =>
   hosts.find(({ nodeAddress }) => nodeAddress === row?.nodeAddress);
 
 /** In practice mode, a button that clears the simulated faults of a node's host. */
-export function PracticeRepair({
-  node,
-  repaired: onRepaired,
-}: {
-  readonly node: string | undefined;
-  readonly repaired: () => void;
-}) {
-  const messages = useWords(deploy);
+export function PracticeRepair({ node, onRepaired }: { readonly node: string | undefined; readonly onRepaired: () => void }) {
+  const messages = useMessages(runPageMessages);
   const { dir, practice } = useCluster(({ summary }) => summary);
   const row = useCluster(({ draft }) => draft.nodes.find(({ name }) => name === node));
   const [faults, refetch] = useCall(`${dir} ${row?.nodeAddress ?? ''}`, async (engine, signal) => {
     if (!practice) return [];
-    const host = hostOf(await engine['practice.hosts']({ dir }, signal), row);
+    const host = findPracticeHost(await engine['practice.hosts']({ dir }, signal), row);
     return (await engine['practice.faults']({ dir }, signal)).filter((fault) => fault.host === host?.name);
   });
   const activeFaults = faults.state === 'answered' ? faults.answer : [];

@@ -1,15 +1,15 @@
 import { Button } from '@mantine/core';
 import { useContext, useId, type ReactNode } from 'react';
-import { explainInWindow, isNotice, type Problem } from '../../shared/problems/problem.ts';
-import { shared } from '../locales/shared.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
+import { explainForUi, isNotice, type Problem } from '../../shared/problems/problem.ts';
+import { commonMessages } from '../locales/shared.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
 import { ClusterContext } from '../store/use-cluster.tsx';
 import { Evidence } from './evidence.tsx';
-import { mostWithoutFilter } from './filter.ts';
+import { maxRowsWithoutFilter } from './filter.ts';
 import { KnownCause } from './known-cause.tsx';
 import { useLongList } from './long-list.tsx';
 import { Prose } from './prose.tsx';
-import { same } from './same.ts';
+import { groupByKey } from './group-by-key.ts';
 import { NameContext, SyncContext, UnlockContext } from './remedy-contexts.ts';
 import { useCauses } from './use-causes.ts';
 
@@ -38,8 +38,8 @@ export function ProblemCard({
   retrying = false,
   children,
 }: ProblemCardProps) {
-  const messages = useWords(shared);
-  const text = explainInWindow(problem, useLanguage());
+  const messages = useMessages(commonMessages);
+  const text = explainForUi(problem, useLanguage());
   const titleId = useId();
   const evidence = problem.evidence ?? [];
   const causes = useCauses(problem);
@@ -49,16 +49,16 @@ export function ProblemCard({
   const handleUnlocked = () => {
     store
       ?.getState()
-      .askKept()
+      .loadStoredSecrets()
       .catch(() => undefined);
     retry?.();
   };
   const unlock = problem.code === 'vault.locked' && store !== undefined && Unlock !== undefined && (
-    <Unlock dir={store.getState().summary.dir} unlocked={handleUnlocked} isNext />
+    <Unlock dir={store.getState().summary.dir} onUnlocked={handleUnlocked} isPrimary />
   );
   const Sync = useContext(SyncContext);
   const sync = ['workspace.stale', 'cluster.no-record'].includes(problem.code) && Sync !== undefined && (
-    <Sync synced={() => retry?.()} />
+    <Sync onSynced={() => retry?.()} />
   );
   const SettingName = useContext(NameContext);
   const renderName = SettingName && ((name: string) => <SettingName name={name} host={problem.host} />);
@@ -69,7 +69,7 @@ export function ProblemCard({
         <h3 id={titleId}>{text.what}</h3>
         <code>{problem.code}</code>
       </header>
-      {cause !== undefined && <KnownCause recognised={cause} nameOf={renderName} />}
+      {cause !== undefined && <KnownCause recognised={cause} renderName={renderName} />}
       {isNotice(problem) && hosts.length > 1 && (
         <dl>
           <dt>{messages.hosts(hosts.length)}</dt>
@@ -102,12 +102,12 @@ export function ProblemCard({
         <ul className="remedies" aria-label={messages.remedies}>
           {text.remedies.map((remedy) => (
             <li key={remedy}>
-              <Prose text={remedy} nameOf={renderName} />
+              <Prose text={remedy} renderName={renderName} />
             </li>
           ))}
         </ul>
       )}
-      {evidence.length > 0 && <Evidence key={causes.length} lines={evidence} telling={causes.map(({ line }) => line)} />}
+      {evidence.length > 0 && <Evidence key={causes.length} lines={evidence} causeLines={causes.map(({ line }) => line)} />}
       {(retry !== undefined || children !== undefined || unlock !== false || sync !== false) && (
         <div className="do">
           {unlock}
@@ -125,7 +125,7 @@ export function ProblemCard({
 }
 
 function Hosts({ names }: { readonly names: readonly string[] }) {
-  const { shown: visibleRows, filter, more: showMore } = useLongList(names, { first: mostWithoutFilter });
+  const { visibleRows, filter, showMore } = useLongList(names, { first: maxRowsWithoutFilter });
   return (
     <dd className="hosts">
       {filter}
@@ -145,8 +145,8 @@ const initialFoundCount = 5;
 /** The distinct found values of the problems. */
 function FoundValues({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
-  const found = [...new Set(problems.map((one) => explainInWindow(one, language).found))];
-  const { shown: visibleRows, filter, more: showMore } = useLongList(found, { first: initialFoundCount });
+  const found = [...new Set(problems.map((one) => explainForUi(one, language).found))];
+  const { visibleRows, filter, showMore } = useLongList(found, { first: initialFoundCount });
   return (
     <dd>
       {filter}
@@ -170,7 +170,7 @@ export function ProblemList({
 }) {
   const language = useLanguage();
   if (problems.length === 0) return null;
-  const cards = same(problems, (one) => ({ ...explainInWindow(one, language), found: one.evidence }));
+  const cards = groupByKey(problems, (one) => ({ ...explainForUi(one, language), found: one.evidence }));
   return (
     <div className="problems" role="alert">
       {cards.map(([problem, ...others], index) => (

@@ -7,10 +7,10 @@ import { Fragment, type ReactNode } from 'react';
  */
 export function Prose({
   text,
-  nameOf: renderName = renderCode,
+  renderName = renderCode,
 }: {
   readonly text: string;
-  readonly nameOf?: ((name: string) => ReactNode) | undefined;
+  readonly renderName?: ((name: string) => ReactNode) | undefined;
 }) {
   const pieces = text.split('`');
   if (pieces.length % 2 === 0) return text;

@@ -2,9 +2,9 @@ import { createContext, type ReactNode } from 'react';
 
 export interface UnlockProps {
   readonly dir: string;
-  readonly unlocked: () => void;
+  readonly onUnlocked: () => void;
   /** Whether it is the screen's primary action. */
-  readonly isNext?: boolean;
+  readonly isPrimary?: boolean;
 }
 
 /**
@@ -13,7 +13,7 @@ export interface UnlockProps {
 export const UnlockContext = createContext<((props: UnlockProps) => ReactNode) | undefined>(undefined);
 
 export interface SyncProps {
-  readonly synced: () => void;
+  readonly onSynced: () => void;
 }
 
 /** Provides the button that syncs a stale workspace; a context for the same reason. */

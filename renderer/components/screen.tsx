@@ -4,21 +4,21 @@ import type { ReactNode } from 'react';
 export const Screen = ({
   title,
   lead,
-  aside: headerExtra,
-  why: actionHint,
+  headerExtra,
+  actionHint,
   actions,
-  takes: layout = 'column',
+  layout = 'column',
   children,
 }: {
   readonly title: string;
   readonly lead?: ReactNode;
   /** To the right of the heading. */
-  readonly aside?: ReactNode;
+  readonly headerExtra?: ReactNode;
   /** Why the next action is not possible yet, or what it will do. */
-  readonly why?: ReactNode;
+  readonly actionHint?: ReactNode;
   readonly actions?: ReactNode;
   /** The width of the content: a column for reading, a wide one for tables, or the whole window (the matrix). */
-  readonly takes?: 'column' | 'width' | 'window';
+  readonly layout?: 'column' | 'width' | 'window';
   readonly children: ReactNode;
 }) => (
   <div className={`screen ${layout}`}>

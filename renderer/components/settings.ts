@@ -1,14 +1,14 @@
 import { declaredHosts, endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
 import { fieldsOf } from '../../shared/components/fields.ts';
-import { placeOf } from '../../shared/spec/draft/place.ts';
+import { locateField } from '../../shared/spec/draft/field-location.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { clusterSpec, nodeSpec } from '../../shared/spec/cluster-spec.ts';
 import { formFields } from '../../shared/spec/form-fields.ts';
-import { after } from '../locales/after.ts';
-import { networkWords } from '../locales/network.ts';
-import { nodesWords } from '../locales/nodes.ts';
-import { registryWords } from '../locales/registry.ts';
-import { shell } from '../locales/shell.ts';
+import { handoverMessages } from '../locales/handover.ts';
+import { networkMessages } from '../locales/network.ts';
+import { nodesMessages } from '../locales/nodes.ts';
+import { registryMessages } from '../locales/registry.ts';
+import { shellMessages } from '../locales/shell.ts';
 import type { StepName } from '../router/route.ts';
 import { endpointHostsKey } from '../../shared/spec/endpoint-hosts.ts';
 
@@ -20,10 +20,10 @@ export interface Setting {
 }
 
 /** The settings of the wizard, by their path in the draft. */
-export function settingsIn(language: Language): Readonly<Record<string, Setting>> {
-  const { endpoint } = after[language];
-  const { steps } = shell[language];
-  const [network, nodes, registry] = [networkWords[language], nodesWords[language], registryWords[language]];
+export function listSettings(language: Language): Readonly<Record<string, Setting>> {
+  const { endpoint } = handoverMessages[language];
+  const { steps } = shellMessages[language];
+  const [network, nodes, registry] = [networkMessages[language], nodesMessages[language], registryMessages[language]];
   const networkField = (field: string, ...label: readonly string[]): [string, Setting] => [
     field,
     { step: 'network', label, field },
@@ -96,11 +96,11 @@ export const isSetting = (name: string): boolean => {
 const noMergedSettings = { all: undefined, rows: [{ key: '', more: undefined }] };
 
 /** Finds a setting by its path in the draft or in the spec; undefined for any other name. */
-export function settingNamed(name: string, language: Language): Setting | undefined {
-  const settings = settingsIn(language);
+export function findSetting(name: string, language: Language): Setting | undefined {
+  const settings = listSettings(language);
   if (Object.hasOwn(settings, name)) return settings[name];
   if (!isSetting(name)) return undefined;
   const [first = ''] = name.split('.');
   const path = Object.hasOwn(clusterSpec.shape, first) ? name : `nodes[0].${name}`;
-  return settings[placeOf(path, noMergedSettings).field];
+  return settings[locateField(path, noMergedSettings).field];
 }

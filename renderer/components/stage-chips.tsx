@@ -1,9 +1,9 @@
 import type { ClusterSummary, Stage } from '../../shared/contract/clusters.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
-import { welcome } from '../locales/welcome.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
+import { welcomeMessages } from '../locales/welcome.ts';
 import { lastHealthTone } from './last-health.ts';
 import { useNow } from './use-now.ts';
-import { stateWords } from '../../shared/cluster/problems/words.ts';
+import { clusterStateLabels } from '../../shared/cluster/problems/labels.ts';
 
 type DisplayStage = Stage | 'paused' | 'cancelled';
 
@@ -20,17 +20,17 @@ const tones: Readonly<Record<DisplayStage, string>> = {
 
 /** Chips for a cluster's stage. For a deployed cluster: its last known health, and the latest run if that did not succeed. */
 export function StageChips({
-  of: { stage, stands: isDeployed, run, condition, health },
+  cluster: { stage, stands: isDeployed, run, condition, health },
 }: {
-  readonly of: Pick<ClusterSummary, 'stage' | 'stands' | 'run' | 'condition' | 'health'>;
+  readonly cluster: Pick<ClusterSummary, 'stage' | 'stands' | 'run' | 'condition' | 'health'>;
 }) {
-  const { stage: stages, laterRun, verdicts, wasHealthy, neverChecked } = useWords(welcome);
+  const { stage: stages, laterRun, verdicts, wasHealthy, neverChecked } = useMessages(welcomeMessages);
   const language = useLanguage();
   const now = useNow(health !== undefined);
   if (condition && (condition.kind !== 'deleted' || stage === 'draft'))
     return (
       <span className={condition.kind === 'shut-down' || condition.kind === 'deleted' ? 'chip' : 'chip warn'}>
-        {stateWords[language][condition.kind]}
+        {clusterStateLabels[language][condition.kind]}
       </span>
     );
   const isCancelled = stage === 'interrupted' && run?.outcome === 'cancelled';

@@ -1,12 +1,12 @@
 import { Loader } from '@mantine/core';
 import type { ReactNode } from 'react';
-import type { Asked } from '../api/use-call.ts';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import type { QueryState } from '../api/use-call.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 import { ProblemList } from './problem-card.tsx';
 
 /** An empty state: what will appear here, and the action that leads to it. */
-export const Blank = ({
+export const EmptyState = ({
   title,
   lead,
   children,
@@ -23,8 +23,8 @@ export const Blank = ({
 );
 
 /** Shown while content is loading. */
-export function Loading({ what: label }: { readonly what?: string }) {
-  const messages = useWords(shared);
+export function Loading({ label }: { readonly label?: string }) {
+  const messages = useMessages(commonMessages);
   return (
     <div className="blank" role="status">
       <Loader size="sm" type="dots" aria-hidden />
@@ -34,20 +34,20 @@ export function Loading({ what: label }: { readonly what?: string }) {
 }
 
 /** Renders a query's result, a loading indicator, or its error with a retry button. */
-export function Answer<T>({
-  of: query,
-  again: onRetry,
+export function QueryResult<T>({
+  query,
+  onRetry,
   loading,
   children,
 }: {
-  readonly of: Asked<T>;
-  readonly again: () => void;
+  readonly query: QueryState<T>;
+  readonly onRetry: () => void;
   readonly loading?: string;
   readonly children: (answer: T) => ReactNode;
 }) {
   switch (query.state) {
     case 'loading':
-      return loading === undefined ? <Loading /> : <Loading what={loading} />;
+      return loading === undefined ? <Loading /> : <Loading label={loading} />;
     case 'failed':
       return <ProblemList problems={query.problems} retry={onRetry} />;
     case 'answered':

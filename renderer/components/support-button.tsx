@@ -1,16 +1,16 @@
 import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
 import { useAction } from '../api/use-action.ts';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 import { useClusterStore } from '../store/use-cluster.tsx';
 import { ProblemList } from './problem-card.tsx';
-import { Saved } from './saved.tsx';
-import { saveMade } from './use-save-export.ts';
+import { SavedPath } from './saved-path.tsx';
+import { saveExportByPath } from './use-save-export.ts';
 
 /** A button and dialog that create a support bundle. */
 export function SupportButton() {
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const store = useClusterStore();
   const [opened, setOpened] = useState(false);
   const [hideAddresses, setHideAddresses] = useState(false);
@@ -19,10 +19,10 @@ export function SupportButton() {
     const { dir } = store.getState().summary;
     setCreated(undefined);
     for await (const item of engine['support.make']({ dir, hideAddresses }, signal)) {
-      if (item.type === 'question') store.getState().ask(item.question);
+      if (item.type === 'question') store.getState().showQuestion(item.question);
       else {
         setCreated({ path: item.path, missing: item.unreachable.length });
-        await saveMade(engine, dir, item.path, signal);
+        await saveExportByPath(engine, dir, item.path, signal);
       }
     }
   });
@@ -47,7 +47,7 @@ export function SupportButton() {
             onChange={(event) => setHideAddresses(event.currentTarget.checked)}
           />
           <ProblemList problems={create.problems} />
-          {created !== undefined && <Saved path={created.path} />}
+          {created !== undefined && <SavedPath path={created.path} />}
           {created !== undefined && created.missing > 0 && <p className="quiet">{messages.supportWithout(created.missing)}</p>}
           <div className="dialog-actions">
             <Button variant="default" onClick={() => setOpened(false)}>

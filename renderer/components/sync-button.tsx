@@ -1,20 +1,20 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import { type Synced, syncedLines } from '../../shared/cluster/synced.ts';
+import { type SyncResult, formatSyncResult } from '../../shared/cluster/sync-result.ts';
 import { useAction } from '../api/use-action.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
-import { recoveryWords } from '../locales/recovery.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
+import { recoveryMessages } from '../locales/recovery.ts';
 import { useClusterStore } from '../store/use-cluster.tsx';
 import { FormDialog } from './form-dialog.tsx';
 import type { SyncProps } from './remedy-contexts.ts';
 
 /** A button and dialog that sync a stale workspace and list what changed. */
-export function SyncButton({ synced: onSynced }: SyncProps) {
-  const messages = useWords(recoveryWords).sync;
+export function SyncButton({ onSynced }: SyncProps) {
+  const messages = useMessages(recoveryMessages).sync;
   const language = useLanguage();
   const store = useClusterStore();
   const [opened, setOpened] = useState(false);
-  const [result, setResult] = useState<Synced | undefined>(undefined);
+  const [result, setResult] = useState<SyncResult | undefined>(undefined);
   const close = () => {
     setOpened(false);
     setResult(undefined);
@@ -22,7 +22,7 @@ export function SyncButton({ synced: onSynced }: SyncProps) {
     // only on close: reloading may unmount this button
     void store
       .getState()
-      .catchUp()
+      .reload()
       .catch(() => undefined)
       .then(onSynced);
   };
@@ -33,7 +33,7 @@ export function SyncButton({ synced: onSynced }: SyncProps) {
     }
     await store.getState().flush();
     for await (const item of engine['recovery.sync']({ dir: store.getState().summary.dir }, signal))
-      if (item.type === 'question') store.getState().ask(item.question);
+      if (item.type === 'question') store.getState().showQuestion(item.question);
       else setResult(item.synced);
   });
   return (
@@ -45,12 +45,12 @@ export function SyncButton({ synced: onSynced }: SyncProps) {
         <FormDialog
           title={messages.title}
           lead={messages.lead}
-          does={sync}
-          word={result ? messages.continue : messages.submit}
-          ready
+          action={sync}
+          submitLabel={result ? messages.continue : messages.submit}
+          canSubmit
           close={close}
         >
-          <div role="status">{result && syncedLines(result, language).map((line) => <p key={line}>{line}</p>)}</div>
+          <div role="status">{result && formatSyncResult(result, language).map((line) => <p key={line}>{line}</p>)}</div>
         </FormDialog>
       )}
     </>

@@ -5,29 +5,29 @@ import { Panel } from './panel.tsx';
 /** A section with a table: its first rows, a button for the others, and a field to filter them if there are many. */
 export function TablePanel<Row>({
   title,
-  aside: headerExtra,
-  before: intro,
-  heads: headers,
+  headerExtra,
+  intro,
+  headers,
   rows,
   children,
   ...options
 }: ListOptions<Row> & {
   readonly title: string;
   /** To the right of the title; by default the number of rows. */
-  readonly aside?: ReactNode;
+  readonly headerExtra?: ReactNode;
   /** Above the table. */
-  readonly before?: ReactNode;
+  readonly intro?: ReactNode;
   /** The column headings; those of numbers are right-aligned. */
-  readonly heads: readonly (string | { readonly right: string })[];
+  readonly headers: readonly (string | { readonly right: string })[];
   readonly rows: readonly Row[];
   /** Renders a row, which must have a React key. */
   readonly children: (row: Row, index: number) => ReactNode;
 }) {
-  const { shown: visibleRows, filter, more: showMore } = useLongList(rows, options);
+  const { visibleRows, filter, showMore } = useLongList(rows, options);
   return (
     <Panel
       title={title}
-      aside={
+      headerExtra={
         <span className="buttons">
           {filter}
           {headerExtra ?? <span className="chip number">{rows.length}</span>}

@@ -1,15 +1,15 @@
 import { CloseButton } from '@mantine/core';
 import { useAction } from '../api/use-action.ts';
 import { useCall } from '../api/use-call.ts';
-import { useWords } from '../locales/language.tsx';
-import { trust } from '../locales/trust.ts';
+import { useMessages } from '../locales/language.tsx';
+import { trustMessages } from '../locales/trust.ts';
 import { BrowseButton } from './path-picker.tsx';
 import { ProblemList } from './problem-card.tsx';
-import { Answer, Blank } from './states.tsx';
+import { QueryResult, EmptyState } from './states.tsx';
 
 /** Lists the signing keys that the operator's machine trusts. Keys can be added from a file, and removed. */
-export function TrustedKeys({ changed: onChanged = () => undefined }: { readonly changed?: () => void }) {
-  const messages = useWords(trust);
+export function TrustedKeys({ onChanged = () => undefined }: { readonly onChanged?: () => void }) {
+  const messages = useMessages(trustMessages);
   const [keys, refetch] = useCall('keys', (engine, signal) => engine['keys.list']({}, signal));
   const trustKey = useAction(async (engine, signal, path: string) => {
     await engine['keys.trust']({ path }, signal);
@@ -22,18 +22,18 @@ export function TrustedKeys({ changed: onChanged = () => undefined }: { readonly
     onChanged();
   });
   const addButton = (
-    <BrowseButton title={messages.choose} wanted="file" choose={trustKey.run} size="compact-sm" loading={trustKey.busy}>
+    <BrowseButton title={messages.choose} target="file" onSelect={trustKey.run} size="compact-sm" loading={trustKey.busy}>
       {messages.add}
     </BrowseButton>
   );
   return (
     <div className="stack">
-      <Answer of={keys} again={refetch}>
+      <QueryResult query={keys} onRetry={refetch}>
         {({ file, keys: trustedKeys }) =>
           trustedKeys.length === 0 ? (
-            <Blank title={messages.none} lead={messages.noneLead}>
+            <EmptyState title={messages.none} lead={messages.noneLead}>
               {addButton}
-            </Blank>
+            </EmptyState>
           ) : (
             <div className="stack">
               <p className="quiet">{messages.keysLead(file)}</p>
@@ -49,7 +49,7 @@ export function TrustedKeys({ changed: onChanged = () => undefined }: { readonly
             </div>
           )
         }
-      </Answer>
+      </QueryResult>
       <ProblemList problems={[...trustKey.problems, ...distrustKey.problems]} />
     </div>
   );

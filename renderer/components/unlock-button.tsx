@@ -1,14 +1,14 @@
 import { Button } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 import type { UnlockProps } from './remedy-contexts.ts';
 
 const UnlockDialog = lazy(() => import('./unlock-dialog.tsx').then((module) => ({ default: module.UnlockDialog })));
 
 /** A button that prompts for the vault's passphrase. */
-export function UnlockButton({ dir, unlocked: onUnlocked, isNext: isPrimary = false }: UnlockProps) {
-  const messages = useWords(shared);
+export function UnlockButton({ dir, onUnlocked, isPrimary = false }: UnlockProps) {
+  const messages = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   return (
     <>

@@ -1,8 +1,8 @@
 import { PasswordInput } from '@mantine/core';
 import { useState } from 'react';
 import { useAction } from '../api/use-action.ts';
-import { clusterWords } from '../locales/cluster.ts';
-import { useWords } from '../locales/language.tsx';
+import { clusterMessages } from '../locales/cluster.ts';
+import { useMessages } from '../locales/language.tsx';
 import { FormDialog } from './form-dialog.tsx';
 
 /** Unlocks a cluster's vault. */
@@ -14,14 +14,14 @@ export function UnlockDialog({
   /** @param unlocked whether it is open now */
   readonly close: (unlocked: boolean) => void;
 }) {
-  const messages = useWords(clusterWords);
+  const messages = useMessages(clusterMessages);
   const [passphrase, setPassphrase] = useState('');
   const unlock = useAction(async (engine, signal) => {
     await engine['vault.unlock']({ dir, passphrase }, signal);
     close(true);
   });
   return (
-    <FormDialog title={messages.unlockTitle} does={unlock} ready={passphrase !== ''} close={() => close(false)}>
+    <FormDialog title={messages.unlockTitle} action={unlock} canSubmit={passphrase !== ''} close={() => close(false)}>
       <PasswordInput
         label={messages.passphrase}
         required

@@ -11,7 +11,7 @@ async function saveExport(engine: Engine, dir: string, file: string, signal: Abo
 }
 
 /** Like `saveExport`, for a file given by its full path. */
-export const saveMade = (engine: Engine, dir: string, path: string, signal: AbortSignal): Promise<void> =>
+export const saveExportByPath = (engine: Engine, dir: string, path: string, signal: AbortSignal): Promise<void> =>
   saveExport(engine, dir, path.split(/[/\\]/).at(-1) ?? '', signal);
 
 export function useSaveExport() {

@@ -44,7 +44,7 @@ const en = {
 };
 
 /** The checks screen: findings and their solutions. */
-export const checksWords = dictionary({
+export const checksMessages = dictionary({
   en,
   zh: {
     groups: { blocker: '阻断', warning: '警告', accepted: '已接受' },

@@ -90,7 +90,7 @@ const en = {
 };
 
 /** The vault, the certificates and the notifications. */
-export const clusterWords = dictionary({
+export const clusterMessages = dictionary({
   en,
   zh: {
     vault: '凭据库',

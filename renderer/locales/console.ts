@@ -1,17 +1,17 @@
-import { type Advice, adviceDays } from '../../shared/cluster/advice.ts';
+import { type Advice, adviceThresholdDays } from '../../shared/cluster/advice.ts';
 import { dictionary } from './dictionary.ts';
 
 const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
   start: () => 'Switch the hosts on, and start the cluster.',
   'finish-replacement': (nodes) => `Join the new host of ${nodes}.`,
   'resume-upgrade': () => 'An upgrade is paused. It continues from the versions that the nodes run now.',
-  renew: () => `Renew the certificates: they have expired, or will within ${adviceDays.renew} days.`,
+  renew: () => `Renew the certificates: they have expired, or will within ${adviceThresholdDays.renew} days.`,
   defragment: () => 'The etcd database is at or near its quota.',
   repair: () => 'There are findings that a repair resolves.',
   replace: (nodes) => `Bring ${nodes} back, or replace the host.`,
   inspect: (nodes) => `Resolve the findings of ${nodes}.`,
   uncordon: (nodes) => `Cordoned, so no pods are scheduled: ${nodes}.`,
-  'back-up': () => `No recent backup: none in ${adviceDays.backUp} days, or the scheduled one is overdue.`,
+  'back-up': () => `No recent backup: none in ${adviceThresholdDays.backUp} days, or the scheduled one is overdue.`,
   upgrade: () => 'This version of Kubernetes gets no security fixes any more.',
 };
 
@@ -174,7 +174,7 @@ const en = {
 };
 
 /** The pages of a deployed cluster. */
-export const consoleWords = dictionary({
+export const consoleMessages = dictionary({
   en,
   zh: {
     rail: '集群导航',
@@ -186,13 +186,13 @@ export const consoleWords = dictionary({
       start: () => '请为主机开机，然后启动集群。',
       'finish-replacement': (nodes) => `请让 ${nodes} 的新主机加入集群。`,
       'resume-upgrade': () => '升级已暂停，将从各节点当前的版本继续。',
-      renew: () => `请为证书续期：证书已过期，或将在 ${adviceDays.renew} 天内过期。`,
+      renew: () => `请为证书续期：证书已过期，或将在 ${adviceThresholdDays.renew} 天内过期。`,
       defragment: () => 'etcd 数据库已达到或接近配额。',
       repair: () => '存在可以自动修复的问题。',
       replace: (nodes) => `请恢复 ${nodes}，或替换其主机。`,
       inspect: (nodes) => `请处理 ${nodes} 的问题。`,
       uncordon: (nodes) => `以下节点已停止调度：${nodes}。`,
-      'back-up': () => `缺少近期备份：${adviceDays.backUp} 天内没有备份，或定时备份已逾期。`,
+      'back-up': () => `缺少近期备份：${adviceThresholdDays.backUp} 天内没有备份，或定时备份已逾期。`,
       upgrade: () => '该 Kubernetes 版本已不再有安全修复。',
     },
     inspect: '查看节点',

@@ -33,7 +33,7 @@ const en = {
 };
 
 /** Short validation messages for form fields, in the UI's terms instead of the spec's. */
-export const fieldWords = dictionary({
+export const fieldMessages = dictionary({
   en,
   zh: {
     missing: '尚未填写',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ago, bytes, mebibytes, span } from './format.ts';
+import { formatTimeAgo, formatByteSize, formatMebibytes, formatTimeSpan } from './format.ts';
 
 test.each([
   [0, '0 bytes', '0 字节'],
@@ -8,7 +8,7 @@ test.each([
   [9_300, '9 kB', '9 kB'],
   [1_230_000_000, '1.2 GB', '1.2 GB'],
 ])('%d bytes are formatted for both languages', (size, english, chinese) => {
-  expect([bytes(size, 'en'), bytes(size, 'zh')]).toEqual([english, chinese]);
+  expect([formatByteSize(size, 'en'), formatByteSize(size, 'zh')]).toEqual([english, chinese]);
 });
 
 test.each([
@@ -18,7 +18,7 @@ test.each([
   [125_000, '2:05', '2:05'],
   [3_723_000, '1:02:03', '1:02:03'],
 ])('%d milliseconds are formatted for both languages', (ms, english, chinese) => {
-  expect([span(ms, 'en'), span(ms, 'zh')]).toEqual([english, chinese]);
+  expect([formatTimeSpan(ms, 'en'), formatTimeSpan(ms, 'zh')]).toEqual([english, chinese]);
 });
 
 test.each([
@@ -28,11 +28,11 @@ test.each([
   [3_599_000, '59 minutes ago', '59 分钟前'],
   [90_000_000, '1 day ago', '1 天前'],
 ])('%d milliseconds ago is formatted for both languages', (ms, english, chinese) => {
-  expect([ago(ms, 'en'), ago(ms, 'zh')]).toEqual([english, chinese]);
+  expect([formatTimeAgo(ms, 'en'), formatTimeAgo(ms, 'zh')]).toEqual([english, chinese]);
 });
 
 test('the size of a database is shown in MiB', () => {
-  expect([mebibytes(0, 'en'), mebibytes(20_480_000, 'zh'), mebibytes(2 ** 31, 'en')]).toEqual([
+  expect([formatMebibytes(0, 'en'), formatMebibytes(20_480_000, 'zh'), formatMebibytes(2 ** 31, 'en')]).toEqual([
     '0.0 MiB',
     '19.53 MiB',
     '2,048.0 MiB',

@@ -16,18 +16,18 @@ const dates = cachedFormatter<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>(I
 const numbers = cachedFormatter<Intl.NumberFormatOptions, Intl.NumberFormat>(Intl.NumberFormat);
 
 /** A date such as 22 Nov 2026, from ms since the epoch or ISO 8601. */
-export const day = (value: number | string, language: Language): string =>
+export const formatDay = (value: number | string, language: Language): string =>
   dates(language, { dateStyle: 'medium' }).format(new Date(value));
 
 /** A date with the time in minutes. */
-export const moment = (value: number | string, language: Language): string =>
+export const formatDayAndTime = (value: number | string, language: Language): string =>
   dates(language, { dateStyle: 'medium', timeStyle: 'short' }).format(new Date(value));
 
 /** A time with seconds. */
-export const clock = (value: number, language: Language): string =>
+export const formatClockTime = (value: number, language: Language): string =>
   dates(language, { hour: '2-digit', minute: '2-digit', second: '2-digit', hour12: false }).format(value);
 
-export const number = (value: number, language: Language): string => numbers(language).format(value);
+export const formatCount = (value: number, language: Language): string => numbers(language).format(value);
 
 /** Chinese texts have a space between a number and its word, which `Intl` leaves out. */
 const addChineseSpacing = (text: string): string => text.replace(/(\d)(\p{Script=Han})/u, '$1 $2').replace('秒钟', '秒');
@@ -35,7 +35,7 @@ const addChineseSpacing = (text: string): string => text.replace(/(\d)(\p{Script
 const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte'] as const;
 
 /** A size in the largest decimal unit that gives at least 1: 93 bytes, 1.2 GB. */
-export function bytes(value: number, language: Language): string {
+export function formatByteSize(value: number, language: Language): string {
   const power = value < 1 ? 0 : Math.min(units.length - 1, Math.floor(Math.log10(value) / 3));
   const unit = units[power] ?? 'byte';
   return addChineseSpacing(
@@ -50,8 +50,8 @@ export function bytes(value: number, language: Language): string {
 }
 
 /** A duration in milliseconds as < 1 s, 7 s (7 秒), 2:05 or 1:02:03. */
-export function span(ms: number, language: Language): string {
-  if (ms > 0 && ms < 1000) return `< ${span(1000, language)}`;
+export function formatTimeSpan(ms: number, language: Language): string {
+  if (ms > 0 && ms < 1000) return `< ${formatTimeSpan(1000, language)}`;
   const s = Math.max(0, Math.floor(ms / 1000));
   if (s < 60) return language === 'zh' ? `${s} 秒` : `${s} s`;
   const pad = (n: number) => String(n).padStart(2, '0');
@@ -60,11 +60,11 @@ export function span(ms: number, language: Language): string {
 }
 
 /** A size in MiB, the unit of etcd's own limits. */
-export const mebibytes = (value: number, language: Language): string =>
+export const formatMebibytes = (value: number, language: Language): string =>
   `${numbers(language, { minimumFractionDigits: 1, maximumFractionDigits: 2 }).format(value / 2 ** 20)} MiB`;
 
 /** How long ago something was, in the largest whole unit: 12 seconds ago, 3 minutes ago. */
-export function ago(ms: number, language: Language): string {
+export function formatTimeAgo(ms: number, language: Language): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const relative = (count: number, unit: Intl.RelativeTimeFormatUnit) =>
     addChineseSpacing(new Intl.RelativeTimeFormat(localeTags[language], { numeric: 'always' }).format(-count, unit));
@@ -77,5 +77,5 @@ export function ago(ms: number, language: Language): string {
 export const daysUntil = (iso: string, now: number): number => Math.floor((Date.parse(iso) - now) / 86_400_000);
 
 /** Joins the first few names, and appends the total if there are more. */
-export const listed = (names: readonly string[], language: Language, max = 3): string =>
+export const formatNameList = (names: readonly string[], language: Language, max = 3): string =>
   [...names.slice(0, max), ...(names.length > max ? [`… (${names.length})`] : [])].join(language === 'zh' ? '、' : ', ');

@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 /** The page with the handbook. Its chapters are in docs/handbook. */
-export const handbookWords = dictionary({
+export const handbookMessages = dictionary({
   en: {
     title: 'Handbook',
     lead: 'From the first visit to a site to the operation of its clusters.',

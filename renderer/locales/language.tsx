@@ -8,4 +8,4 @@ export const LanguageContext = createContext<Language>('en');
 export const useLanguage = (): Language => useContext(LanguageContext);
 
 /** The texts of a dictionary in the current language. */
-export const useWords = <T,>(texts: Dictionary<T>): T => texts[useLanguage()];
+export const useMessages = <T,>(texts: Dictionary<T>): T => texts[useLanguage()];

@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 /** The screen for network and storage. */
-export const networkWords = dictionary({
+export const networkMessages = dictionary({
   en: {
     lead: 'The address of the cluster, its internal networks, and its data directories. Empty fields use the default that they show.',
     topology: 'Topology',

@@ -104,7 +104,7 @@ const en = {
 };
 
 /** The screen for nodes. */
-export const nodesWords = dictionary({
+export const nodesMessages = dictionary({
   en,
   zh: {
     lead: '可直接输入、从电子表格粘贴或导入清单。输入内容即时保存，密码存入凭据库。',

@@ -1,23 +1,26 @@
 import type { Language } from '../../shared/model/language.ts';
 import { clusterOperationOf, type OperationId, type OperationRequest } from '../../shared/operations/requests.ts';
 import { dictionary } from './dictionary.ts';
-import { clock, day } from './format.ts';
+import { formatClockTime, formatDay } from './format.ts';
 
 /** The label of an operation's button. */
-export const offerOf = (operation: OperationId, language: Language): string =>
+export const operationButtonLabel = (operation: OperationId, language: Language): string =>
   clusterOperationOf({ operation }).dialog[language].offer;
 
 /** The title of a request's dialog, what it does in a sentence, and the button that starts it. */
-export function dialogOf(request: OperationRequest, language: Language): Readonly<Record<'title' | 'lead' | 'confirm', string>> {
+export function operationDialogText(
+  request: OperationRequest,
+  language: Language,
+): Readonly<Record<'title' | 'lead' | 'confirm', string>> {
   const { title, lead, offer, confirm } = clusterOperationOf(request).dialog[language];
   return {
-    title: title(request, (at) => `${day(at, language)} ${clock(at, language)}`),
+    title: title(request, (at) => `${formatDay(at, language)} ${formatClockTime(at, language)}`),
     lead: lead(request),
     confirm: confirm?.(request) ?? offer.replace('…', ''),
   };
 }
 
-export const operationWords = dictionary({
+export const operationDialogMessages = dictionary({
   en: {
     doing: {
       reach: 'Connecting to the hosts',

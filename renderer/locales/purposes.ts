@@ -23,7 +23,7 @@ const en = {
 } satisfies Record<Purpose, string>;
 
 /** What the certificates of a cluster are for. */
-export const purposes = dictionary({
+export const purposeMessages = dictionary({
   en,
   zh: {
     'etcd-authority': 'etcd CA',

@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 /** Questions while hosts connect: unknown host keys and login prompts. */
-export const questionWords = dictionary({
+export const questionMessages = dictionary({
   en: {
     moreHosts: (n: number) => (n === 1 ? 'One more host is connecting…' : `${n} more hosts are connecting…`),
     trustTitle: (n: number) => (n === 1 ? 'Is this the right host?' : `Are these the right ${n} hosts?`),

@@ -22,7 +22,7 @@ const en = {
 };
 
 /** Recovering the lost workspace of an existing cluster, and syncing a stale one. */
-export const recoveryWords = dictionary({
+export const recoveryMessages = dictionary({
   en,
   zh: {
     found: '这些主机属于 Barque 部署的一个集群',

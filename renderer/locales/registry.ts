@@ -2,7 +2,7 @@ import type { PracticeRegistry } from '../../shared/bundle/practice/registry.ts'
 import { dictionary } from './dictionary.ts';
 
 /** The image registry on the screen for network and storage. */
-export const registryWords = dictionary({
+export const registryMessages = dictionary({
   en: {
     registry: 'Image registry',
     none: 'None',

@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 /** The comparison of a cluster with the benchmark. */
-export const scanWords = dictionary({
+export const scanPanelMessages = dictionary({
   en: {
     title: 'Security scan',
     scan: 'Scan now',

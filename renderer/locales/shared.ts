@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 /** Texts that several parts of the UI use. */
-export const shared = dictionary({
+export const commonMessages = dictionary({
   en: {
     hosts: (n: number) => `${n} hosts`,
     found: 'Found',

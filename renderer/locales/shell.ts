@@ -51,7 +51,7 @@ const en = {
 };
 
 /** The frame around every screen. */
-export const shell = dictionary({
+export const shellMessages = dictionary({
   en,
   zh: {
     home: '全部集群',

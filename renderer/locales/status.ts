@@ -1,11 +1,11 @@
 import type { Answer } from '../../shared/cluster/health-report.ts';
-import type { ApiStatus, HostStatus, Meaning, MemberStatus } from '../../shared/cluster/status.ts';
+import type { ApiStatus, HostStatus, DisplayState, MemberStatus } from '../../shared/cluster/status.ts';
 import { dictionary } from './dictionary.ts';
 
 /** The meaning of each state, and what can be done next. */
 type StateExplanation = readonly [means: string, next: string];
 
-const says: Readonly<Record<Meaning, StateExplanation>> = {
+const says: Readonly<Record<DisplayState, StateExplanation>> = {
   absent: [
     'Every host answered, and none has any part of this cluster.',
     'Deploy the cluster. If it was deployed before, its hosts have been reset or reinstalled since.',
@@ -159,7 +159,7 @@ const en = {
 };
 
 /** The cluster's status. */
-export const statusWords = dictionary({
+export const statusPageMessages = dictionary({
   en,
   zh: {
     lead: '查看本页期间，每隔几秒查询一次集群各主机。查询不做任何更改。',

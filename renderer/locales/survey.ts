@@ -58,7 +58,7 @@ const en = {
 };
 
 /** The site survey. */
-export const surveyText = dictionary({
+export const surveyPageMessages = dictionary({
   en,
   zh: {
     beginTitle: '勘察现场',

@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 /** The page that explains messages. */
-export const troubleshooting = dictionary({
+export const troubleshootingMessages = dictionary({
   en: {
     title: 'Troubleshooting',
     lead: 'What a message means, and what to do. Nothing that you paste here leaves this computer.',

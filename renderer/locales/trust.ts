@@ -28,7 +28,7 @@ const en = {
 };
 
 /** Signatures of bundles, and the keys that the operator trusts. */
-export const trust = dictionary({
+export const trustMessages = dictionary({
   en,
   zh: {
     signature: '签名',

@@ -81,7 +81,7 @@ const en = {
   resume: 'Open the run',
 };
 
-export const welcome = dictionary({
+export const welcomeMessages = dictionary({
   en,
   zh: {
     title: '离线部署 Kubernetes',

@@ -1,4 +1,4 @@
-import type { Words } from '../../shared/model/language.ts';
+import type { LocalizedText } from '../../shared/model/language.ts';
 import { drillPage } from '../features/drill/page.ts';
 import { upgradePage } from '../features/upgrade/page.ts';
 
@@ -8,7 +8,7 @@ export type HelpTopic = readonly [chapter: string, section: string];
 /** A page of a deployed cluster. */
 export interface ConsolePage {
   /** Its heading, and its entry in the sidebar. */
-  readonly title: Words;
+  readonly title: LocalizedText;
   readonly help: HelpTopic;
   /** Words for its subject that the handbook's search treats as the same, in both languages and in lower case. */
   readonly synonyms?: readonly string[];

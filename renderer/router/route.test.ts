@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hashOf, pageNames, parseRoute, screenNames, stepNames, welcome, type Route } from './route.ts';
+import { routeToHash, pageNames, parseRoute, screenNames, stepNames, welcomeRoute, type Route } from './route.ts';
 
 const route: fc.Arbitrary<Route> = fc.oneof(
-  fc.constantFrom<Route>(welcome, ...pageNames.map((page) => ({ page }))),
+  fc.constantFrom<Route>(welcomeRoute, ...pageNames.map((page) => ({ page }))),
   fc.record({ page: fc.constant('welcome' as const), bundle: fc.string({ minLength: 1, unit: 'grapheme' }) }),
   fc.record({
     page: fc.constant('handbook' as const),
@@ -32,14 +32,14 @@ const route: fc.Arbitrary<Route> = fc.oneof(
 test('every route can be parsed from its hash, with any workspace path', () => {
   fc.assert(
     fc.property(route, (r) => {
-      expect(parseRoute(hashOf(r))).toEqual(r);
+      expect(parseRoute(routeToHash(r))).toEqual(r);
     }),
   );
 });
 
 test("an invalid hash falls back to the welcome page, or to the cluster's page", () => {
   for (const hash of ['', '#', '#/', '#/nowhere', '#/cluster', '#/cluster/', '#/cluster/%', 'javascript:alert(1)'])
-    expect(parseRoute(hash)).toEqual(welcome);
+    expect(parseRoute(hash)).toEqual(welcomeRoute);
   expect(parseRoute('#/cluster/%2Fa/nowhere')).toEqual({ page: 'cluster', dir: '/a', step: undefined });
   expect(parseRoute('#/cluster/%2Fa/network/%22]')).toEqual({ page: 'cluster', dir: '/a', step: 'network' });
 });

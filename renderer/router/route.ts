@@ -41,7 +41,7 @@ export type Route =
       readonly run?: string | undefined;
     };
 
-export const welcome: Route = { page: 'welcome' };
+export const welcomeRoute: Route = { page: 'welcome' };
 
 /** Parses a hash such as `#/cluster/%2Fsrv%2Fdemo/nodes`; anything invalid gives the first page. */
 export function parseRoute(hash: string): Route {
@@ -51,7 +51,7 @@ export function parseRoute(hash: string): Route {
   if (page !== undefined) return { page };
   if (first === 'with' && decode(dir) !== '') return { page: 'welcome', bundle: decode(dir) };
   const decoded = first === 'cluster' ? decode(dir) : '';
-  if (decoded === '') return welcome;
+  if (decoded === '') return welcomeRoute;
   if (last === 'runs' && /^[\w-]{1,64}$/.test(id)) return { page: 'cluster', dir: decoded, run: id };
   const step = screenNames.find((name) => name === last);
   if (step === 'node-status') return { page: 'cluster', dir: decoded, step, ...(decode(id) !== '' && { node: decode(id) }) };
@@ -61,7 +61,7 @@ export function parseRoute(hash: string): Route {
 }
 
 /** The hash of a route. */
-export function hashOf(route: Route): string {
+export function routeToHash(route: Route): string {
   if (route.page === 'welcome') return route.bundle === undefined ? '#/' : `#/with/${encodeURIComponent(route.bundle)}`;
   if ('chapter' in route) return `#/handbook/${route.chapter}${route.section === undefined ? '' : `/${route.section}`}`;
   if (route.page !== 'cluster') return `#/${route.page}`;

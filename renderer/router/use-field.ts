@@ -6,7 +6,7 @@ import { useRoute } from './use-route.tsx';
  * option's control is focused instead.
  * @param resolveField maps a field and its node to the control to focus, such as the table for one of its columns
  */
-export function useField(resolveField: (field: string, node: string | undefined) => string = (field) => field): void {
+export function useFocusLinkedField(resolveField: (field: string, node: string | undefined) => string = (field) => field): void {
   const route = useRoute();
   const { field, node } = route.page === 'cluster' ? route : {};
   useEffect(() => {

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { hashOf, parseRoute, type Route } from './route.ts';
+import { routeToHash, parseRoute, type Route } from './route.ts';
 
 const subscribe = (listener: () => void) => {
   window.addEventListener('hashchange', listener);
@@ -11,5 +11,5 @@ export const useRoute = (): Route => parseRoute(useSyncExternalStore(subscribe, 
 
 /** Opens a route like a link, so that the back button works. */
 export const goTo = (route: Route): void => {
-  window.location.hash = hashOf(route);
+  window.location.hash = routeToHash(route);
 };

@@ -2,10 +2,10 @@ import { Suspense } from 'react';
 import { Loading } from '../components/states.tsx';
 import { useRoute } from '../router/use-route.tsx';
 import { Frame } from './frame.tsx';
-import { later, NotLoaded } from '../components/later.tsx';
+import { lazyScreen, NotLoaded } from '../components/lazy-screen.tsx';
 import { pages } from './pages.tsx';
 
-const OpenCluster = later(
+const OpenCluster = lazyScreen(
   async () => (await import('./open-cluster.tsx')).OpenCluster,
   () => (
     <Frame>

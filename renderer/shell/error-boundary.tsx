@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core';
 import { Component, type ReactNode } from 'react';
-import { Blank } from '../components/states.tsx';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
+import { EmptyState } from '../components/states.tsx';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
 
 interface Props {
   /** When it changes, the children are tried again. */
@@ -35,12 +35,12 @@ export class ErrorBoundary extends Component<Props, State> {
 }
 
 function Crashed({ error, retry }: { readonly error: string; readonly retry: () => void }) {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   return (
     <div role="alert">
-      <Blank title={messages.crashed} lead={messages.crashedLead(error)}>
+      <EmptyState title={messages.crashed} lead={messages.crashedLead(error)}>
         <Button onClick={retry}>{messages.showAgain}</Button>
-      </Blank>
+      </EmptyState>
     </div>
   );
 }

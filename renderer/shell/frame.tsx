@@ -1,10 +1,10 @@
 import { Suspense, useEffect, useRef, type ReactNode } from 'react';
-import { useIsLost } from '../api/connection.tsx';
-import { EngineLost } from '../components/engine-lost.tsx';
+import { useIsDisconnected } from '../api/connection.tsx';
+import { DisconnectedNotice } from '../components/engine-lost.tsx';
 import { Loading } from '../components/states.tsx';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
-import { hashOf } from '../router/route.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
+import { routeToHash } from '../router/route.ts';
 import { useRoute } from '../router/use-route.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { Header, type HeaderProps } from './header.tsx';
@@ -19,15 +19,15 @@ export function Frame({
   readonly sidebar?: ReactNode;
   readonly children: ReactNode;
 }) {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const mainRef = useRef<HTMLElement>(null);
   const route = useRoute();
-  const hash = hashOf(route);
+  const hash = routeToHash(route);
   // the run page shows its own notice, with the time of its last event
   const showsRun = route.page === 'cluster' && (route.step === 'deploy' || route.run !== undefined);
-  const isLost = useIsLost() && !showsRun;
+  const isLost = useIsDisconnected() && !showsRun;
   const previousHash = useRef(hash);
-  // a field in the URL focuses itself (`useField`), and so does a handbook section
+  // a field in the URL focuses itself (`useFocusLinkedField`), and so does a handbook section
   const hasFocusTarget = 'chapter' in route ? route.section !== undefined : route.page === 'cluster' && route.field !== undefined;
   useEffect(() => {
     if (previousHash.current !== hash && !hasFocusTarget) mainRef.current?.focus();
@@ -43,7 +43,7 @@ export function Frame({
       <main className="main" ref={mainRef} tabIndex={-1}>
         {isLost && (
           <div className="lost">
-            <EngineLost at={0} />
+            <DisconnectedNotice lastEventAt={0} />
           </div>
         )}
         <ErrorBoundary screen={hash}>

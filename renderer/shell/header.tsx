@@ -1,9 +1,9 @@
 import { ActionIcon, SegmentedControl } from '@mantine/core';
 import type { ReactNode } from 'react';
 import type { Language } from '../../shared/model/language.ts';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
-import { hashOf, welcome } from '../router/route.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
+import { routeToHash, welcomeRoute } from '../router/route.ts';
 import { usePreferences } from '../store/preferences.tsx';
 import type { ClusterState } from '../store/cluster.ts';
 import { helpFor } from '../router/help.ts';
@@ -22,7 +22,7 @@ export interface HeaderProps {
 
 /** The top line: the cluster's name, whether changes are saved, the language and the theme. */
 export function Header({ cluster }: HeaderProps) {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const { language, theme, change } = usePreferences();
   const route = useRoute();
   const hasHelp = route.page !== 'handbook' && route.page !== 'welcome';
@@ -30,13 +30,13 @@ export function Header({ cluster }: HeaderProps) {
   return (
     <>
       <header className="header">
-        <a className="home" href={hashOf(welcome)} aria-label={`Barque: ${messages.home}`}>
+        <a className="home" href={routeToHash(welcomeRoute)} aria-label={`Barque: ${messages.home}`}>
           <Logo />
           Barque
         </a>
         {cluster !== undefined && (
           <>
-            <a className="name" href={hashOf({ page: 'cluster', dir: cluster.summary.dir })}>
+            <a className="name" href={routeToHash({ page: 'cluster', dir: cluster.summary.dir })}>
               {cluster.summary.name}
             </a>
             <span className="saving" data-state={cluster.saving.state} role="status">
@@ -48,7 +48,7 @@ export function Header({ cluster }: HeaderProps) {
         )}
         <div className="end">
           {hasHelp && (
-            <a className="help" href={hashOf(helpFor(route))}>
+            <a className="help" href={routeToHash(helpFor(route))}>
               {messages.help}
             </a>
           )}

@@ -1,22 +1,22 @@
 import { Button, TextInput } from '@mantine/core';
 import { useEffect, useState, type SubmitEvent } from 'react';
-import { tokenIn } from '../api/web-port.ts';
+import { parseAccessToken } from '../api/web-port.ts';
 import { Panel } from '../components/panel.tsx';
 import { Screen } from '../components/screen.tsx';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
 import { Header } from './header.tsx';
 
 /** Shown in a tab without the access token. Accepts the URL that Barque printed, in the form or in the address bar. */
 export function NoAccess() {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const [url, setUrl] = useState('');
   const [isSubmitted, setSubmitted] = useState(false);
-  const isInvalid = tokenIn(url) === undefined;
+  const isInvalid = parseAccessToken(url) === undefined;
   useEffect(() => {
     // a URL that differs only in its fragment does not reload the page
     const handleHashChange = () => {
-      if (tokenIn(window.location.hash) !== undefined) window.location.reload();
+      if (parseAccessToken(window.location.hash) !== undefined) window.location.reload();
     };
     window.addEventListener('hashchange', handleHashChange);
     return () => window.removeEventListener('hashchange', handleHashChange);
@@ -27,7 +27,7 @@ export function NoAccess() {
     if (isInvalid) return;
     const address = url.trim();
     if (/^https?:/.test(address)) window.location.assign(address);
-    else window.location.hash = tokenIn(address) ?? '';
+    else window.location.hash = parseAccessToken(address) ?? '';
   };
   return (
     <div className="shell alone">

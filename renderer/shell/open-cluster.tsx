@@ -1,17 +1,17 @@
 import { Suspense, useEffect, useState } from 'react';
 import { useEngine } from '../api/engine.tsx';
-import { problemsOf, type Problems } from '../api/problems-of.ts';
+import { toProblems, type Problems } from '../api/to-problems.ts';
 import { ProblemList } from '../components/problem-card.tsx';
 import { Screen } from '../components/screen.tsx';
 import { Loading } from '../components/states.tsx';
 import { UnlockButton } from '../components/unlock-button.tsx';
-import { Named } from '../components/setting-link.tsx';
+import { SettingOrCode } from '../components/setting-link.tsx';
 import { NameContext, SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
 import { consolePages, isConsolePage } from '../router/console-pages.ts';
 import type { ScreenName } from '../router/route.ts';
-import { openCluster, wasBegun, type ClusterStore } from '../store/cluster.ts';
+import { openCluster, hasDeploymentStarted, type ClusterStore } from '../store/cluster.ts';
 import { ClusterContext, useCluster } from '../store/use-cluster.tsx';
 import { Frame } from './frame.tsx';
 import { PendingBar } from './pending-bar.tsx';
@@ -24,7 +24,7 @@ import { useRunEnd } from './use-run-end.ts';
 import { VaultLocked } from './vault-locked.tsx';
 import { SyncButton } from '../components/sync-button.tsx';
 import { hasPending } from '../store/pending.ts';
-import { LookContext, useLook } from '../store/use-look.ts';
+import { LiveStatusContext, useStatusPolling } from '../store/use-live-status.ts';
 
 type Opening =
   | { readonly state: 'opening' }
@@ -41,7 +41,7 @@ interface ClusterRouteProps {
 /** Opens a cluster and shows one of its screens. Its store exists as long as the cluster is shown. */
 export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
   const engine = useEngine();
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const [opening, setOpening] = useState<Opening>({ state: 'opening' });
   const [attempt, setAttempt] = useState(0);
   useEffect(() => {
@@ -55,7 +55,7 @@ export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
         setOpening({ state: 'open', store: opened });
       },
       (error: unknown) => {
-        if (!controller.signal.aborted) setOpening({ state: 'failed', problems: problemsOf(error) });
+        if (!controller.signal.aborted) setOpening({ state: 'failed', problems: toProblems(error) });
       },
     );
     // The window may be closed or hidden at any time.
@@ -65,7 +65,7 @@ export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
     const reload = () =>
       void store
         ?.getState()
-        .catchUp()
+        .reload()
         .catch(() => undefined);
     window.addEventListener('focus', reload);
     return () => {
@@ -82,7 +82,7 @@ export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
       <ClusterContext value={opening.store}>
         <UnlockContext value={UnlockButton}>
           <SyncContext value={SyncButton}>
-            <NameContext value={Named}>
+            <NameContext value={SettingOrCode}>
               <ClusterScreen dir={dir} step={step} run={run} />
             </NameContext>
           </SyncContext>
@@ -92,7 +92,7 @@ export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
   return (
     <Frame>
       {opening.state === 'opening' ? (
-        <Loading what={messages.opening} />
+        <Loading label={messages.opening} />
       ) : (
         <Screen title={messages.cannotOpen} lead={<code>{dir}</code>}>
           <ProblemList
@@ -117,7 +117,7 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   const visit = useCluster((state) => state.visit);
   useEffect(() => step && visit(step), [step, visit]);
   const isLive = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
-  const live = useLook(dir, isLive && wasBegun(summary));
+  const live = useStatusPolling(dir, isLive && hasDeploymentStarted(summary));
   const Page = step === undefined ? OverviewPage : screens[step];
   const practice = (
     <>
@@ -126,14 +126,16 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
     </>
   );
   return (
-    <LookContext value={live}>
+    <LiveStatusContext value={live}>
       <Frame
         cluster={{ summary, saving, isPending, practice }}
         sidebar={<Sidebar dir={dir} current={run === undefined ? step : 'history'} />}
       >
         {saving.state === 'failed' && <ProblemList problems={saving.problems} />}
         {/* Security has its own button, and the status names the locked vault itself */}
-        {step !== 'security' && !(isLive && wasBegun(summary)) && <VaultLocked dir={dir} screen={step ?? run ?? ''} />}
+        {step !== 'security' && !(isLive && hasDeploymentStarted(summary)) && (
+          <VaultLocked dir={dir} screen={step ?? run ?? ''} />
+        )}
         {isPending && summary.stage !== 'running' && step !== 'confirm' && <PendingBar />}
         {run === undefined ? <Page /> : <RunPage key={run} dir={dir} run={run} />}
         {flow !== undefined && (
@@ -143,6 +145,6 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
         )}
         <Questions />
       </Frame>
-    </LookContext>
+    </LiveStatusContext>
   );
 }

@@ -1,16 +1,16 @@
 import { Button } from '@mantine/core';
-import { consoleWords } from '../locales/console.ts';
-import { useWords } from '../locales/language.tsx';
-import { hashOf } from '../router/route.ts';
-import { unapplied } from '../store/pending.ts';
+import { consoleMessages } from '../locales/console.ts';
+import { useMessages } from '../locales/language.tsx';
+import { routeToHash } from '../router/route.ts';
+import { listUnappliedChanges } from '../store/pending.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 
 /** On every screen of a deployed cluster, until its changed settings are applied or discarded. */
 export function PendingBar() {
-  const messages = useWords(consoleWords).pending;
+  const messages = useMessages(consoleMessages).pending;
   const dir = useCluster(({ summary }) => summary.dir);
-  const count = useCluster((state) => unapplied(state).length);
-  const openDialog = useCluster((state) => state.begin);
+  const count = useCluster((state) => listUnappliedChanges(state).length);
+  const openDialog = useCluster((state) => state.openDialog);
   return (
     <div className="banner warn pending-bar" role="status">
       <strong>{count === 0 ? messages.invalid : messages.count(count)}</strong>
@@ -18,7 +18,7 @@ export function PendingBar() {
         <Button size="xs" variant="default" onClick={() => openDialog({ operation: 'discard' })}>
           {messages.discard}
         </Button>
-        <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, step: 'confirm' })}>
+        <Button size="xs" variant="default" component="a" href={routeToHash({ page: 'cluster', dir, step: 'confirm' })}>
           {messages.review}
         </Button>
       </span>

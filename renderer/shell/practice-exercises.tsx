@@ -1,37 +1,37 @@
 import { Menu } from '@mantine/core';
 import { useState } from 'react';
-import { upgradeBundleOf } from '../../shared/bundle/practice/practice.ts';
+import { practiceUpgradeBundlePath } from '../../shared/bundle/practice/practice.ts';
 import type { PracticeFault } from '../../shared/contract/practice.ts';
-import { explainInWindow } from '../../shared/problems/problem.ts';
+import { explainForUi } from '../../shared/problems/problem.ts';
 import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
 import { useAction } from '../api/use-action.ts';
-import { hostOf } from '../components/practice-hosts.tsx';
-import { consoleWords } from '../locales/console.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
+import { findPracticeHost } from '../components/practice-hosts.tsx';
+import { consoleMessages } from '../locales/console.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
 import { goTo } from '../router/use-route.tsx';
-import { useBegin, useCluster, useClusterStore } from '../store/use-cluster.tsx';
-import { useLive } from '../store/use-look.ts';
+import { useOpenDialog, useCluster, useClusterStore } from '../store/use-cluster.tsx';
+import { useLiveStatus } from '../store/use-live-status.ts';
 
 type Hint = 'joinWillFail' | 'isOff' | 'isFull' | 'isDamaged';
 
 /** A menu of one-click practice exercises. Each opens the page on which the fault is handled. */
 export function PracticeExercises() {
-  const messages = useWords(consoleWords).exercises;
+  const messages = useMessages(consoleMessages).exercises;
   const language = useLanguage();
   const store = useClusterStore();
   const { dir, stands: isDeployed, run } = useCluster(({ summary }) => summary);
   const nodes = useCluster(({ draft }) => draft.nodes);
-  const openDialog = useBegin();
-  const { again: refresh } = useLive();
+  const openDialog = useOpenDialog();
+  const { refresh } = useLiveStatus();
   // shown until the next run
   const [notice, setNotice] = useState<{ readonly hint: Hint; readonly node: string; readonly run: string | undefined }>();
   const masters = nodes.filter(({ roles }) => roles !== 'worker');
   const inject = useAction(async (engine, signal, row: NodeDraft | undefined, fault: PracticeFault | 'damage', hint: Hint) => {
     const hosts = await engine['practice.hosts']({ dir }, signal);
-    const host = hostOf(hosts, row);
+    const host = findPracticeHost(hosts, row);
     if (host === undefined || row === undefined) return;
     if (fault === 'damage') {
-      const damaged = masters.slice(-2).flatMap((master) => hostOf(hosts, master)?.name ?? []);
+      const damaged = masters.slice(-2).flatMap((master) => findPracticeHost(hosts, master)?.name ?? []);
       await engine['practice.damage']({ dir, masters: damaged, host: host.name }, signal);
     } else await engine['practice.inject']({ dir, host: host.name, fault }, signal);
     setNotice({ hint, node: row.name, run: run?.id });
@@ -40,14 +40,17 @@ export function PracticeExercises() {
     refresh();
   });
   const upgrade = () =>
-    openDialog?.({ operation: 'upgrade', bundle: upgradeBundleOf(store.getState().draft.bundle), accepted: [], services: [] });
+    openDialog?.({
+      operation: 'upgrade',
+      bundle: practiceUpgradeBundlePath(store.getState().draft.bundle),
+      accepted: [],
+      services: [],
+    });
   const [failure] = inject.problems;
   return (
     <>
       <b className="exercises" role="status">
-        {failure
-          ? explainInWindow(failure, language).what
-          : notice && notice.run === run?.id && messages[notice.hint](notice.node)}
+        {failure ? explainForUi(failure, language).what : notice && notice.run === run?.id && messages[notice.hint](notice.node)}
       </b>
       <Menu position="bottom-end">
         <Menu.Target>

@@ -4,17 +4,17 @@ import { practiceFaults, type PracticeFault } from '../../shared/contract/practi
 import { useAction } from '../api/use-action.ts';
 import { useCall } from '../api/use-call.ts';
 import { ProblemList } from '../components/problem-card.tsx';
-import { Answer } from '../components/states.tsx';
-import { deploy } from '../locales/deploy.ts';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
+import { QueryResult } from '../components/states.tsx';
+import { runPageMessages } from '../locales/run.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { usePracticeHosts } from '../components/practice-hosts.tsx';
 
 /** The simulated faults, on every screen of a practice cluster: add or remove them. */
 export function PracticeFaults() {
-  const messages = useWords(deploy);
-  const common = useWords(shared);
+  const messages = useMessages(runPageMessages);
+  const common = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   return (
     <>
@@ -35,7 +35,7 @@ export function PracticeFaults() {
 }
 
 function Faults() {
-  const messages = useWords(deploy);
+  const messages = useMessages(runPageMessages);
   const { dir } = useCluster((state) => state.summary);
   const names = usePracticeHosts().map(({ name }) => name);
   const [selectedHost, setHost] = useState<string | undefined>(undefined);
@@ -64,7 +64,7 @@ function Faults() {
         </Button>
       </div>
       <ProblemList problems={change.problems} />
-      <Answer of={list} again={refetch}>
+      <QueryResult query={list} onRetry={refetch}>
         {(faults) =>
           faults.length === 0 ? (
             <p className="quiet">{messages.noFaults}</p>
@@ -98,7 +98,7 @@ function Faults() {
             </table>
           )
         }
-      </Answer>
+      </QueryResult>
     </div>
   );
 }

@@ -1,9 +1,9 @@
 import { Button, Modal, PasswordInput, TextInput } from '@mantine/core';
 import { useEffect, useState, type SubmitEvent } from 'react';
 import type { Question } from '../../shared/contract/hosts.ts';
-import { useWords } from '../locales/language.tsx';
-import { shared } from '../locales/shared.ts';
-import { questionWords } from '../locales/questions.ts';
+import { useMessages } from '../locales/language.tsx';
+import { commonMessages } from '../locales/shared.ts';
+import { questionMessages } from '../locales/questions.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { useLongList } from '../components/long-list.tsx';
 import { Prose } from '../components/prose.tsx';
@@ -25,7 +25,7 @@ export function Questions() {
   const rows = new Map(nodes.map(({ name }, row) => [name, row]));
   const rank = ({ host }: Trust) => rows.get(host) ?? -1;
   const trust = questions.filter(isTrust).sort((a, b) => rank(a) - rank(b));
-  return trust.length === 0 ? null : <Fingerprints asked={trust} />;
+  return trust.length === 0 ? null : <Fingerprints pending={trust} />;
 }
 
 function useAnswer(): (question: Question, answers: readonly string[] | null) => void {
@@ -52,15 +52,15 @@ function useStillConnecting(questions: readonly Trust[]): number {
   return waited === questions.length ? 0 : connectingCount;
 }
 
-function Fingerprints({ asked: pending }: { readonly asked: readonly Trust[] }) {
-  const messages = useWords(questionWords);
+function Fingerprints({ pending }: { readonly pending: readonly Trust[] }) {
+  const messages = useMessages(questionMessages);
   const answerOne = useAnswer();
   // the status and a run may ask about the same key
   const questionKey = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
   const questions = [...new Map(pending.map((question) => [questionKey(question), question])).values()];
   const answer = (question: Trust, answers: readonly string[] | null) =>
     pending.filter((other) => questionKey(other) === questionKey(question)).forEach((duplicate) => answerOne(duplicate, answers));
-  const { shown: visibleRows, filter, more: showMore } = useLongList(questions, { first: 50 });
+  const { visibleRows, filter, showMore } = useLongList(questions, { first: 50 });
   const connectingCount = useStillConnecting(questions);
   const answerAll = (answers: readonly string[] | null) => pending.forEach((question) => answerOne(question, answers));
   return (
@@ -116,8 +116,8 @@ function Fingerprints({ asked: pending }: { readonly asked: readonly Trust[] }) 
 }
 
 function Login({ question }: { readonly question: Prompts }) {
-  const messages = useWords(questionWords);
-  const common = useWords(shared);
+  const messages = useMessages(questionMessages);
+  const common = useMessages(commonMessages);
   const answer = useAnswer();
   const { instruction, prompts } = question.ask;
   const [responses, setResponses] = useState<readonly string[]>(prompts.map(() => ''));

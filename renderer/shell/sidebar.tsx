@@ -1,11 +1,11 @@
 import { runTitles } from '../../shared/operations/requests.ts';
-import { consoleWords } from '../locales/console.ts';
-import { useLanguage, useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
+import { consoleMessages } from '../locales/console.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
 import { consolePageNames, consolePages, isConsolePage } from '../router/console-pages.ts';
-import { hashOf, type ScreenName } from '../router/route.ts';
+import { routeToHash, type ScreenName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
-import { wasBegun } from '../store/cluster.ts';
+import { hasDeploymentStarted } from '../store/cluster.ts';
 import { runState } from './step-state.ts';
 import { WizardSteps } from './wizard-steps.tsx';
 
@@ -17,11 +17,11 @@ interface Props {
 
 /** The wizard's steps until the cluster is deployed, and from then on the pages of its console. */
 export function Sidebar(props: Props) {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const summary = useCluster((state) => state.summary);
   const isSurvey = useCluster(({ draft }) => draft.purpose === 'survey');
   if (summary.stands) return <ConsolePages {...props} />;
-  const hasHistory = wasBegun(summary) || summary.condition !== undefined;
+  const hasHistory = hasDeploymentStarted(summary) || summary.condition !== undefined;
   const extraPages = isSurvey
     ? []
     : hasHistory
@@ -41,8 +41,8 @@ const settings = ['network', 'nodes', 'package', 'checks', 'confirm'] as const;
 
 function ConsolePages(props: Props) {
   const { dir, current } = props;
-  const messages = useWords(consoleWords);
-  const { stepState } = useWords(shell);
+  const messages = useMessages(consoleMessages);
+  const { stepState } = useMessages(shellMessages);
   const language = useLanguage();
   const summary = useCluster((state) => state.summary);
   const lost = useCluster((state) => state.lost);
@@ -53,16 +53,16 @@ function ConsolePages(props: Props) {
       {[undefined, ...consolePageNames.filter((name) => name !== 'history')].map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
       ))}
-      <a className="page" href={hashOf({ page: 'cluster', dir, step: 'network' })}>
+      <a className="page" href={routeToHash({ page: 'cluster', dir, step: 'network' })}>
         {messages.settings}
       </a>
-      {inSettings && settings.map((step) => <Page key={step} {...props} step={step} below={messages.settingsPages[step]} />)}
+      {inSettings && settings.map((step) => <Page key={step} {...props} step={step} subLabel={messages.settingsPages[step]} />)}
       <Page {...props} step="history" />
       <Page {...props} step="hand-over" />
       {summary.run !== undefined && (
         <a
           className="page latest-run"
-          href={hashOf({ page: 'cluster', dir, step: 'deploy' })}
+          href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}
           aria-current={current === 'deploy' ? 'page' : undefined}
           data-state={state}
         >
@@ -79,20 +79,15 @@ function ConsolePages(props: Props) {
 }
 
 /** A sidebar link. `subLabel` is its label as an entry under Settings. */
-function Page({
-  dir,
-  current,
-  step,
-  below: subLabel,
-}: Props & { readonly step: ScreenName | undefined; readonly below?: string }) {
-  const messages = useWords(shell);
+function Page({ dir, current, step, subLabel }: Props & { readonly step: ScreenName | undefined; readonly subLabel?: string }) {
+  const messages = useMessages(shellMessages);
   const language = useLanguage();
   const title =
     step === undefined ? messages.overview : isConsolePage(step) ? consolePages[step].title[language] : messages.steps[step];
   return (
     <a
       className={subLabel === undefined ? 'page' : 'page below'}
-      href={hashOf({ page: 'cluster', dir, step })}
+      href={routeToHash({ page: 'cluster', dir, step })}
       aria-current={current === step ? 'page' : undefined}
     >
       {subLabel ?? title}

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../shared/spec/draft/draft.ts';
-import { stepState, type Known } from './step-state.ts';
+import { stepState, type WizardState } from './step-state.ts';
 
-const stateWith = (change: Partial<Draft>, overrides: Partial<Known> = {}): Known => {
+const stateWith = (change: Partial<Draft>, overrides: Partial<WizardState> = {}): WizardState => {
   const draft = emptyDraft('prod');
   return {
     summary: {
@@ -15,7 +15,7 @@ const stateWith = (change: Partial<Draft>, overrides: Partial<Known> = {}): Know
       created: '2026-01-01T00:00:00.000Z',
     },
     draft: { ...draft, endpoint: { ...draft.endpoint, address: '10.0.0.5' }, ...change },
-    kept: new Set(),
+    storedSecrets: new Set(),
     bundle: { state: 'none' },
     hosts: new Map(),
     surveying: false,
@@ -52,9 +52,9 @@ describe('a missing secret on the network screen', () => {
     ['the key of the company’s CA', { parent }, 'company-ca.key'],
   ] as const)('%s needs attention until it is in the vault', (_, change, name) => {
     expect(stepState('network', stateWith(change))).toBe('attention');
-    expect(stepState('network', stateWith(change, { kept: new Set([name]) }))).toBe('done');
+    expect(stepState('network', stateWith(change, { storedSecrets: new Set([name]) }))).toBe('done');
     // the content of a locked vault is unknown
-    expect(stepState('network', stateWith(change, { kept: undefined }))).toBe('done');
+    expect(stepState('network', stateWith(change, { storedSecrets: undefined }))).toBe('done');
   });
 
   test('the key of the company’s CA is not needed once the cluster is deployed', () => {

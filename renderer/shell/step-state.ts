@@ -1,30 +1,31 @@
 import { unacceptedBlockers } from '../../shared/preflight/accept.ts';
 import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { endpointAddress } from '../../shared/spec/draft/document.ts';
-import { lackingForNetwork } from '../../shared/spec/draft/secret-names.ts';
-import { isOfNetwork } from '../features/network/of-network.ts';
+import { findMissingNetworkSecrets } from '../../shared/spec/draft/secret-names.ts';
+import { isNetworkScreenField } from '../features/network/screen-fields.ts';
 import type { StepName } from '../router/route.ts';
-import { acceptedIn } from '../store/accepted.ts';
-import { wasBegun, type ClusterState, type Verified } from '../store/cluster.ts';
-import { findingsOf, specFrom } from '../store/use-spec.ts';
+import { currentAcceptances } from '../store/accepted.ts';
+import { hasDeploymentStarted, type ClusterState, type BundleVerification } from '../store/cluster.ts';
+import { runPreflightChecks, cachedSpec } from '../store/use-spec.ts';
 
 /** The state of a step in the sidebar. */
 export type StepState = 'todo' | 'busy' | 'paused' | 'unknown' | 'attention' | 'done';
 
-export type Known = Pick<
+export type WizardState = Pick<
   ClusterState,
-  'summary' | 'record' | 'draft' | 'kept' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused' | 'visited'
+  'summary' | 'record' | 'draft' | 'storedSecrets' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused' | 'visited'
 >;
 
 /** Derives a wizard step's state from the cluster store. */
-export function stepState(step: StepName, cluster: Known): StepState {
+export function stepState(step: StepName, cluster: WizardState): StepState {
   const state = deriveState(step, cluster);
   // valid defaults only count as done once the user has seen them
-  const isUnvisited = (step === 'network' || step === 'checks') && !cluster.visited.has(step) && !wasBegun(cluster.summary);
+  const isUnvisited =
+    (step === 'network' || step === 'checks') && !cluster.visited.has(step) && !hasDeploymentStarted(cluster.summary);
   return state === 'done' && isUnvisited ? 'todo' : state;
 }
 
-function deriveState(step: StepName, cluster: Known): StepState {
+function deriveState(step: StepName, cluster: WizardState): StepState {
   switch (step) {
     case 'package':
       return bundleState(cluster);
@@ -44,14 +45,18 @@ function deriveState(step: StepName, cluster: Known): StepState {
   }
 }
 
-function confirmState({ refused, summary: { stage } }: Known): StepState {
+function confirmState({ refused, summary: { stage } }: WizardState): StepState {
   if (refused && stage !== 'running') return 'attention';
   return stage === 'draft' ? 'todo' : 'done';
 }
 
-const verification: Readonly<Record<Verified['state'], StepState>> = { 'going-on': 'busy', sound: 'done', failed: 'attention' };
+const verification: Readonly<Record<BundleVerification['state'], StepState>> = {
+  'going-on': 'busy',
+  sound: 'done',
+  failed: 'attention',
+};
 
-function bundleState(cluster: Known): StepState {
+function bundleState(cluster: WizardState): StepState {
   const { bundle } = cluster;
   switch (bundle.state) {
     case 'none':
@@ -61,16 +66,17 @@ function bundleState(cluster: Known): StepState {
     case 'failed':
       return 'attention';
     case 'open':
-      if (unacceptedBlockers(bundle.distrusted.map(signatureFinding), acceptedIn(cluster)).length > 0) return 'attention';
+      if (unacceptedBlockers(bundle.signatureProblems.map(signatureFinding), currentAcceptances(cluster)).length > 0)
+        return 'attention';
       return verification[bundle.verified.state];
   }
 }
 
 /** Whether a deployment has reached and checked the hosts, or does so now. One that failed may not have. */
-const wasChecked = ({ stands: isDeployed, stage }: Known['summary']): boolean =>
+const wasChecked = ({ stands: isDeployed, stage }: WizardState['summary']): boolean =>
   isDeployed || stage === 'running' || stage === 'interrupted';
 
-function nodesState({ draft, hosts, surveying, summary }: Known): StepState {
+function nodesState({ draft, hosts, surveying, summary }: WizardState): StepState {
   if (draft.nodes.length === 0) return 'todo';
   if (hosts.size === 0 && wasChecked(summary)) return 'done';
   if (surveying) return 'busy';
@@ -79,23 +85,25 @@ function nodesState({ draft, hosts, surveying, summary }: Known): StepState {
   return states.length >= draft.nodes.length ? 'done' : 'todo';
 }
 
-function networkState({ draft, kept: storedSecrets, summary }: Known): StepState {
+function networkState({ draft, storedSecrets, summary }: WizardState): StepState {
   if (endpointAddress(draft) === '') return 'todo';
-  const draftSpec = specFrom(draft);
+  const draftSpec = cachedSpec(draft);
   const places = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.places) : [];
-  return places.some(isOfNetwork) || lackingForNetwork(draft, storedSecrets, summary.stands).length > 0 ? 'attention' : 'done';
+  return places.some(isNetworkScreenField) || findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length > 0
+    ? 'attention'
+    : 'done';
 }
 
-function checksState(cluster: Known): StepState {
+function checksState(cluster: WizardState): StepState {
   if (wasChecked(cluster.summary) && cluster.hosts.size === 0) return 'done';
-  const draftSpec = specFrom(cluster.draft);
+  const draftSpec = cachedSpec(cluster.draft);
   if (!('spec' in draftSpec) || cluster.hosts.size === 0 || cluster.surveying) return 'todo';
-  const { findings, lacking: missingHosts } = findingsOf(draftSpec.spec, cluster);
-  if (unacceptedBlockers(findings, acceptedIn(cluster)).length > 0) return 'attention';
+  const { findings, missingHosts } = runPreflightChecks(draftSpec.spec, cluster);
+  if (unacceptedBlockers(findings, currentAcceptances(cluster)).length > 0) return 'attention';
   return missingHosts.length === 0 ? 'done' : 'todo';
 }
 
-export function runState({ summary, lost }: Pick<Known, 'summary' | 'lost'>): StepState {
+export function runState({ summary, lost }: Pick<WizardState, 'summary' | 'lost'>): StepState {
   switch (summary.stage) {
     case 'survey':
     case 'draft':

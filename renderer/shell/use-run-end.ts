@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { runTitles } from '../../shared/operations/requests.ts';
-import { isLost, useStream } from '../api/use-stream.ts';
-import { showInTab, showRunInTab } from '../components/tab.ts';
+import { isDisconnected, useStream } from '../api/use-stream.ts';
+import { setTabProgress, setTabRunProgress } from '../components/tab-progress.ts';
 import { useLanguage } from '../locales/language.tsx';
 import { useCluster, useClusterStore } from '../store/use-cluster.tsx';
 
@@ -18,8 +18,8 @@ export function useRunEnd(isFollowedByScreen: boolean): void {
     id,
     (engine, signal) => engine['runs.follow']({ dir, run: id }, signal),
     (item) => {
-      if (item.type === 'paused') store.getState().tellPaused(item.paused);
-      if (item.type === 'question') store.getState().ask(item.question);
+      if (item.type === 'paused') store.getState().setRunPaused(item.paused);
+      if (item.type === 'question') store.getState().showQuestion(item.question);
       if (item.type !== 'events') return;
       for (const event of item.events) {
         if (event.type === 'run-started') steps.current = { done: 0, total: event.steps.length, failed: false };
@@ -27,18 +27,18 @@ export function useRunEnd(isFollowedByScreen: boolean): void {
         steps.current.done += 1;
         steps.current.failed ||= event.outcome === 'failed';
       }
-      showRunInTab(name, steps.current.done, steps.current.total, steps.current.failed);
+      setTabRunProgress(name, steps.current.done, steps.current.total, steps.current.failed);
     },
   );
-  useEffect(() => (id === '' ? undefined : () => showInTab(undefined)), [id]);
+  useEffect(() => (id === '' ? undefined : () => setTabProgress(undefined)), [id]);
   useEffect(() => {
     // errors are ignored: the cluster was closed, or the engine is disconnected
     if (stream.state === 'ended')
       store
         .getState()
-        .catchUp()
+        .reload()
         .catch(() => undefined);
-    if (isLost(stream)) store.getState().lose();
+    if (isDisconnected(stream)) store.getState().markDisconnected();
   }, [stream, store]);
   useEndNotice();
 }
@@ -63,9 +63,9 @@ function useEndNotice(): void {
     }
     // deferred, because the progress display first clears the tab
     const timer = setTimeout(() =>
-      showInTab({ text: `${title} · ${name}`, share: 1, tone: outcome === 'success' ? 'good' : 'bad' }),
+      setTabProgress({ text: `${title} · ${name}`, share: 1, tone: outcome === 'success' ? 'good' : 'bad' }),
     );
-    const clearTab = () => showInTab(undefined);
+    const clearTab = () => setTabProgress(undefined);
     document.addEventListener('visibilitychange', clearTab, { once: true });
     return () => {
       clearTimeout(timer);

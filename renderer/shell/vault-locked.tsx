@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useCall } from '../api/use-call.ts';
 import { UnlockButton } from '../components/unlock-button.tsx';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
 import { useCluster, useClusterStore } from '../store/use-cluster.tsx';
 
 /**
@@ -10,11 +10,11 @@ import { useCluster, useClusterStore } from '../store/use-cluster.tsx';
  * screen.
  */
 export function VaultLocked({ dir, screen }: { readonly dir: string; readonly screen: string }) {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const [state, refetch] = useCall(`${dir} ${screen}`, (engine, signal) => engine['vault.state']({ dir }, signal));
   const store = useClusterStore();
   // the names of the secrets are known once somebody has unlocked the vault elsewhere on the page
-  const storedSecrets = useCluster((state) => state.kept);
+  const storedSecrets = useCluster((state) => state.storedSecrets);
   useEffect(() => {
     if (storedSecrets !== undefined) refetch();
   }, [storedSecrets, refetch]);
@@ -22,14 +22,14 @@ export function VaultLocked({ dir, screen }: { readonly dir: string; readonly sc
     refetch();
     store
       .getState()
-      .askKept()
+      .loadStoredSecrets()
       .catch(() => undefined);
   };
   if (state.state !== 'answered' || state.answer !== 'locked') return null;
   return (
     <div className="banner warn vault-locked" role="status">
       <strong>{messages.vaultLocked}</strong>
-      <UnlockButton dir={dir} unlocked={handleUnlocked} isNext />
+      <UnlockButton dir={dir} onUnlocked={handleUnlocked} isPrimary />
     </div>
   );
 }

@@ -1,9 +1,9 @@
 import { memo, useDeferredValue } from 'react';
-import { useWords } from '../locales/language.tsx';
-import { shell } from '../locales/shell.ts';
-import { deploymentSteps, hashOf, surveySteps, type ScreenName, type StepName } from '../router/route.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
+import { deploymentSteps, routeToHash, surveySteps, type ScreenName, type StepName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
-import { type Known, stepState, type StepState } from './step-state.ts';
+import { type WizardState, stepState, type StepState } from './step-state.ts';
 
 const icons: Readonly<Record<StepState, string | undefined>> = {
   todo: undefined,
@@ -17,19 +17,10 @@ const icons: Readonly<Record<StepState, string | undefined>> = {
 /** The steps of a deployment or a survey with their states. All of them can be opened at any time. */
 export function WizardSteps({ dir, current }: { readonly dir: string; readonly current: ScreenName | undefined }) {
   // with hundreds of nodes, running all checks would delay typing
-  const {
-    summary,
-    record,
-    draft,
-    kept: storedSecrets,
-    bundle,
-    hosts,
-    surveying,
-    lost,
-    refused,
-    visited,
-  } = useDeferredValue(useCluster((state) => state));
-  const cluster: Known = { summary, record, draft, kept: storedSecrets, bundle, hosts, surveying, lost, refused, visited };
+  const { summary, record, draft, storedSecrets, bundle, hosts, surveying, lost, refused, visited } = useDeferredValue(
+    useCluster((state) => state),
+  );
+  const cluster: WizardState = { summary, record, draft, storedSecrets, bundle, hosts, surveying, lost, refused, visited };
   const names: readonly StepName[] = draft.purpose === 'survey' ? surveySteps : deploymentSteps;
   return (
     <ol>
@@ -40,7 +31,7 @@ export function WizardSteps({ dir, current }: { readonly dir: string; readonly c
   );
 }
 
-interface StepProps extends Known {
+interface StepProps extends WizardState {
   readonly dir: string;
   readonly step: StepName;
   readonly number: number;
@@ -49,12 +40,12 @@ interface StepProps extends Known {
 
 /** Each step computes its own state, so that React can render a frame between validating the spec and running the checks. */
 const Step = memo(function Step({ dir, step, number, isCurrent, ...cluster }: StepProps) {
-  const messages = useWords(shell);
+  const messages = useMessages(shellMessages);
   const state = stepState(step, cluster);
   const stateLabel = messages.stepState[state];
   return (
     <li>
-      <a href={hashOf({ page: 'cluster', dir, step })} aria-current={isCurrent ? 'step' : undefined} data-state={state}>
+      <a href={routeToHash({ page: 'cluster', dir, step })} aria-current={isCurrent ? 'step' : undefined} data-state={state}>
         <span className="mark" aria-hidden>
           {icons[state] ?? number}
         </span>

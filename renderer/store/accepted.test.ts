@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyDraft } from '../../shared/spec/draft/draft.ts';
 import type { BundleManifest } from '../../shared/model/bundle.ts';
-import { acceptedIn } from './accepted.ts';
+import { currentAcceptances } from './accepted.ts';
 import type { OpenedBundle } from './cluster.ts';
 
 test('acceptances are valid only for the bundle that they were given for', () => {
@@ -14,10 +14,10 @@ test('acceptances are valid only for the bundle that they were given for', () =>
     state: 'open',
     manifest,
     digest,
-    distrusted: [],
+    signatureProblems: [],
     verified: { state: 'sound' },
   });
-  expect(acceptedIn({ draft, bundle: open(digestA) })).toEqual([acceptance]);
-  expect(acceptedIn({ draft, bundle: open(digestB) })).toEqual([]);
-  expect(acceptedIn({ draft, bundle: { state: 'none' } })).toEqual([]);
+  expect(currentAcceptances({ draft, bundle: open(digestA) })).toEqual([acceptance]);
+  expect(currentAcceptances({ draft, bundle: open(digestB) })).toEqual([]);
+  expect(currentAcceptances({ draft, bundle: { state: 'none' } })).toEqual([]);
 });

@@ -5,12 +5,12 @@ import type { ClusterState } from './cluster.ts';
 import { useCluster } from './use-cluster.tsx';
 
 /** The acceptances for the current bundle; empty without a bundle. */
-export const acceptedIn = ({ draft, bundle }: Pick<ClusterState, 'draft' | 'bundle'>): readonly Acceptance[] =>
+export const currentAcceptances = ({ draft, bundle }: Pick<ClusterState, 'draft' | 'bundle'>): readonly Acceptance[] =>
   bundle.state === 'open' ? acceptedFor(bundle.digest, draft.accepted) : [];
 
-/** `acceptedIn` for the open cluster. */
+/** `currentAcceptances` for the open cluster. */
 export function useAccepted(): readonly Acceptance[] {
   const draft = useCluster((state) => state.draft);
   const bundle = useCluster((state) => state.bundle);
-  return useMemo(() => acceptedIn({ draft, bundle }), [draft, bundle]);
+  return useMemo(() => currentAcceptances({ draft, bundle }), [draft, bundle]);
 }

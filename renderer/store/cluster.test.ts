@@ -65,7 +65,7 @@ it('does not prompt again for a host key that was compared and accepted, but doe
     trustQuestion('m1', 'SHA256:other'),
     trustQuestion('m2', 'SHA256:new'),
   ])
-    store.getState().ask(question);
+    store.getState().showQuestion(question);
   await expect.poll(() => calls).toEqual(['forget 10.0.0.11:22', 'm1 SHA256:new: yes']);
   expect(store.getState().questions.map(({ id }) => id)).toEqual(['m1 SHA256:other', 'm2 SHA256:new']);
 });
@@ -75,7 +75,7 @@ it('prompts once for an accepted host key, and again for a declined one', async 
   const questions = [trustQuestion('m1', 'SHA256:a'), trustQuestion('m2', 'SHA256:b')] as const;
   await store.getState().answer(questions[0], []);
   await store.getState().answer(questions[1], null);
-  for (const question of questions) store.getState().ask(question);
+  for (const question of questions) store.getState().showQuestion(question);
   expect(store.getState().questions.map(({ host }) => host)).toEqual(['m2']);
 });
 
@@ -84,7 +84,7 @@ it('picks up changes from another window, and the next edit preserves them', asy
   const [first, second] = [createStoreFor(engine), createStoreFor(engine)];
   first.getState().edit(withEndpoint('10.0.0.5'));
   await first.getState().flush();
-  await second.getState().catchUp();
+  await second.getState().reload();
   second.getState().edit((draft) => ({ ...draft, network: { ...draft.network, dnsDomain: 'site.local' } }));
   await second.getState().flush();
   expect(engine.stored.draft).toMatchObject({ endpoint: { address: '10.0.0.5' }, network: { dnsDomain: 'site.local' } });
@@ -95,12 +95,12 @@ it('keeps its own unsaved changes, and the facts of hosts that were not edited',
   const store = createStoreFor(engine);
   engine.stored.draft = withEndpoint('10.0.0.6')(engine.stored.draft);
   store.getState().edit(withEndpoint('10.0.0.5'));
-  await store.getState().catchUp();
+  await store.getState().reload();
   expect(store.getState().draft.endpoint.address).toBe('10.0.0.5');
   await store.getState().flush();
   store.setState({ hosts: new Map([['m1', { state: 'connecting' }]]) });
   engine.stored.draft = withEndpoint('10.0.0.7')(engine.stored.draft);
-  await store.getState().catchUp();
+  await store.getState().reload();
   expect(store.getState()).toMatchObject({ draft: { endpoint: { address: '10.0.0.7' } } });
   expect(store.getState().hosts.size).toBe(1);
 });

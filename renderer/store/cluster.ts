@@ -1,14 +1,14 @@
 import { createStore, type StoreApi } from 'zustand';
 import type { ClusterRecord } from '../../shared/cluster/record.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
-import type { Question, Surveyed } from '../../shared/contract/hosts.ts';
+import type { Question, SurveyEvent } from '../../shared/contract/hosts.ts';
 import { draft as draftSchema, type Draft } from '../../shared/spec/draft/draft.ts';
 import { withoutImpossibleRenewal } from '../../shared/spec/draft/new-draft.ts';
 import type { BundleManifest } from '../../shared/model/bundle.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import type { Engine } from '../api/engine.tsx';
-import { problemsOf } from '../api/problems-of.ts';
-import { rememberedHosts, settledHosts, surveyedHosts, type Hosts, unansweredHosts } from './hosts.ts';
+import { toProblems } from '../api/to-problems.ts';
+import { restoreSurveyedHosts, settledHosts, applySurveyEvents, type Hosts, withoutRegistryResults } from './hosts.ts';
 import { Saver, type Saving } from './saver.ts';
 import type { Output } from '../../shared/contract/engine-api.ts';
 import type { OperationRequest } from '../../shared/operations/requests.ts';
@@ -24,10 +24,10 @@ export type OpenedBundle =
       readonly manifest: BundleManifest;
       readonly digest: string;
       /** Why its signature is not trusted; empty if it is. */
-      readonly distrusted: readonly Problem[];
-      readonly verified: Verified;
+      readonly signatureProblems: readonly Problem[];
+      readonly verified: BundleVerification;
     };
-export type Verified =
+export type BundleVerification =
   | { readonly state: 'going-on'; readonly done: number; readonly total: number }
   | { readonly state: 'sound' }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] };
@@ -51,7 +51,7 @@ export type Flow =
   // the version of Kubernetes that ran at the time of the backup
   | { readonly operation: 'roll-back'; readonly backup: string; readonly version: string }
   // whether an unfinished renewal is resumed; its certificates cannot be chosen again
-  | { readonly operation: 'renew'; readonly goesOn: boolean };
+  | { readonly operation: 'renew'; readonly isResume: boolean };
 
 /** The UI's state of the open cluster. */
 export interface ClusterState {
@@ -60,7 +60,7 @@ export interface ClusterState {
   readonly record: ClusterRecord | undefined;
   readonly draft: Draft;
   /** The names of the secrets in the vault; undefined until they are known. */
-  readonly kept: ReadonlySet<string> | undefined;
+  readonly storedSecrets: ReadonlySet<string> | undefined;
   readonly saving: Saving;
   /** The saved draft's pending changes, as computed by the engine; undefined until loaded. */
   readonly pending: Output<'clusters.pending'> | undefined;
@@ -81,20 +81,20 @@ export interface ClusterState {
   readonly questions: readonly Question[];
 
   /** Reloads the names of the secrets in the vault. */
-  readonly askKept: () => Promise<void>;
+  readonly loadStoredSecrets: () => Promise<void>;
   /** Saves the draft, and reloads its pending changes. */
-  readonly askPending: () => Promise<void>;
+  readonly loadPendingChanges: () => Promise<void>;
   /** Opens the dialog of an operation, or closes it. */
-  readonly begin: (flow: Flow | undefined) => void;
+  readonly openDialog: (flow: Flow | undefined) => void;
   readonly visit: (screen: ScreenName) => void;
   /** Changes the draft, which is saved a moment later. */
   readonly edit: (change: (draft: Draft) => Draft) => void;
   /** Saves unsaved changes now. */
   readonly flush: () => Promise<void>;
   /** Selects the bundle at a path (none if it is empty), opens it, and has it verified. */
-  readonly choosePackage: (path: string) => void;
+  readonly selectBundle: (path: string) => void;
   /** Checks the bundle's signature again, after the trusted keys were changed. */
-  readonly askSignature: () => Promise<void>;
+  readonly recheckSignature: () => Promise<void>;
   /** Connects to hosts of a spec (those given, or all) and probes them; replaces a survey in progress. */
   readonly survey: (spec: string, hosts?: readonly string[]) => Promise<void>;
   /** Removes the facts of hosts that were edited. */
@@ -102,21 +102,21 @@ export interface ClusterState {
   /** Removes the test results of the customer's registry after it was edited. */
   readonly forgetRegistry: () => void;
   /** Shows a question to the operator. */
-  readonly ask: (question: Question) => void;
+  readonly showQuestion: (question: Question) => void;
   /** Answers a question; `null` declines. */
   readonly answer: (question: Question, answers: readonly string[] | null) => Promise<void>;
   /** Replaces a host's known key after the operator has compared the new one, without asking again. */
   readonly acceptKey: (changed: ChangedKey) => Promise<void>;
   /** Records whether the latest plan was refused. */
-  readonly tellRefused: (refused: boolean) => void;
+  readonly setPlanRefused: (refused: boolean) => void;
   /** Records whether the latest run is paused. */
-  readonly tellPaused: (paused: boolean) => void;
+  readonly setRunPaused: (paused: boolean) => void;
   /** To be called when the connection to the engine is lost. */
-  readonly lose: () => void;
+  readonly markDisconnected: () => void;
   /** Requests the state of the cluster again. */
   readonly refresh: () => Promise<void>;
   /** Picks up changes made outside this window: the cluster's state, and the draft unless it has unsaved edits here. */
-  readonly catchUp: () => Promise<void>;
+  readonly reload: () => Promise<void>;
 }
 
 export type ClusterStore = StoreApi<ClusterState>;
@@ -129,15 +129,15 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
   store.setState({ record: await loadRecord(engine, summary, signal) });
   if (draft.purpose === 'survey')
     await engine['hosts.seen']({ dir }, signal).then(
-      (surveyedBefore) => store.setState({ hosts: rememberedHosts(draft.nodes, surveyedBefore) }),
-      (error: unknown) => store.setState({ surveyProblems: problemsOf(error) }),
+      (surveyedBefore) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, surveyedBefore) }),
+      (error: unknown) => store.setState({ surveyProblems: toProblems(error) }),
     );
-  if (summary.stands) await store.getState().askPending();
-  if (draft.bundle !== '') store.getState().choosePackage(draft.bundle);
+  if (summary.stands) await store.getState().loadPendingChanges();
+  if (draft.bundle !== '') store.getState().selectBundle(draft.bundle);
   // the content of a locked vault is unknown
   void store
     .getState()
-    .askKept()
+    .loadStoredSecrets()
     .catch(() => undefined);
   return store;
 }
@@ -208,7 +208,10 @@ export function createClusterStore(
       if (saving.state === 'saved' && get().summary.stands) void loadPendingChanges();
     });
 
-    const updateBundle = (change: { verified: Verified } | { distrusted: readonly Problem[] }, abortSignal: AbortSignal) => {
+    const updateBundle = (
+      change: { verified: BundleVerification } | { signatureProblems: readonly Problem[] },
+      abortSignal: AbortSignal,
+    ) => {
       const { bundle } = get();
       if (!abortSignal.aborted && bundle.state === 'open') set({ bundle: { ...bundle, ...change } });
     };
@@ -222,7 +225,7 @@ export function createClusterStore(
           state: 'open',
           manifest,
           digest,
-          distrusted: signatureProblems,
+          signatureProblems,
           verified: { state: 'going-on', done: 0, total: 0 },
         },
       });
@@ -232,13 +235,13 @@ export function createClusterStore(
           // a wrong bundle must not change a setting of a running cluster
           return get().summary.stands ? next : withoutImpossibleRenewal(next);
         });
-      const setVerified = (verified: Verified) => updateBundle({ verified }, abortSignal);
+      const setVerified = (verified: BundleVerification) => updateBundle({ verified }, abortSignal);
       try {
         for await (const { done, total } of engine['bundles.verify']({ path }, abortSignal))
           setVerified({ state: 'going-on', done, total });
         setVerified({ state: 'sound' });
       } catch (error) {
-        setVerified({ state: 'failed', problems: problemsOf(error) });
+        setVerified({ state: 'failed', problems: toProblems(error) });
       }
     };
 
@@ -246,7 +249,7 @@ export function createClusterStore(
       summary,
       record: undefined,
       draft,
-      kept: undefined,
+      storedSecrets: undefined,
       saving: { state: 'saved' },
       pending: undefined,
       flow: undefined,
@@ -259,13 +262,13 @@ export function createClusterStore(
       refused: false,
       questions: [],
 
-      askKept: async () => {
+      loadStoredSecrets: async () => {
         const names = await engine['secrets.names']({ dir }, signal);
-        if (!signal.aborted) set({ kept: new Set(names) });
+        if (!signal.aborted) set({ storedSecrets: new Set(names) });
       },
 
-      askPending: () => saver.flush().then(loadPendingChanges),
-      begin: (flow) => set({ flow }),
+      loadPendingChanges: () => saver.flush().then(loadPendingChanges),
+      openDialog: (flow) => set({ flow }),
       visit: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
 
       edit: (change) => {
@@ -274,7 +277,7 @@ export function createClusterStore(
       },
       flush: () => saver.flush(),
 
-      choosePackage: (path) => {
+      selectBundle: (path) => {
         bundleController.abort();
         bundleController = new AbortController();
         const abortSignal = AbortSignal.any([bundleController.signal, signal]);
@@ -282,14 +285,14 @@ export function createClusterStore(
         set({ bundle: path === '' ? { state: 'none' } : { state: 'opening' } });
         if (path === '') return;
         openBundle(path, abortSignal).catch((error: unknown) => {
-          if (!abortSignal.aborted) set({ bundle: { state: 'failed', problems: problemsOf(error) } });
+          if (!abortSignal.aborted) set({ bundle: { state: 'failed', problems: toProblems(error) } });
         });
       },
 
-      askSignature: async () => {
+      recheckSignature: async () => {
         const abortSignal = AbortSignal.any([bundleController.signal, signal]);
         const signatureProblems = await engine['bundles.signatureProblems']({ path: get().draft.bundle, practice }, abortSignal);
-        updateBundle({ distrusted: signatureProblems }, abortSignal);
+        updateBundle({ signatureProblems }, abortSignal);
         set({ refused: false });
       },
 
@@ -306,13 +309,13 @@ export function createClusterStore(
           questions: [],
           hosts: new Map([...settledHosts(previous.hosts)].filter(([name]) => hosts !== undefined && !reprobed.has(name))),
         }));
-        const batch: Surveyed[] = [];
+        const batch: SurveyEvent[] = [];
         const flushBatch = () => {
           if (abortSignal.aborted) return;
           const items = batch.splice(0);
           const valid = items.filter((item) => !editedHosts.has(item.type === 'question' ? item.question.host : item.host));
-          set((previous) => ({ hosts: surveyedHosts(previous.hosts, valid) }));
-          for (const item of items) if (item.type === 'question') get().ask(item.question);
+          set((previous) => ({ hosts: applySurveyEvents(previous.hosts, valid) }));
+          for (const item of items) if (item.type === 'question') get().showQuestion(item.question);
         };
         try {
           const input = { dir, spec, ...(hosts === undefined ? {} : { hosts: [...hosts] }) };
@@ -321,7 +324,7 @@ export function createClusterStore(
             if (batch.push(item) === 1) setTimeout(flushBatch, surveyBatchMs);
           }
         } catch (error) {
-          if (!abortSignal.aborted) set({ surveyProblems: problemsOf(error) });
+          if (!abortSignal.aborted) set({ surveyProblems: toProblems(error) });
         }
         flushBatch();
         if (!abortSignal.aborted) set((previous) => ({ surveying: false, hosts: settledHosts(previous.hosts) }));
@@ -332,9 +335,9 @@ export function createClusterStore(
         set((previous) => ({ hosts: new Map([...previous.hosts].filter(([name]) => !names.includes(name))) }));
       },
 
-      forgetRegistry: () => set((previous) => ({ hosts: unansweredHosts(previous.hosts) })),
+      forgetRegistry: () => set((previous) => ({ hosts: withoutRegistryResults(previous.hosts) })),
 
-      ask: (question) => {
+      showQuestion: (question) => {
         if (question.ask.kind === 'trust' && acceptedKeys.has(`${question.host} ${question.ask.fingerprint}`))
           get()
             .answer(question, ['yes'])
@@ -357,14 +360,14 @@ export function createClusterStore(
         acceptedKeys.add(`${host} ${found}`);
       },
 
-      tellPaused: (paused) =>
+      setRunPaused: (paused) =>
         set(({ summary: previous }) =>
           previous.run === undefined ? {} : { summary: { ...previous, run: { ...previous.run, paused } } },
         ),
 
-      tellRefused: (refused) => set({ refused }),
+      setPlanRefused: (refused) => set({ refused }),
 
-      lose: () => set({ lost: true }),
+      markDisconnected: () => set({ lost: true }),
 
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);
@@ -376,7 +379,7 @@ export function createClusterStore(
         set({ summary: latest, record, ...(areStale && { hosts: new Map() }) });
       },
 
-      catchUp: async () => {
+      reload: async () => {
         await get().refresh();
         const previous = get().draft;
         if (get().saving.state !== 'saved') return;
@@ -385,12 +388,12 @@ export function createClusterStore(
         set({ draft: saved });
         // the known facts belong to the earlier login
         if (serialiseConnections(saved) !== serialiseConnections(previous)) set({ hosts: new Map() });
-        if (saved.bundle !== previous.bundle) get().choosePackage(saved.bundle);
+        if (saved.bundle !== previous.bundle) get().selectBundle(saved.bundle);
       },
     };
   });
 }
 
 /** Whether a deployment of the cluster was ever started, so that its hosts may have been changed. */
-export const wasBegun = ({ stage, stands: isDeployed }: Pick<ClusterSummary, 'stage' | 'stands'>): boolean =>
+export const hasDeploymentStarted = ({ stage, stands: isDeployed }: Pick<ClusterSummary, 'stage' | 'stands'>): boolean =>
   isDeployed || (stage !== 'draft' && stage !== 'survey');

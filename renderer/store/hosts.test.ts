@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyNode } from '../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
-import { rememberedHosts, unansweredHosts, type HostState } from './hosts.ts';
+import { restoreSurveyedHosts, withoutRegistryResults, type HostState } from './hosts.ts';
 
 const facts: HostFacts = {
   hostname: 'm1',
@@ -32,7 +32,7 @@ test('changing the registry discards its test results, and no other facts', () =
     ['m2', { state: 'known', facts }],
     ['m3', { state: 'connecting' }],
   ]);
-  const after = unansweredHosts(before);
+  const after = withoutRegistryResults(before);
   expect(after.get('m1')).toEqual({ state: 'known', facts });
   for (const name of ['m2', 'm3']) expect(after.get(name)).toBe(before.get(name));
 });
@@ -43,5 +43,5 @@ test('keeps the facts of an earlier survey while the address of a host stays the
     { ...emptyNode('n2'), name: 'b', address: '10.0.0.9' },
   ];
   const surveyed = ['a', 'b', 'c'].map((host, i) => ({ host, address: `10.0.0.${i + 1}`, facts }));
-  expect([...rememberedHosts(nodes, surveyed)]).toEqual([['a', { state: 'known', facts }]]);
+  expect([...restoreSurveyedHosts(nodes, surveyed)]).toEqual([['a', { state: 'known', facts }]]);
 });

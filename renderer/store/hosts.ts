@@ -1,4 +1,4 @@
-import type { Question, SeenHost, Surveyed } from '../../shared/contract/hosts.ts';
+import type { Question, StoredHostFacts, SurveyEvent } from '../../shared/contract/hosts.ts';
 import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
@@ -15,9 +15,10 @@ export type HostState =
 export type Hosts = ReadonlyMap<string, HostState>;
 
 /** Applies survey events to the host states. */
-export const surveyedHosts = (hosts: Hosts, items: readonly Surveyed[]): Hosts => new Map([...hosts, ...items.map(toEntry)]);
+export const applySurveyEvents = (hosts: Hosts, items: readonly SurveyEvent[]): Hosts =>
+  new Map([...hosts, ...items.map(toEntry)]);
 
-function toEntry(item: Surveyed): [string, HostState] {
+function toEntry(item: SurveyEvent): [string, HostState] {
   switch (item.type) {
     case 'connecting':
     case 'connected':
@@ -32,7 +33,7 @@ function toEntry(item: Surveyed): [string, HostState] {
 }
 
 /** The hosts of an earlier survey whose addresses are still the same. */
-export function rememberedHosts(nodes: readonly NodeDraft[], surveyed: readonly SeenHost[]): Hosts {
+export function restoreSurveyedHosts(nodes: readonly NodeDraft[], surveyed: readonly StoredHostFacts[]): Hosts {
   const addresses = new Map(nodes.map(({ name, address }) => [name, address.trim()]));
   return new Map(
     surveyed
@@ -46,7 +47,7 @@ export const settledHosts = (hosts: Hosts): Hosts =>
   new Map([...hosts].filter(([, { state }]) => state === 'known' || state === 'failed'));
 
 /** The hosts without the test results of the customer's registry, after that has changed. */
-export const unansweredHosts = (hosts: Hosts): Hosts =>
+export const withoutRegistryResults = (hosts: Hosts): Hosts =>
   new Map(
     [...hosts].map(([name, host]): [string, HostState] => {
       if (host.state !== 'known') return [name, host];

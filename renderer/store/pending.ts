@@ -2,7 +2,7 @@ import type { PendingChange } from '../../shared/cluster/pending.ts';
 import type { ClusterState } from './cluster.ts';
 
 /** The changes that wait for an apply. The host of an unfinished replacement is not among them: that is a state of the cluster. */
-export function unapplied({
+export function listUnappliedChanges({
   pending,
   summary: { condition, stands: isDeployed },
 }: Pick<ClusterState, 'pending' | 'summary'>): PendingChange[] {
@@ -14,4 +14,4 @@ export function unapplied({
 
 /** Whether the draft of a deployed cluster differs from what was applied. */
 export const hasPending = (state: Pick<ClusterState, 'pending' | 'summary'>): boolean =>
-  state.summary.stands && (state.pending?.isInvalid === true || unapplied(state).length > 0);
+  state.summary.stands && (state.pending?.isInvalid === true || listUnappliedChanges(state).length > 0);

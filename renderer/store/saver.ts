@@ -1,5 +1,5 @@
 import type { Problem } from '../../shared/problems/problem.ts';
-import { problemsOf } from '../api/problems-of.ts';
+import { toProblems } from '../api/to-problems.ts';
 
 /** The state of saving. */
 export type Saving =
@@ -50,7 +50,7 @@ export class Saver<T> {
       } catch (error) {
         // Kept, so that the next change or flush tries again.
         this.#pending ??= { value };
-        this.#onState({ state: 'failed', problems: problemsOf(error) });
+        this.#onState({ state: 'failed', problems: toProblems(error) });
         return;
       }
       if (this.#isSaved()) this.#onState({ state: 'saved' });

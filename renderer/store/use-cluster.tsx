@@ -22,5 +22,5 @@ export const useDraft = <T,>(selector: (draft: Draft) => T): T => useCluster((st
 export const useEdit = (): ClusterState['edit'] => useCluster((state) => state.edit);
 
 /** Opens the dialog of an operation; undefined while a run is in progress, since a cluster has one at a time. */
-export const useBegin = (): ClusterState['begin'] | undefined =>
-  useCluster(({ begin, summary }) => (summary.stage === 'running' ? undefined : begin));
+export const useOpenDialog = (): ClusterState['openDialog'] | undefined =>
+  useCluster(({ openDialog, summary }) => (summary.stage === 'running' ? undefined : openDialog));

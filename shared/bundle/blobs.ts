@@ -1,19 +1,21 @@
 import type { BundleManifest } from '../model/bundle.ts';
 
 /** A blob as the manifest describes it: its size, and the first part that uses it. */
-export interface Listed {
+export interface ListedBlob {
   readonly size: number;
   readonly part: string;
 }
 
 /** The distinct digests of all blobs in a manifest. */
-export const digestsIn = ({ parts }: Pick<BundleManifest, 'parts'>): string[] => [
+export const listBlobDigests = ({ parts }: Pick<BundleManifest, 'parts'>): string[] => [
   ...new Set(parts.flatMap((part) => (part.kind === 'image' ? [part, ...part.blobs] : [part]).map(({ digest }) => digest))),
 ];
 
 /** Indexes the blobs of a manifest by digest; returns a fault if two entries give one digest different sizes. */
-export function blobsOf(manifest: BundleManifest): { readonly blobs: ReadonlyMap<string, Listed> } | { readonly fault: string } {
-  const blobs = new Map<string, Listed>();
+export function indexBlobs(
+  manifest: BundleManifest,
+): { readonly blobs: ReadonlyMap<string, ListedBlob> } | { readonly fault: string } {
+  const blobs = new Map<string, ListedBlob>();
   for (const part of manifest.parts) {
     for (const { digest, size } of part.kind === 'image' ? [part, ...part.blobs] : [part]) {
       const known = blobs.get(digest);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BinaryPart, BundleManifest, ImagePart } from '../model/bundle.ts';
-import { findBinary, findImage, repositoryOf, requirements } from './find.ts';
+import { findBinary, findImage, repositoryOf, findMissingParts } from './find.ts';
 
 const blob = { digest: `sha256:${'a'.repeat(64)}`, size: 1 };
 const binary = (name: string, arch: 'amd64' | 'arm64'): BinaryPart => ({
@@ -54,17 +54,17 @@ describe('finding parts', () => {
 
 describe('checking a bundle for required parts', () => {
   it('reports nothing for a complete bundle', () => {
-    expect(requirements(manifest, wanted)).toEqual([]);
+    expect(findMissingParts(manifest, wanted)).toEqual([]);
   });
 
   it('reports only the version if the Kubernetes version differs', () => {
-    expect(requirements(manifest, { ...wanted, kubernetes: '1.35.4', binaries: ['nothing'] })).toEqual([
+    expect(findMissingParts(manifest, { ...wanted, kubernetes: '1.35.4', binaries: ['nothing'] })).toEqual([
       { code: 'bundle.version-missing', params: { wanted: '1.35.4', held: '1.34.4' } },
     ]);
   });
 
   it('reports every missing part, with the parts of its kind that the bundle has', () => {
-    expect(requirements(manifest, { ...wanted, images: ['registry.k8s.io/pause'], binaries: ['etcd', 'kubeadm'] })).toEqual([
+    expect(findMissingParts(manifest, { ...wanted, images: ['registry.k8s.io/pause'], binaries: ['etcd', 'kubeadm'] })).toEqual([
       { code: 'bundle.part-missing', params: { part: 'kubeadm', arch: 'amd64', held: ['etcd (arm64)', 'etcd (amd64)'] } },
       {
         code: 'bundle.part-missing',

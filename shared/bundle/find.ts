@@ -27,7 +27,7 @@ export const findBinary = (manifest: BundleManifest, name: string, arch: Arch): 
   binaries(manifest).find((part) => part.name === name && part.arch === arch);
 
 /** What a spec needs from a bundle: images by name or repository, binaries by name. */
-export interface Wanted {
+export interface RequiredParts {
   readonly kubernetes: string;
   readonly arch: Arch;
   readonly images: readonly string[];
@@ -38,7 +38,7 @@ export interface Wanted {
  * Reports what is missing in a bundle: only `bundle.version-missing` if it was built for another Kubernetes version, otherwise a
  * `bundle.part-missing` for each part.
  */
-export function requirements(manifest: BundleManifest, wanted: Wanted): Problem[] {
+export function findMissingParts(manifest: BundleManifest, wanted: RequiredParts): Problem[] {
   if (manifest.kubernetes !== wanted.kubernetes)
     return [problem('bundle.version-missing', { wanted: wanted.kubernetes, held: manifest.kubernetes })];
   const { arch } = wanted;

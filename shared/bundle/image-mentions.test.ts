@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { alwaysPulling, kindsWithImages, mentionsIn } from './image-mentions.ts';
+import { findAlwaysPullObjects, findKindsWithImageFields, findImageMentions } from './image-mentions.ts';
 
 const findImages = (fields: object, kind = 'Thing', known: readonly string[] = []) =>
-  mentionsIn([{ apiVersion: 'example.com/v1', kind, metadata: { name: 'main' }, ...fields }], known);
+  findImageMentions([{ apiVersion: 'example.com/v1', kind, metadata: { name: 'main' }, ...fields }], known);
 const engine = 'docker.io/disks/engine:edge';
 
 test.each<[string, object, readonly string[]]>([
@@ -81,7 +81,7 @@ test.each([
   ['a resource that names its image', customResource({ image: 'disks/engine:edge' }), []],
   ['a built-in object', object('apps/v1', 'Deployment', { spec: { imagePullSecrets: [] } }), []],
 ])('decides whether an operator may start unnamed images, given %s', (_, manifest, kinds) => {
-  expect(kindsWithImages([manifest])).toEqual(kinds);
+  expect(findKindsWithImageFields([manifest])).toEqual(kinds);
 });
 
 test.each([
@@ -91,5 +91,5 @@ test.each([
   ['an enum that only allows it', crd({ imagePullPolicy: { enum: ['Always', 'Never'] } }), []],
   ['another policy', customResource({ restartPolicy: 'Always', imagePullPolicy: 'IfNotPresent' }), []],
 ])('decides whether pods always pull their images, given %s', (_, manifest, objects) => {
-  expect(alwaysPulling([manifest])).toEqual(objects);
+  expect(findAlwaysPullObjects([manifest])).toEqual(objects);
 });

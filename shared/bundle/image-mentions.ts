@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { isMapping, type KubernetesObject } from '../model/text/kubernetes-yaml.ts';
 import { containersOf, withoutDigest } from './pods.ts';
-import { readReference, referenceName } from './reference.ts';
+import { parseImageReference, formatImageReference } from './reference.ts';
 
 /** A text in a manifest that names an image, which an operator may start. */
-export interface Mention {
+export interface ImageMention {
   /** The full name with its tag, or the original text if it has no tag. */
   readonly image: string;
   /** The first object that mentions the image, such as `Deployment manager`. */
@@ -14,7 +14,7 @@ export interface Mention {
   /** The original text, if it has a digest. */
   readonly withDigest?: string;
 }
-type Candidate = Omit<Mention, 'object'>;
+type Candidate = Omit<ImageMention, 'object'>;
 
 /** Whether a key, variable or flag holds an image, unlike `imagePullPolicy` or `--image-gc-threshold`. */
 const isImageKey = (name: string): boolean =>
@@ -29,7 +29,7 @@ const maxNameLength = 400;
 function parseCandidate(word: string, isExpected: boolean): Candidate[] {
   if (word.length > maxNameLength || !/[:/]/.test(word)) return [];
   const [name = '', digest] = word.split('@sha256:');
-  const reference = readReference(name);
+  const reference = parseImageReference(name);
   if (!reference || (digest !== undefined && !/^[0-9a-f]{64}$/.test(digest))) return [];
   const hasHost = name.startsWith(`${reference.host}/`);
   const hasTag = name.endsWith(`:${reference.tag}`);
@@ -40,7 +40,7 @@ function parseCandidate(word: string, isExpected: boolean): Candidate[] {
   const isPossible = name.includes('/') && /^(latest$|v\d|\d+\.\d)/.test(reference.tag);
   // labels and taints have such keys
   const isLabel = /^(NoSchedule|NoExecute|PreferNoSchedule|true|false)$/.test(reference.tag);
-  return (isLikely || isPossible) && !isLabel ? [{ image: referenceName(reference), isLikely, ...pinned }] : [];
+  return (isLikely || isPossible) && !isLabel ? [{ image: formatImageReference(reference), isLikely, ...pinned }] : [];
 }
 
 /** Finds images in an argument, a variable or a whole configuration file. A word such as `--image` marks the next one. */
@@ -98,15 +98,15 @@ function findInValue(value: unknown, key: string): Candidate[] {
  * because the results are printed.
  * @param known the images of the objects' pods, which are skipped
  */
-export function mentionsIn(objects: readonly KubernetesObject[], known: readonly string[]): Mention[] {
-  const all = new Map<string, Mention>();
+export function findImageMentions(objects: readonly KubernetesObject[], known: readonly string[]): ImageMention[] {
+  const all = new Map<string, ImageMention>();
   for (const object of objects.filter(({ kind }) => kind !== 'Secret'))
     for (const candidate of findInValue(object, '')) {
       const previous = all.get(candidate.image);
       if (!previous || (candidate.isLikely && !previous.isLikely))
         all.set(candidate.image, { ...candidate, object: `${object.kind} ${object.metadata.name}` });
     }
-  return [...all.values()].filter(({ image }) => !known.includes(fullName(image)));
+  return [...all.values()].filter(({ image }) => !known.includes(normalizeImageName(image)));
 }
 
 /** All nested keys of a value, with their values. */
@@ -131,11 +131,11 @@ const isCustomResource = ({ apiVersion }: KubernetesObject): boolean => /\..*(?<
  * Finds the custom resource kinds, defined or used by these objects, that have an image field but name no image. The default may
  * be compiled into their operator.
  */
-export function kindsWithImages(objects: readonly KubernetesObject[]): string[] {
+export function findKindsWithImageFields(objects: readonly KubernetesObject[]): string[] {
   const kinds = objects.flatMap((object) => {
     const { spec } = crdSchema.safeParse(object).data ?? {};
     if (spec) return hasImageField(spec) ? [spec.names.kind] : [];
-    return isCustomResource(object) && hasImageField(object['spec']) && mentionsIn([object], []).length === 0
+    return isCustomResource(object) && hasImageField(object['spec']) && findImageMentions([object], []).length === 0
       ? [object.kind]
       : [];
   });
@@ -146,7 +146,7 @@ export function kindsWithImages(objects: readonly KubernetesObject[]): string[] 
  * Finds the objects that set the pull policy `Always` for pods that a controller creates: custom resources, CRD defaults and
  * ConfigMaps.
  */
-export const alwaysPulling = (objects: readonly KubernetesObject[]): string[] =>
+export const findAlwaysPullObjects = (objects: readonly KubernetesObject[]): string[] =>
   objects
     .filter((object) => object.kind !== 'Secret' && containersOf(object).length === 0)
     .filter((object) =>
@@ -159,7 +159,7 @@ export const alwaysPulling = (objects: readonly KubernetesObject[]): string[] =>
     .map(({ kind, metadata }) => `${kind} ${metadata.name}`);
 
 /** Normalises an image name: `nginx:1.29` becomes `docker.io/library/nginx:1.29`. An invalid name is returned unchanged. */
-export function fullName(image: string): string {
-  const reference = readReference(withoutDigest(image));
-  return reference ? referenceName(reference) : image;
+export function normalizeImageName(image: string): string {
+  const reference = parseImageReference(withoutDigest(image));
+  return reference ? formatImageReference(reference) : image;
 }

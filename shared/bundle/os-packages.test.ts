@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { bundleOf, specOf } from '../../test/fixtures/site.ts';
+import { buildTestBundle, buildTestSpec } from '../../test/fixtures/site.ts';
 import type { BundleManifest, OsPackagePart } from '../model/bundle.ts';
-import { systemOf } from '../catalog/systems/all.ts';
-import { chosenPackages, lackingPackages, packagesFor, rootsOf } from './os-packages.ts';
+import { systemId } from '../catalog/systems/all.ts';
+import { selectOsPackages, findMissingPackages, packagesForSystem, findRootPackages } from './os-packages.ts';
 
 const part = (os: string, name: string, needs: string[] = [], arch: OsPackagePart['arch'] = 'amd64'): OsPackagePart => ({
   kind: 'os-package',
@@ -15,7 +15,7 @@ const part = (os: string, name: string, needs: string[] = [], arch: OsPackagePar
   digest: `sha256:${'1'.repeat(64)}`,
   size: 1,
 });
-const bundleWith = (...parts: OsPackagePart[]): BundleManifest => ({ ...bundleOf(specOf()), parts });
+const bundleWith = (...parts: OsPackagePart[]): BundleManifest => ({ ...buildTestBundle(buildTestSpec()), parts });
 const debian = { arch: 'amd64', os: { id: 'debian', version: '12' } };
 const rocky = { arch: 'amd64', os: { id: 'rocky', version: '9.4' } };
 const names = (parts: readonly OsPackagePart[]) => parts.map(({ name }) => name);
@@ -27,13 +27,13 @@ describe('OS packages of a bundle', () => {
     ['ubuntu', '22.04', 'ubuntu22.04'],
     ['openEuler', '24.03', 'openeuler24.03'],
   ])('of %s %s are named %s', (id, version, name) => {
-    expect(systemOf({ os: { id, version } })).toBe(name);
+    expect(systemId({ os: { id, version } })).toBe(name);
   });
 
   it('can be requested for every system or for one', () => {
     const choices = ['chrony', 'rocky9/conntrack-tools', 'debian12/conntrack', 'debian12/chrony'];
-    expect(packagesFor(choices, 'debian12')).toEqual(['chrony', 'conntrack']);
-    expect(packagesFor(choices, 'rocky9')).toEqual(['chrony', 'conntrack-tools']);
+    expect(packagesForSystem(choices, 'debian12')).toEqual(['chrony', 'conntrack']);
+    expect(packagesForSystem(choices, 'rocky9')).toEqual(['chrony', 'conntrack-tools']);
   });
 
   it('include their dependencies, which come first, and nothing else', () => {
@@ -45,20 +45,20 @@ describe('OS packages of a bundle', () => {
       part('rocky9', 'app'),
       part('debian12', 'tool', [], 'arm64'),
     );
-    expect(names(chosenPackages(manifest, ['app'], debian))).toEqual(['tool', 'lib', 'app']);
-    expect(names(chosenPackages(manifest, ['app'], rocky))).toEqual(['app']);
-    expect(chosenPackages(manifest, ['debian12/app'], rocky)).toEqual([]);
+    expect(names(selectOsPackages(manifest, ['app'], debian))).toEqual(['tool', 'lib', 'app']);
+    expect(names(selectOsPackages(manifest, ['app'], rocky))).toEqual(['app']);
+    expect(selectOsPackages(manifest, ['debian12/app'], rocky)).toEqual([]);
   });
 
   it('are reported once per system if they or a dependency are missing', () => {
     const manifest = bundleWith(part('debian12', 'app', ['lib']), part('rocky9', 'other'));
-    const problems = lackingPackages(manifest, ['app', 'debian12/more'], [debian, debian, rocky]);
+    const problems = findMissingPackages(manifest, ['app', 'debian12/more'], [debian, debian, rocky]);
     expect(problems.map(({ code, params }) => [code, params['system'], params['package']])).toEqual([
       ['doctor.package-missing', 'debian12', 'more'],
       ['doctor.package-missing', 'debian12', 'lib'],
       ['doctor.package-missing', 'rocky9', 'app'],
     ]);
-    expect(lackingPackages(manifest, ['rocky9/other'], [debian, rocky])).toEqual([]);
+    expect(findMissingPackages(manifest, ['rocky9/other'], [debian, rocky])).toEqual([]);
   });
 
   it('count as requested, for all systems or for one, if no other package depends on them', () => {
@@ -69,6 +69,6 @@ describe('OS packages of a bundle', () => {
       part('rocky9', 'interface'),
       part('rocky9', 'only'),
     );
-    expect(rootsOf(manifest)).toEqual(['app', 'rocky9/only']);
+    expect(findRootPackages(manifest)).toEqual(['app', 'rocky9/only']);
   });
 });

@@ -2,10 +2,10 @@ import type { BundleManifest, OsPackagePart } from '../model/bundle.ts';
 import type { InventoryHost } from '../model/inventory.ts';
 import { packageChoice } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { moreModulesOf, systemOf } from '../catalog/systems/all.ts';
+import { extraModulesPackage, systemId } from '../catalog/systems/all.ts';
 
 /** The package names that are requested for one system: `NAME` is for every system, `SYSTEM/NAME` for that one. */
-export const packagesFor = (choices: readonly string[], system: string): string[] => [
+export const packagesForSystem = (choices: readonly string[], system: string): string[] => [
   ...new Set(
     choices.flatMap((choice) => {
       const [choiceSystem, name] = choice.includes('/') ? choice.split('/') : [system, choice];
@@ -18,17 +18,17 @@ export const packagesFor = (choices: readonly string[], system: string): string[
 type HostPlatform = Pick<InventoryHost, 'arch' | 'os'> & Partial<Pick<InventoryHost, 'kernel'>>;
 
 /** The package with the extra modules for a host's kernel, as apt and dnf name it: `kernel-modules-extra-6.12.0-55.el10.x86_64`. */
-export function modulesPackageOf(host: Omit<HostPlatform, 'arch'>): string | undefined {
-  const name = moreModulesOf(host);
+export function kernelModulesPackage(host: Omit<HostPlatform, 'arch'>): string | undefined {
+  const name = extraModulesPackage(host);
   return name === undefined || host.kernel === undefined ? undefined : `${name}-${host.kernel}`;
 }
 
 /** The package names for one host. Of the extra-modules packages, only the one for its own kernel is included. */
-export function packagesOfHost(choices: readonly string[], host: Omit<HostPlatform, 'arch'>): string[] {
-  const system = systemOf(host);
-  const unversioned = moreModulesOf(host);
-  const forOwnKernel = modulesPackageOf(host);
-  const names = packagesFor(choices, system);
+export function packagesForHost(choices: readonly string[], host: Omit<HostPlatform, 'arch'>): string[] {
+  const system = systemId(host);
+  const unversioned = extraModulesPackage(host);
+  const forOwnKernel = kernelModulesPackage(host);
+  const names = packagesForSystem(choices, system);
   if (unversioned === undefined || forOwnKernel === undefined) return names;
   const isForOtherKernel = (name: string) =>
     name !== forOwnKernel && name.startsWith(unversioned) && /^-\d/.test(name.slice(unversioned.length));
@@ -38,12 +38,12 @@ export function packagesOfHost(choices: readonly string[], host: Omit<HostPlatfo
 }
 
 /** Replaces a request for the extra-modules package with one for each kernel of these hosts. */
-export const forKernels = (choices: readonly string[], hosts: readonly HostPlatform[]): string[] => [
+export const pinKernelPackages = (choices: readonly string[], hosts: readonly HostPlatform[]): string[] => [
   ...new Set(
     choices.flatMap((choice) => {
       const pinned = hosts
-        .filter((host) => packagesFor([choice], systemOf(host)).some((name) => name === moreModulesOf(host)))
-        .flatMap((host) => packageChoice.safeParse(`${systemOf(host)}/${modulesPackageOf(host) ?? ''}`).data ?? []);
+        .filter((host) => packagesForSystem([choice], systemId(host)).some((name) => name === extraModulesPackage(host)))
+        .flatMap((host) => packageChoice.safeParse(`${systemId(host)}/${kernelModulesPackage(host) ?? ''}`).data ?? []);
       return pinned.length > 0 ? pinned : [choice];
     }),
   ),
@@ -51,7 +51,7 @@ export const forKernels = (choices: readonly string[], hosts: readonly HostPlatf
 
 /** Indexes the bundle's packages for a host by the names that it requests. */
 function indexPackages({ parts }: BundleManifest, host: HostPlatform): Map<string, OsPackagePart> {
-  const system = systemOf(host);
+  const system = systemId(host);
   const { kernel = '' } = host;
   const forSystem = parts
     .filter((part) => part.kind === 'os-package')
@@ -70,10 +70,10 @@ function indexPackages({ parts }: BundleManifest, host: HostPlatform): Map<strin
  * The package names that a host requests from the bundle. If the bundle has extra modules only for another kernel, the
  * unversioned name is used: a host that already has the package needs nothing.
  */
-export function requestedOf(manifest: BundleManifest, choices: readonly string[], host: HostPlatform): string[] {
-  const unversioned = packagesFor(choices, systemOf(host)).find((name) => name === moreModulesOf(host));
-  const names = packagesOfHost(choices, host);
-  const forOwnKernel = modulesPackageOf(host);
+export function requestedPackageNames(manifest: BundleManifest, choices: readonly string[], host: HostPlatform): string[] {
+  const unversioned = packagesForSystem(choices, systemId(host)).find((name) => name === extraModulesPackage(host));
+  const names = packagesForHost(choices, host);
+  const forOwnKernel = kernelModulesPackage(host);
   if (unversioned === undefined || forOwnKernel === undefined) return names;
   const available = indexPackages(manifest, host);
   return available.has(forOwnKernel) || !available.has(unversioned)
@@ -82,7 +82,7 @@ export function requestedOf(manifest: BundleManifest, choices: readonly string[]
 }
 
 /** The packages that a host gets from the bundle: the requested ones and their dependencies, dependencies first. */
-export function chosenPackages(manifest: BundleManifest, choices: readonly string[], host: HostPlatform): OsPackagePart[] {
+export function selectOsPackages(manifest: BundleManifest, choices: readonly string[], host: HostPlatform): OsPackagePart[] {
   const available = indexPackages(manifest, host);
   const chosen = new Set<OsPackagePart>();
   const visited = new Set<string>();
@@ -93,31 +93,35 @@ export function chosenPackages(manifest: BundleManifest, choices: readonly strin
     for (const needed of part.needs ?? []) choose(needed);
     chosen.add(part);
   };
-  for (const name of requestedOf(manifest, choices, host)) choose(name);
+  for (const name of requestedPackageNames(manifest, choices, host)) choose(name);
   return [...chosen];
 }
 
 /**
  * A `doctor.package-missing` for each requested package that the bundle does not have for a system, or not with all dependencies.
  */
-export function lackingPackages(manifest: BundleManifest, choices: readonly string[], hosts: readonly HostPlatform[]): Problem[] {
-  const platforms = new Map(hosts.map((host) => [`${systemOf(host)} ${host.arch} ${host.kernel ?? ''}`, host]));
+export function findMissingPackages(
+  manifest: BundleManifest,
+  choices: readonly string[],
+  hosts: readonly HostPlatform[],
+): Problem[] {
+  const platforms = new Map(hosts.map((host) => [`${systemId(host)} ${host.arch} ${host.kernel ?? ''}`, host]));
   const missing = [...platforms.values()].flatMap((host) => {
     const available = indexPackages(manifest, host);
     const names = [...new Set([...available.values()].map(({ name }) => name))];
     return [
-      ...requestedOf(manifest, choices, host),
-      ...chosenPackages(manifest, choices, host).flatMap(({ needs = [] }) => needs),
+      ...requestedPackageNames(manifest, choices, host),
+      ...selectOsPackages(manifest, choices, host).flatMap(({ needs = [] }) => needs),
     ]
       .filter((name) => !available.has(name))
-      .map((name) => ({ package: name, system: systemOf(host), arch: host.arch, held: names }));
+      .map((name) => ({ package: name, system: systemId(host), arch: host.arch, held: names }));
   });
   const distinct = new Map(missing.map((one) => [`${one.package} ${one.system} ${one.arch}`, one]));
   return [...distinct.values()].map((params) => problem('doctor.package-missing', params));
 }
 
 /** Infers the packages that were requested when the bundle was built: those that no other package depends on. */
-export function rootsOf({ parts }: BundleManifest): string[] {
+export function findRootPackages({ parts }: BundleManifest): string[] {
   const all = parts.filter((part) => part.kind === 'os-package');
   const bundledSystems = [...new Set(all.map(({ os }) => os))];
   const needed = new Set(all.flatMap(({ os, needs = [] }) => needs.map((name) => `${os}/${name}`)));

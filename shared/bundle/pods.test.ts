@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { objectsIn } from '../model/text/kubernetes-yaml.ts';
-import { podsOf } from './pods.ts';
+import { parseKubernetesObjects } from '../model/text/kubernetes-yaml.ts';
+import { findPodRequirements } from './pods.ts';
 
 test('finds the images of every workload kind, normalised and without duplicates', () => {
   const manifest = `
@@ -28,7 +28,7 @@ kind: ConfigMap
 metadata: { name: not-a-pod, namespace: other }
 data: { image: not-an-image }
 `;
-  expect(podsOf(objectsIn(manifest))).toEqual({
+  expect(findPodRequirements(parseKubernetesObjects(manifest))).toEqual({
     images: ['quay.io/x/cni:v1', 'quay.io/x/node:v1', 'docker.io/library/busybox:latest'],
     unknown: ['x@sha256:0'],
     workloads: [{ namespace: 'net', name: 'agent' }],

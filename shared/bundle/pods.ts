@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { KubernetesObject } from '../model/text/kubernetes-yaml.ts';
-import { readReference, referenceName } from './reference.ts';
+import { parseImageReference, formatImageReference } from './reference.ts';
 
 // a key without a value, as templates leave it, is null
 const container = z.looseObject({
@@ -29,7 +29,7 @@ const schemasByKind = new Map<string, z.ZodType>([
   ...['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'].map((kind) => [`apps/v1 ${kind}`, workload] as const),
 ]);
 /** The schema that an object must match for its pods to be found; undefined unless it is a built-in kind that creates pods. */
-export const formOf = ({ apiVersion, kind }: KubernetesObject): z.ZodType | undefined =>
+export const podOwnerSchema = ({ apiVersion, kind }: KubernetesObject): z.ZodType | undefined =>
   schemasByKind.get(`${apiVersion} ${kind}`);
 
 /** The containers of an object that creates pods. */
@@ -39,7 +39,7 @@ export function containersOf(object: KubernetesObject): readonly z.infer<typeof 
 }
 
 /** What the pods of a manifest need: their images, and the namespaces that they are in. */
-export interface Pods {
+export interface PodRequirements {
   /** Full names, as containerd stores them. */
   readonly images: readonly string[];
   /** Names that no image in a bundle can have: a digest without a tag, or a variable of a template. */
@@ -63,7 +63,7 @@ const mayHaveNoPods = z.union([
 
 const longRunningKinds = ['Deployment', 'DaemonSet', 'StatefulSet'];
 
-export function podsOf(objects: readonly KubernetesObject[]): Pods {
+export function findPodRequirements(objects: readonly KubernetesObject[]): PodRequirements {
   const owners = objects.flatMap((object) => {
     const { data } = anyPod.safeParse(object);
     const { name, namespace = 'default' } = object.metadata;
@@ -73,9 +73,9 @@ export function podsOf(objects: readonly KubernetesObject[]): Pods {
   const imageNames = new Set(
     owners.flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers].map(({ image }) => image)),
   );
-  const references = [...imageNames].map((name) => ({ name, reference: readReference(withoutDigest(name)) }));
+  const references = [...imageNames].map((name) => ({ name, reference: parseImageReference(withoutDigest(name)) }));
   return {
-    images: [...new Set(references.flatMap(({ reference }) => (reference ? [referenceName(reference)] : [])))],
+    images: [...new Set(references.flatMap(({ reference }) => (reference ? [formatImageReference(reference)] : [])))],
     unknown: references.flatMap(({ name, reference }) => (reference ? [] : [name])),
     namespaces: [...new Set(owners.map(({ namespace }) => namespace))],
     workloads: owners.flatMap(({ kind, namespace, name }) => (longRunningKinds.includes(kind) ? [{ namespace, name }] : [])),

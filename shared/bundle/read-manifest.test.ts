@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { because } from '../problems/file-faults.ts';
+import { describeReason } from '../problems/failure-reasons.ts';
 import { ManifestError } from '../model/text/yaml-documents.ts';
 import { yaml } from '../model/text/yaml.ts';
-import { readManifest, readRendered } from './read-manifest.ts';
+import { readManifest, readRenderedChart } from './read-manifest.ts';
 
 const head = 'apiVersion: v1\nkind: ConfigMap\n';
 const configMapYaml = `${head}metadata:\n  name: a\n`;
@@ -95,13 +95,13 @@ describe('an invalid manifest', () => {
     [`${pod}      image: {{ .Values.image }}\n`, 7, 'a template that was not rendered'],
   ])('is reported with line and reason: %j', (text, line, reason) => {
     expect(catchManifestError(text)).toMatchObject({ line, reason });
-    expect(because(reason, 'zh')).toMatch(/\p{Script=Han}/u);
+    expect(describeReason(reason, 'zh')).toMatch(/\p{Script=Han}/u);
   });
 });
 
 test('accepts generateName in a chart hook, but not in a manifest', () => {
   const hook = `${head}metadata: { generateName: a- }\n`;
-  expect(readRendered(hook)).toMatchObject([{ metadata: { name: 'a-' } }]);
+  expect(readRenderedChart(hook)).toMatchObject([{ metadata: { name: 'a-' } }]);
   expect(catchManifestError(hook).reason).toBe('it lacks metadata.name');
 });
 

@@ -1,6 +1,13 @@
-import { type Entry, entriesIn, isMapping, type KubernetesObject, objectOf, parseEntry } from '../model/text/kubernetes-yaml.ts';
+import {
+  type Entry,
+  parseManifestEntries,
+  isMapping,
+  type KubernetesObject,
+  toKubernetesObject,
+  parseEntry,
+} from '../model/text/kubernetes-yaml.ts';
 import { ManifestError } from '../model/text/yaml-documents.ts';
-import { formOf } from './pods.ts';
+import { podOwnerSchema } from './pods.ts';
 
 /** A configuration file such as a kubeconfig may have `apiVersion` and `kind` too, but no other field of an object. */
 const looksLikeObject = (value: unknown): boolean =>
@@ -12,8 +19,8 @@ const looksLikeObject = (value: unknown): boolean =>
  * Validates an object's pod spec. With an invalid one it would be bundled without its images, and the API server would reject it.
  */
 function parseObject(entry: Entry): KubernetesObject {
-  const object = objectOf(entry);
-  const schema = formOf(object);
+  const object = toKubernetesObject(entry);
+  const schema = podOwnerSchema(object);
   if (schema) parseEntry(schema, entry);
   return object;
 }
@@ -42,7 +49,7 @@ function explainPasteError(error: ManifestError, text: string): ManifestError {
  */
 export function readManifest(text: string): KubernetesObject[] {
   try {
-    const entries = entriesIn(text);
+    const entries = parseManifestEntries(text);
     // also check the raw text, because a no-break space changes the parsed keys
     const isManifest =
       entries.flatMap(({ value }) => value).some(looksLikeObject) ||
@@ -54,8 +61,8 @@ export function readManifest(text: string): KubernetesObject[] {
 }
 
 /** Parses Helm's output. Unlike `kubectl apply`, Helm accepts `generateName`. @throws {ManifestError} */
-export const readRendered = (text: string): KubernetesObject[] =>
-  entriesIn(text).map((entry) => {
+export const readRenderedChart = (text: string): KubernetesObject[] =>
+  parseManifestEntries(text).map((entry) => {
     const { value } = entry;
     if (!isMapping(value) || !isMapping(value['metadata'])) return parseObject(entry);
     const { name, generateName } = value['metadata'];

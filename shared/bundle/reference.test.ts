@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readReference, referenceName } from './reference.ts';
+import { parseImageReference, formatImageReference } from './reference.ts';
 
 it.each([
   ['busybox', 'docker.io/library/busybox:latest'],
@@ -9,13 +9,13 @@ it.each([
   ['localhost:5000/a:1', 'localhost:5000/a:1'],
   ['localhost:5000/a', 'localhost:5000/a:latest'],
 ])('reads %s as containerd does', (text, name) => {
-  const reference = readReference(text);
-  expect(reference && referenceName(reference)).toBe(name);
+  const reference = parseImageReference(text);
+  expect(reference && formatImageReference(reference)).toBe(name);
 });
 
 it.each(['', 'A/B', 'a/../b', '/a', 'a//b', 'a:b:c', 'a@sha256:0', 'a b', 'reg.io/', 'http://reg.io/a'])(
   'does not take %j for an image name',
   (text) => {
-    expect(readReference(text)).toBeUndefined();
+    expect(parseImageReference(text)).toBeUndefined();
   },
 );

@@ -1,5 +1,5 @@
 /** An image name, split into its parts. */
-export interface Reference {
+export interface ImageReference {
   readonly host: string;
   readonly repository: string;
   readonly tag: string;
@@ -12,7 +12,7 @@ const hub = 'docker.io';
  * Parses an image name such as `registry.k8s.io/pause:3.10`, `localhost:5000/a/b` or `busybox` as Docker and containerd do. A
  * missing tag means `latest`. Undefined if it is not a valid name.
  */
-export function readReference(text: string): Reference | undefined {
+export function parseImageReference(text: string): ImageReference | undefined {
   const [, name = '', tag = 'latest'] = /^(.+?)(?::([A-Za-z0-9_][A-Za-z0-9._-]{0,127}))?$/.exec(text) ?? [];
   const slash = name.indexOf('/');
   const first = slash < 0 ? '' : name.slice(0, slash);
@@ -27,4 +27,4 @@ export function readReference(text: string): Reference | undefined {
 }
 
 /** The full name, as containerd stores it. */
-export const referenceName = ({ host, repository, tag }: Reference): string => `${host}/${repository}:${tag}`;
+export const formatImageReference = ({ host, repository, tag }: ImageReference): string => `${host}/${repository}:${tag}`;

@@ -7,10 +7,10 @@ import type { Arch } from '../model/scalars.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
 
 /** Builds the resources that install these binaries of the bundle into Barque's own directory. */
-export const programs = (bundle: BundleManifest, arch: Arch, names: readonly string[]): BinaryResource[] =>
-  names.map((name) => programAt(bundle, arch, name, `${layout.bin}/${name}`));
+export const binaryResources = (bundle: BundleManifest, arch: Arch, names: readonly string[]): BinaryResource[] =>
+  names.map((name) => binaryResourceAt(bundle, arch, name, `${layout.bin}/${name}`));
 
-export const programAt = (bundle: BundleManifest, arch: Arch, name: string, path: string): BinaryResource =>
+export const binaryResourceAt = (bundle: BundleManifest, arch: Arch, name: string, path: string): BinaryResource =>
   toBinaryResource(findBinary(bundle, name, arch) ?? throwPartMissing(bundle, arch, name), path);
 
 /** The CNI plugins of the bundle (binaries named `cni-*`), installed where every CNI looks for them. */
@@ -28,18 +28,18 @@ const toBinaryResource = ({ digest, size, compression, installed }: BinaryPart, 
 });
 
 /** The bundle's image with this name, or from this repository (a name without a tag). */
-export const imageOf = (bundle: BundleManifest, arch: Arch, name: string): ImagePart =>
+export const requireImage = (bundle: BundleManifest, arch: Arch, name: string): ImagePart =>
   findImage(bundle, name, arch) ?? throwPartMissing(bundle, arch, name);
 
 /** All images in the bundle for one architecture. */
-export const imagesIn = ({ parts }: BundleManifest, arch: Arch): ImagePart[] =>
+export const listBundleImages = ({ parts }: BundleManifest, arch: Arch): ImagePart[] =>
   parts.filter((part) => part.kind === 'image').filter((part) => part.arch === arch);
 
 /** Builds one resource for these images, given by name or repository. */
 export const imagesResource = (bundle: BundleManifest, arch: Arch, names: readonly string[]): ImagesResource => ({
   kind: 'images',
   images: names.map((one) => {
-    const { name, digest, blobs } = imageOf(bundle, arch, one);
+    const { name, digest, blobs } = requireImage(bundle, arch, one);
     return { name, digest, blobs: blobs.map((blob) => blob.digest) };
   }),
 });

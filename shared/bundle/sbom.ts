@@ -8,7 +8,11 @@ const noAssertion = 'NOASSERTION';
  * @param namespace a URI that only this document has
  * @param created ISO 8601
  */
-export function sbom({ kubernetes, parts }: Pick<BundleManifest, 'kubernetes' | 'parts'>, namespace: string, created: string) {
+export function buildSbom(
+  { kubernetes, parts }: Pick<BundleManifest, 'kubernetes' | 'parts'>,
+  namespace: string,
+  created: string,
+) {
   const packages = parts.map((part, index) => ({
     SPDXID: `SPDXRef-Part-${index + 1}`,
     name: part.name,

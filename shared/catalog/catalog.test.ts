@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { pinnedDigest } from './digests.ts';
-import { components } from './downloads.ts';
-import { imagesOf } from '../needs/images.ts';
-import { imagesOfChoice, networkChoices } from '../components/chosen.ts';
+import { binaryDownloads } from './downloads.ts';
+import { imagesForNode } from '../needs/images.ts';
+import { componentImages, networkChoices } from '../components/chosen.ts';
 import { keepalivedImage, packageUrls } from './keepalived-image.ts';
 import { publishedImages } from '../needs/published.ts';
-import { defaultVersion, kubeadmTags, newestOf, releaseOf, releases } from './releases.ts';
-import { wantedOf } from '../needs/wanted.ts';
+import { defaultVersion, kubeadmTags, latestPatchVersion, findRelease, releases } from './releases.ts';
+import { requiredBundleParts } from '../needs/required-parts.ts';
 import { repositoryOf } from '../bundle/find.ts';
 import { imagePart } from '../model/bundle.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 
 /** Every version that the catalogue has. */
 const versions = releases.flatMap((release) =>
   Array.from({ length: release.newest + 1 }, (_, patch) => `1.${release.minor}.${patch}`),
 );
 const releaseFor = (version: string) => {
-  const release = releaseOf(version);
+  const release = findRelease(version);
   if (!release) throw new Error(`the catalogue has no ${version}`);
   return release;
 };
@@ -27,7 +27,7 @@ describe('the catalogue', () => {
   });
 
   it('has no entry for versions that are too new, too old or invalid', () => {
-    for (const version of ['1.29.1', '1.34.99', '1.99.0', '1.34', 'v1.34.4', '']) expect(releaseOf(version)).toBeUndefined();
+    for (const version of ['1.29.1', '1.34.99', '1.99.0', '1.34', 'v1.34.4', '']) expect(findRelease(version)).toBeUndefined();
   });
 
   it('lists the images of each release from its first patch version on, in order', () => {
@@ -54,20 +54,22 @@ describe('the catalogue', () => {
       const release = releaseFor(version);
       const availableImages = new Set([
         ...publishedImages(release, 'flannel').map(({ name }) => repositoryOf(name)),
-        ...imagesOfChoice('keepalived').map(({ repository }) => repository),
+        ...componentImages('keepalived').map(({ repository }) => repository),
       ]);
-      const programs = new Set(components.flatMap((one) => (one.programs === 'itself' ? [one.name] : Object.keys(one.programs))));
+      const programs = new Set(
+        binaryDownloads.flatMap((one) => (one.programs === 'itself' ? [one.name] : Object.keys(one.programs))),
+      );
       for (const topology of ['external', 'stacked'] as const) {
-        const spec = { ...specOf({ topology }), kubernetes: { version } };
-        expect(imagesOf({ master: true }, spec).filter((name) => !availableImages.has(name))).toEqual([]);
-        expect(wantedOf(spec).binaries.filter((name) => !programs.has(name))).toEqual([]);
+        const spec = { ...buildTestSpec({ topology }), kubernetes: { version } };
+        expect(imagesForNode({ master: true }, spec).filter((name) => !availableImages.has(name))).toEqual([]);
+        expect(requiredBundleParts(spec).binaries.filter((name) => !programs.has(name))).toEqual([]);
       }
     }
   });
 
   it('has a source, a checksum and a licence for every binary and architecture', () => {
     for (const version of versions) {
-      for (const { name, url, checksum, licence, version: versionOf } of components) {
+      for (const { name, url, checksum, licence, version: versionOf } of binaryDownloads) {
         const componentVersion = versionOf(releaseFor(version));
         expect([name, componentVersion]).toEqual([name, expect.stringMatching(/^\d+\.\d+\.\d+$/)]);
         expect(licence).toMatch(/^[A-Za-z0-9.-]+$/);
@@ -125,7 +127,7 @@ describe('the catalogue', () => {
   });
 
   it('has the default version', () => {
-    expect(releaseOf(defaultVersion)).toBeDefined();
+    expect(findRelease(defaultVersion)).toBeDefined();
   });
 
   // runc 1.4.3 starts no container on Ubuntu 20.04's kernel; containerd 2.3.4's AppArmor profile denies signals from kernel 6.17 on
@@ -141,7 +143,7 @@ describe('the catalogue', () => {
     const urls = releases
       .filter(({ minor }) => minor <= 34)
       .flatMap((release) =>
-        components.filter(({ name }) => name.startsWith('kube')).map(({ url }) => url(newestOf(release), 'amd64')),
+        binaryDownloads.filter(({ name }) => name.startsWith('kube')).map(({ url }) => url(latestPatchVersion(release), 'amd64')),
       );
     expect(urls).toHaveLength(15);
     expect(urls.filter((url) => pinnedDigest(url) === undefined)).toEqual([]);

@@ -2,7 +2,7 @@ import type { Arch } from '../model/scalars.ts';
 import { kubeadmTags, type Release } from './releases.ts';
 
 /** One download: a binary, or an archive of several binaries. */
-export interface Component {
+export interface BinaryDownload {
   readonly name: string;
   /** Included in a bundle only on request. */
   readonly onDemand?: true;
@@ -25,7 +25,7 @@ const github = (repository: string, version: string, file: string): string =>
 const apache = 'Apache-2.0';
 
 /** kubeadm, kubelet and kubectl are published side by side. https://kubernetes.io/releases/download/ */
-const kubernetes = (name: string): Component => ({
+const kubernetes = (name: string): BinaryDownload => ({
   name,
   licence: apache,
   version: ({ minor, patch }) => `1.${minor}.${patch}`,
@@ -47,12 +47,12 @@ const crictl = (version: string, arch: Arch) =>
 const helm = (version: string, arch: Arch) => `https://get.helm.sh/helm-v${version}-linux-${arch}.tar.gz`;
 
 /** CNCF Distribution, which is released independently of Kubernetes. */
-export const distribution = '3.1.1';
+export const distributionVersion = '3.1.1';
 const registry = (version: string, arch: Arch) =>
   github('distribution/distribution', version, `registry_${version}_linux_${arch}.tar.gz`);
 
 /** The downloads that provide all binaries of a bundle. */
-export const components: readonly Component[] = [
+export const binaryDownloads: readonly BinaryDownload[] = [
   ...['kubeadm', 'kubelet', 'kubectl'].map(kubernetes),
   {
     name: 'etcd',
@@ -107,7 +107,7 @@ export const components: readonly Component[] = [
     name: 'registry',
     onDemand: true,
     licence: apache,
-    version: () => distribution,
+    version: () => distributionVersion,
     url: registry,
     checksum: (version, arch) => `${registry(version, arch)}.sha256`,
     programs: sameNames('registry'),
@@ -115,4 +115,4 @@ export const components: readonly Component[] = [
 ];
 
 /** The components that are only in bundles with a registry. */
-export const ofRegistries = components.filter(({ onDemand }) => onDemand).map(({ name }) => name);
+export const registryDownloadNames = binaryDownloads.filter(({ onDemand }) => onDemand).map(({ name }) => name);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { newestFor, type HostCapabilities } from './newest.ts';
+import { findNewestSupported, type HostCapabilities } from './newest.ts';
 
 const host = (name: string, kernel: string, cgroup: HostCapabilities['cgroup'] = 'v2'): HostCapabilities => ({
   name,
@@ -9,12 +9,16 @@ const host = (name: string, kernel: string, cgroup: HostCapabilities['cgroup'] =
 
 describe('the newest version that runs on all hosts', () => {
   it('is the newest of the catalogue if no host prevents it', () => {
-    expect(newestFor([host('m1', '6.1.0-28-amd64')])).toEqual({ version: '1.37.3', next: undefined });
-    expect(newestFor([])).toEqual({ version: '1.37.3', next: undefined });
+    expect(findNewestSupported([host('m1', '6.1.0-28-amd64')])).toEqual({ version: '1.37.3', next: undefined });
+    expect(findNewestSupported([])).toEqual({ version: '1.37.3', next: undefined });
   });
 
   it('is limited by the oldest kernel, and names its host', () => {
-    const result = newestFor([host('m1', '6.1.0'), host('m2', '3.10.0-1160.el7.x86_64'), host('m3', '5.14.0-427.el9.x86_64')]);
+    const result = findNewestSupported([
+      host('m1', '6.1.0'),
+      host('m2', '3.10.0-1160.el7.x86_64'),
+      host('m3', '5.14.0-427.el9.x86_64'),
+    ]);
     expect(result).toEqual({
       version: '1.31.14',
       next: { minor: '1.32', limits: [{ host: 'm2', of: 'kernel', found: '3.10.0-1160.el7.x86_64', needs: '4.19' }] },
@@ -22,22 +26,22 @@ describe('the newest version that runs on all hosts', () => {
   });
 
   it.each(['4.18.0-553.el8_10.x86_64', '4.19.90-52.ky10.aarch64'])('is not limited by %s where kubeadm only warns', (kernel) => {
-    const result = newestFor([host('m1', kernel, 'v1')]);
+    const result = findNewestSupported([host('m1', kernel, 'v1')]);
     expect(result.version).toMatch(/^1\.34\./);
     expect(result).toMatchObject({
       next: { minor: '1.35', limits: [{ of: 'cgroup' }] },
     });
-    expect(newestFor([host('m1', kernel, 'v2')]).next).toBeUndefined();
+    expect(findNewestSupported([host('m1', kernel, 'v2')]).next).toBeUndefined();
   });
 
   it.each(['v1', 'hybrid'] as const)('is limited by cgroup %s, which the kubelet refuses from 1.35 on', (cgroup) => {
-    const { version, next } = newestFor([host('m1', '5.15.0', cgroup)]);
+    const { version, next } = findNewestSupported([host('m1', '5.15.0', cgroup)]);
     expect(version).toBe('1.34.11');
     expect(next).toEqual({ minor: '1.35', limits: [{ host: 'm1', of: 'cgroup', found: cgroup, needs: 'v2' }] });
   });
 
   it('does not exist if a host runs no version of the catalogue, or its kernel version is unreadable', () => {
-    expect(newestFor([host('m1', '2.6.32-754.el6')])).toMatchObject({ version: undefined, next: { minor: '1.30' } });
-    expect(newestFor([host('m1', '')]).version).toBeUndefined();
+    expect(findNewestSupported([host('m1', '2.6.32-754.el6')])).toMatchObject({ version: undefined, next: { minor: '1.30' } });
+    expect(findNewestSupported([host('m1', '')]).version).toBeUndefined();
   });
 });

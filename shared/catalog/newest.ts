@@ -1,4 +1,4 @@
-import { newestOf, type Release, releases } from './releases.ts';
+import { latestPatchVersion, type Release, releases } from './releases.ts';
 
 /** The properties of a host that decide which Kubernetes versions it can run. */
 export interface HostCapabilities {
@@ -9,7 +9,7 @@ export interface HostCapabilities {
 }
 
 /** Why a host cannot run a minor version. */
-export interface Limit {
+export interface VersionBlocker {
   readonly host: string;
   /** The requirement that the host does not meet. */
   readonly of: 'kernel' | 'cgroup';
@@ -19,11 +19,11 @@ export interface Limit {
 }
 
 /** The newest version for a set of hosts, and what prevents the next minor version. */
-export interface Newest {
+export interface NewestSupported {
   /** Undefined if there is no version that all of them can run. */
   readonly version: string | undefined;
   /** The next minor version (1.35) and the hosts that cannot run it; undefined if `version` is the newest of the catalogue. */
-  readonly next: { readonly minor: string; readonly limits: readonly Limit[] } | undefined;
+  readonly next: { readonly minor: string; readonly limits: readonly VersionBlocker[] } | undefined;
 }
 
 /**
@@ -33,30 +33,36 @@ export interface Newest {
 const oldestTolerated = '4.18';
 
 /** Finds what prevents each host from running a release with default settings. */
-export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: readonly HostCapabilities[]): Limit[] {
+export function findVersionBlockers(
+  release: Pick<Release, 'kernel' | 'cgroup'>,
+  hosts: readonly HostCapabilities[],
+): VersionBlocker[] {
   const { least, below } = release.kernel;
   const oldest = below === 'refused' ? least : oldestTolerated;
-  return hosts.flatMap(({ name: host, kernel, cgroup }): Limit[] => [
-    ...(older(kernel, oldest) ? [{ host, of: 'kernel' as const, found: kernel, needs: least }] : []),
+  return hosts.flatMap(({ name: host, kernel, cgroup }): VersionBlocker[] => [
+    ...(isOlderThan(kernel, oldest) ? [{ host, of: 'kernel' as const, found: kernel, needs: least }] : []),
     // the kubelet treats a hybrid hierarchy as v1
     ...(release.cgroup === 'v2' && cgroup !== 'v2' ? [{ host, of: 'cgroup' as const, found: cgroup, needs: 'v2' }] : []),
   ]);
 }
 
 /** The newest version of the catalogue that all hosts can run, and why it is not a newer one. */
-export function newestFor(hosts: readonly HostCapabilities[], candidates: readonly Release[] = releases): Newest {
+export function findNewestSupported(
+  hosts: readonly HostCapabilities[],
+  candidates: readonly Release[] = releases,
+): NewestSupported {
   const descending = candidates.toSorted((a, b) => b.minor - a.minor);
-  const index = descending.findIndex((release) => limitsOf(release, hosts).length === 0);
+  const index = descending.findIndex((release) => findVersionBlockers(release, hosts).length === 0);
   const supported = descending[index];
   const next = descending[index < 0 ? descending.length - 1 : index - 1];
   return {
-    version: supported && newestOf(supported),
-    next: next && { minor: `1.${next.minor}`, limits: limitsOf(next, hosts) },
+    version: supported && latestPatchVersion(supported),
+    next: next && { minor: `1.${next.minor}`, limits: findVersionBlockers(next, hosts) },
   };
 }
 
 /** Whether a kernel is older than major.minor. An unreadable version counts as older, to be safe. */
-export function older(kernel: string, least: string): boolean {
+export function isOlderThan(kernel: string, least: string): boolean {
   const [, major, minor] = /^(\d{1,4})\.(\d{1,4})/.exec(kernel)?.map(Number) ?? [];
   const [leastMajor = 0, leastMinor = 0] = least.split('.').map(Number);
   if (major === undefined || minor === undefined) return true;

@@ -47,14 +47,14 @@ export const catalogData = z.strictObject({
 export const { default: defaultVersion, releases, images: tags } = catalogData.parse(data);
 
 /** The release of a Kubernetes version such as 1.34.4; undefined if the catalogue does not have it. */
-export function releaseOf(kubernetes: string): (Release & { readonly patch: number }) | undefined {
+export function findRelease(kubernetes: string): (Release & { readonly patch: number }) | undefined {
   const [, minor, patch] = /^1\.(\d+)\.(\d+)$/.exec(kubernetes)?.map(Number) ?? [];
   const match = releases.find((one) => one.minor === minor);
   return match && patch !== undefined && patch <= match.newest ? { ...match, patch } : undefined;
 }
 
 /** The newest patch version of a release. */
-export const newestOf = ({ minor, newest }: Release): string => `1.${minor}.${newest}`;
+export const latestPatchVersion = ({ minor, newest }: Release): string => `1.${minor}.${newest}`;
 
 /** The image tags that this version of kubeadm uses. */
 export function kubeadmTags({ images, patch }: Release & { readonly patch: number }) {

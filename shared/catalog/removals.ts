@@ -20,7 +20,7 @@ export const removal = z.strictObject({
   flags: z.strictObject({ 'kube-apiserver': flags, 'kube-controller-manager': flags, 'kube-scheduler': flags, kubelet: flags }),
 });
 export type Removal = z.infer<typeof removal>;
-export type Program = keyof Removal['flags'];
+export type KubernetesBinary = keyof Removal['flags'];
 
 /** In the order of the minor versions; `build/removals.ts` writes them. */
 export const removals: readonly Removal[] = z.array(removal).parse(data);

@@ -1,10 +1,10 @@
-import { kubeadmTags, newestOf, releaseOf, releases } from './releases.ts';
+import { kubeadmTags, latestPatchVersion, findRelease, releases } from './releases.ts';
 
 /** A kubelet may be three minor versions behind the API servers (https://kubernetes.io/releases/version-skew-policy/), and is upgraded once. */
-export const mostMinors = 3;
+export const maxMinorSkew = 3;
 
 /** Extracts `3.6.5` from `v3.6.5-0`. */
-export const versionIn = (text: string): string | undefined => /^v?(\d{1,4}\.\d{1,4}\.\d{1,4})/.exec(text)?.[1];
+export const extractVersion = (text: string): string | undefined => /^v?(\d{1,4}\.\d{1,4}\.\d{1,4})/.exec(text)?.[1];
 
 /** The minor version: 34 for `1.34.4` or `1.34`. */
 export const minorOf = (version: string): number => Number(version.split('.')[1]);
@@ -30,16 +30,16 @@ const etcdIntermediates = [
 ] as const;
 
 /** The etcd version that a member must run before `to`; undefined if it can be upgraded directly. */
-export const etcdBridge = (from: string, to: string): string | undefined =>
+export const intermediateEtcdVersion = (from: string, to: string): string | undefined =>
   etcdIntermediates.find(
     ({ least }) => minorOf(least) === minorOf(from) && minorOf(least) < minorOf(to) && compareVersions(from, least) < 0,
   )?.version;
 
 /** The name in a bundle of a binary in an intermediate version. */
-export const versioned = (program: string, version: string): string => `${program}-${version}`;
+export const versionedBinaryName = (program: string, version: string): string => `${program}-${version}`;
 
 /** The intermediate versions between a cluster's version and a bundle's. */
-export interface Waypoints {
+export interface IntermediateVersions {
   readonly kubernetes: readonly string[];
   readonly etcd: string | undefined;
 }
@@ -48,12 +48,12 @@ export interface Waypoints {
  * The intermediate versions that a bundle of version `to` needs to upgrade any cluster of the minor version of `from`. Undefined
  * if that upgrade is not supported.
  */
-export function waypoints(from: string, to: string): Waypoints | undefined {
-  const [source, target] = [/^1\.\d+(\.\d+)?$/.test(from) ? releaseOf(`1.${minorOf(from)}.0`) : undefined, releaseOf(to)];
-  if (!source || !target || source.minor > target.minor || target.minor - source.minor > mostMinors) return undefined;
-  const etcdVersion = (release: typeof source): string => versionIn(kubeadmTags(release).etcd) ?? '';
+export function findIntermediateVersions(from: string, to: string): IntermediateVersions | undefined {
+  const [source, target] = [/^1\.\d+(\.\d+)?$/.test(from) ? findRelease(`1.${minorOf(from)}.0`) : undefined, findRelease(to)];
+  if (!source || !target || source.minor > target.minor || target.minor - source.minor > maxMinorSkew) return undefined;
+  const etcdVersion = (release: typeof source): string => extractVersion(kubeadmTags(release).etcd) ?? '';
   return {
-    kubernetes: releases.filter(({ minor }) => minor > source.minor && minor < target.minor).map(newestOf),
-    etcd: etcdBridge(etcdVersion(source), etcdVersion(target)),
+    kubernetes: releases.filter(({ minor }) => minor > source.minor && minor < target.minor).map(latestPatchVersion),
+    etcd: intermediateEtcdVersion(etcdVersion(source), etcdVersion(target)),
   };
 }

@@ -1,11 +1,11 @@
 import type { KnownCause } from './known-cause.ts';
 
 /** The server's certificate does not contain the address that was used. kubernetes/kubernetes#58921, kubernetes/kubeadm#3128. */
-export const certificateForOthers: KnownCause = {
+export const certificateNameMismatch: KnownCause = {
   id: 'certificate-for-others',
-  of: 'TLS',
-  line: /x509: certificate is valid for .{1,600}, not ([\w.:-]{1,253})/,
-  words: {
+  source: 'TLS',
+  pattern: /x509: certificate is valid for .{1,600}, not ([\w.:-]{1,253})/,
+  messages: {
     en: (address = '') => ({
       what: `The certificate of the server does not name ${address}`,
       todo: [
@@ -21,11 +21,11 @@ export const certificateForOthers: KnownCause = {
 };
 
 /** The certificate is signed by another CA: files of two clusters were mixed. kubernetes/kubernetes#48282, labring/sealos#26. */
-export const otherAuthority: KnownCause = {
+export const unknownAuthority: KnownCause = {
   id: 'other-authority',
-  of: 'TLS',
-  line: /x509: certificate signed by unknown authority/,
-  words: {
+  source: 'TLS',
+  pattern: /x509: certificate signed by unknown authority/,
+  messages: {
     en: () => ({
       what: 'The certificate is from a CA that the program does not trust',
       todo: [
@@ -52,9 +52,9 @@ export const otherAuthority: KnownCause = {
 /** An admission webhook whose own pods do not run blocks every request that it must approve. kubernetes-sigs/kubebuilder#3052. */
 export const webhookUnreachable: KnownCause = {
   id: 'webhook-unreachable',
-  of: 'Kubernetes',
-  line: /failed calling webhook \\{0,3}"([\w.-]{1,253})\\{0,3}"/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /failed calling webhook \\{0,3}"([\w.-]{1,253})\\{0,3}"/,
+  messages: {
     en: (name = '') => ({
       what: `The admission webhook ${name} does not answer, and nothing is created without it`,
       todo: ['Start the pods behind it, or remove its webhook configuration until they run'],
@@ -67,11 +67,11 @@ export const webhookUnreachable: KnownCause = {
 };
 
 /** No node has as much CPU or memory left as a pod requests (kube-scheduler). */
-export const noRoomForPod: KnownCause = {
+export const insufficientResources: KnownCause = {
   id: 'no-room-for-pod',
-  of: 'Kubernetes',
-  line: /nodes are available: .{0,200}?\d{1,5} Insufficient ([\w.\/-]{0,63}\w)/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /nodes are available: .{0,200}?\d{1,5} Insufficient ([\w.\/-]{0,63}\w)/,
+  messages: {
     en: (resource = '') => ({
       what: `No node has enough ${resource} left for a pod`,
       todo: ['Add a node or make one larger', 'Or remove pods that are not needed'],
@@ -85,9 +85,9 @@ export const noRoomForPod: KnownCause = {
 
 export const storageClassMissing: KnownCause = {
   id: 'storage-class-missing',
-  of: 'Kubernetes',
-  line: /storageclass(?:es)?\.storage\.k8s\.io \\?"([\w.-]{1,253})\\?" not found/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /storageclass(?:es)?\.storage\.k8s\.io \\?"([\w.-]{1,253})\\?" not found/,
+  messages: {
     en: (name = '') => ({
       what: `A PersistentVolumeClaim asks for the StorageClass ${name}, which the cluster does not have`,
       todo: ['Name a StorageClass of the cluster in the application’s values, or create this one'],
@@ -102,9 +102,10 @@ export const storageClassMissing: KnownCause = {
 /** A kubeadm cluster has no StorageClass, and most charts expect a default one. */
 export const claimUnbound: KnownCause = {
   id: 'claim-unbound',
-  of: 'Kubernetes',
-  line: /pod has unbound (?:immediate )?PersistentVolumeClaims|PersistentVolumeClaim is not bound|no persistent volumes available for this claim|didn't find available persistent volumes to bind/,
-  words: {
+  source: 'Kubernetes',
+  pattern:
+    /pod has unbound (?:immediate )?PersistentVolumeClaims|PersistentVolumeClaim is not bound|no persistent volumes available for this claim|didn't find available persistent volumes to bind/,
+  messages: {
     en: () => ({
       what: 'A pod is Pending: its PersistentVolumeClaim has no volume',
       todo: [
@@ -125,9 +126,9 @@ export const claimUnbound: KnownCause = {
 /** CrashLoopBackOff. The reason is in its own log. coredns/coredns#3662. */
 export const containerCrashes: KnownCause = {
   id: 'container-crashes',
-  of: 'kubelet',
-  line: /restarting failed container=([\w.-]{1,63}) pod=(\w[\w.-]{0,252})_/,
-  words: {
+  source: 'kubelet',
+  pattern: /restarting failed container=([\w.-]{1,63}) pod=(\w[\w.-]{0,252})_/,
+  messages: {
     en: (container = '', pod = '') => ({
       what: `The container ${container} keeps crashing`,
       todo: [`Look at what it printed last, in the log of the pod ${pod}`],
@@ -138,11 +139,12 @@ export const containerCrashes: KnownCause = {
 };
 
 /** Pods wait for a node that is Ready. Since 1.34 the scheduler no longer names the taints. kubernetes-sigs/kubespray#9989. */
-export const noNodeForPod: KnownCause = {
+export const untoleratedNodeTaint: KnownCause = {
   id: 'no-node-for-pod',
-  of: 'Kubernetes',
-  line: /untolerated taint \{node\.kubernetes\.io\/(not-ready|unreachable|disk-pressure|memory-pressure|network-unavailable)|nodes are available: \d{1,5} node\(s\) had untolerated taint\(s\)\./,
-  words: {
+  source: 'Kubernetes',
+  pattern:
+    /untolerated taint \{node\.kubernetes\.io\/(not-ready|unreachable|disk-pressure|memory-pressure|network-unavailable)|nodes are available: \d{1,5} node\(s\) had untolerated taint\(s\)\./,
+  messages: {
     en: (taint = '') => ({
       what: `Pods are Pending: no node is schedulable${taint && ` (${taint})`}`,
       todo: [
@@ -160,12 +162,12 @@ export const noNodeForPod: KnownCause = {
 };
 
 /** There is no route to an address: the host is off, or a firewall rejects the packets. etcd-io/etcd#10897. */
-export const noWayToHost: KnownCause = {
+export const noRouteToHost: KnownCause = {
   id: 'no-way-to-host',
-  of: 'TCP',
+  source: 'TCP',
   // not a proxy's address
-  line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
-  words: {
+  pattern: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
+  messages: {
     en: (address = '', port = '') => ({
       what: `${address} is unreachable on port ${port}: it is off, or a firewall rejects it`,
       todo: [
@@ -182,12 +184,12 @@ export const noWayToHost: KnownCause = {
 };
 
 /** An address does not answer at all, for example because a firewall drops the packets. kubernetes/website#46015. */
-export const hostSilent: KnownCause = {
+export const connectionTimedOut: KnownCause = {
   id: 'host-silent',
-  of: 'TCP',
+  source: 'TCP',
   // not a proxy's address
-  line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): i\/o timeout)/,
-  words: {
+  pattern: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): i\/o timeout)/,
+  messages: {
     en: (address = '', port = '') => ({
       what: `${address} does not answer on port ${port}: a firewall drops it, or it is off`,
       todo: [`Let the hosts reach each other on port ${port}`],
@@ -200,12 +202,13 @@ export const hostSilent: KnownCause = {
 };
 
 /** A host answers, but no process listens on the port. microsoft/pai#5648. */
-export const nothingListens: KnownCause = {
+export const connectionRefused: KnownCause = {
   id: 'nothing-listens',
-  of: 'TCP',
+  source: 'TCP',
   // neither a proxy's address nor kubeadm's own check of a component
-  line: /^(?!.*(?:proxyconnect|socks connect|check failed at)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused)/,
-  words: {
+  pattern:
+    /^(?!.*(?:proxyconnect|socks connect|check failed at)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused)/,
+  messages: {
     en: (address = '', port = '') => ({
       what: `Nothing listens at ${address}, port ${port}`,
       todo: ['Find out why that component is not running: 6443 is the API, 2379 etcd, 10248 the kubelet'],
@@ -218,11 +221,11 @@ export const nothingListens: KnownCause = {
 };
 
 /** A request timed out. Another line may say which. etcd-io/etcd#12368. */
-export const noAnswerInTime: KnownCause = {
+export const deadlineExceeded: KnownCause = {
   id: 'no-answer-in-time',
-  of: 'TCP',
-  line: /context deadline exceeded|Client\.Timeout exceeded/,
-  words: {
+  source: 'TCP',
+  pattern: /context deadline exceeded|Client\.Timeout exceeded/,
+  messages: {
     en: () => ({
       what: 'A request timed out',
       todo: ['Find the target of the request in the preceding lines, and check that it is running and reachable'],

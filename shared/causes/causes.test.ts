@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { knownCauses } from './causes.ts';
-import { causesIn, hasKnownCause } from './recognise.ts';
+import { findCauses, hasKnownCause } from './recognise.ts';
 
 test('every cause has a unique id', () => {
   expect(new Set(knownCauses.map(({ id }) => id)).size).toBe(knownCauses.length);
@@ -14,7 +14,7 @@ test('root causes are listed before their symptoms', () => {
     'write /var/lib/etcd/member/wal/0.wal: no space left on device',
     'worker-1: KubeletNotReady: cni plugin not initialized',
   ];
-  expect(causesIn(log).map(({ cause }) => cause.id)).toEqual([
+  expect(findCauses(log).map(({ cause }) => cause.id)).toEqual([
     'disk-full',
     'pod-network-missing',
     'nothing-listens',
@@ -24,17 +24,17 @@ test('root causes are listed before their symptoms', () => {
 
 test('if several lines have the same cause, the latest line is shown', () => {
   const log = ['dial tcp 10.0.0.11:2379: connect: connection refused', 'dial tcp 10.0.0.12:2379: connect: connection refused'];
-  expect(causesIn(log)).toMatchObject([{ line: log[1], named: ['10.0.0.12', '2379'] }]);
+  expect(findCauses(log)).toMatchObject([{ line: log[1], named: ['10.0.0.12', '2379'] }]);
 });
 
 test('a log without a known cause has none', () => {
-  expect(causesIn(['started', 'ready', ''])).toEqual([]);
-  expect(causesIn([])).toEqual([]);
+  expect(findCauses(['started', 'ready', ''])).toEqual([]);
+  expect(findCauses([])).toEqual([]);
 });
 
 describe('for any output of a host', () => {
   // words from the patterns themselves produce the longest partial matches
-  const patternWords = knownCauses.flatMap(({ line }) => line.source.split(/[^\w ]+/).filter((word) => word.length > 2));
+  const patternWords = knownCauses.flatMap(({ pattern }) => pattern.source.split(/[^\w ]+/).filter((word) => word.length > 2));
   const pieces = [
     ...patternWords,
     ' ',
@@ -56,10 +56,10 @@ describe('for any output of a host', () => {
 
   test('nothing throws, and no part of the output becomes a command', () => {
     fc.assert(
-      fc.property(hostile, (line) => {
-        for (const { cause, named } of causesIn([line.join('')])) {
+      fc.property(hostile, (pattern) => {
+        for (const { cause, named } of findCauses([pattern.join('')])) {
           for (const name of named) expect(name).toMatch(/^[\w.:@/+ -]{1,253}$/);
-          for (const language of ['en', 'zh'] as const) expect(cause.words[language](...named).what).not.toBe('');
+          for (const language of ['en', 'zh'] as const) expect(cause.messages[language](...named).what).not.toBe('');
           cause.commands?.(...named);
         }
       }),
@@ -68,8 +68,8 @@ describe('for any output of a host', () => {
   });
 
   test('no pattern has nested quantifiers, which could backtrack catastrophically', () => {
-    for (const { id, line } of knownCauses)
-      expect([id, line.source]).toEqual([id, expect.not.stringMatching(/[*+}][^()]*\)[*+{]/)]);
+    for (const { id, pattern } of knownCauses)
+      expect([id, pattern.source]).toEqual([id, expect.not.stringMatching(/[*+}][^()]*\)[*+{]/)]);
   });
 
   test.each([
@@ -80,7 +80,7 @@ describe('for any output of a host', () => {
       'rejected connection error execution phase plugin/kubernetes: dial tcp '.repeat(20_000),
     ],
     ['an endless IP address', '1.'.repeat(500_000)],
-  ])('matching terminates on %s', (_, line) => {
-    expect(hasKnownCause(line)).toBe(false);
+  ])('matching terminates on %s', (_, pattern) => {
+    expect(hasKnownCause(pattern)).toBe(false);
   });
 });

@@ -4,11 +4,11 @@ import type { KnownCause } from './known-cause.ts';
  * containerd runs without the CRI plugin, which Kubernetes needs. containerd/containerd#4581 and #8139,
  * kubernetes/kubernetes#131164.
  */
-export const criOff: KnownCause = {
+export const criDisabled: KnownCause = {
   id: 'cri-off',
-  of: 'containerd',
-  line: /unknown service runtime\.v1(?:alpha2)?\.(?:RuntimeService|ImageService)/,
-  words: {
+  source: 'containerd',
+  pattern: /unknown service runtime\.v1(?:alpha2)?\.(?:RuntimeService|ImageService)/,
+  messages: {
     en: () => ({
       what: 'containerd runs without its Kubernetes plugin (CRI)',
       todo: [
@@ -28,11 +28,11 @@ export const criOff: KnownCause = {
 };
 
 /** An XFS file system that was created with ftype=0 cannot store images. moby/moby#36039 and #10294. */
-export const diskWithoutTypes: KnownCause = {
+export const xfsWithoutFtype: KnownCause = {
   id: 'disk-without-types',
-  of: 'containerd',
-  line: /does not support d_type|upper fs needs to support d_type/,
-  words: {
+  source: 'containerd',
+  pattern: /does not support d_type|upper fs needs to support d_type/,
+  messages: {
     en: () => ({
       what: 'The file system of containerd was created without `ftype=1` and cannot hold images',
       todo: [
@@ -49,11 +49,11 @@ export const diskWithoutTypes: KnownCause = {
 };
 
 /** containerd uses systemd's cgroups and the kubelet does not. containerd/containerd#4857, kubernetes-sigs/kubespray#8122. */
-export const cgroupPath: KnownCause = {
+export const cgroupPathMismatch: KnownCause = {
   id: 'cgroup-path',
-  of: 'runc',
-  line: /expected cgroupsPath to be of format/,
-  words: {
+  source: 'runc',
+  pattern: /expected cgroupsPath to be of format/,
+  messages: {
     en: () => ({
       what: 'containerd and the kubelet use different cgroup drivers',
       todo: ['Set `cgroupDriver: systemd` in `/var/lib/kubelet/config.yaml`, and find out who changed it'],
@@ -67,11 +67,12 @@ export const cgroupPath: KnownCause = {
 };
 
 /** runc needs a newer libseccomp than the host has. opencontainers/runc#3413, easzlab/kubeasz#1181. */
-export const seccompOld: KnownCause = {
+export const libseccompTooOld: KnownCause = {
   id: 'seccomp-old',
-  of: 'runc',
-  line: /undefined symbol: seccomp_\w{1,40}|runc did not terminate successfully: exit status 127|error while loading shared libraries: libseccomp/,
-  words: {
+  source: 'runc',
+  pattern:
+    /undefined symbol: seccomp_\w{1,40}|runc did not terminate successfully: exit status 127|error while loading shared libraries: libseccomp/,
+  messages: {
     en: () => ({
       what: 'The libseccomp of the host is too old for runc, or missing',
       todo: ['Install libseccomp 2.5 or newer', 'Or choose a bundle with a statically linked runc'],
@@ -86,9 +87,10 @@ export const seccompOld: KnownCause = {
 /** containerd's database is damaged, for example by a power cut. containerd/containerd#9929, #3347 and #7247. */
 export const containerdDataDamaged: KnownCause = {
   id: 'containerd-data-damaged',
-  of: 'containerd',
-  line: /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
-  words: {
+  source: 'containerd',
+  pattern:
+    /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
+  messages: {
     en: () => ({
       what: 'A database was damaged, most likely by a loss of power',
       todo: [
@@ -109,9 +111,9 @@ export const containerdDataDamaged: KnownCause = {
 /** The registry uses HTTP, but containerd is configured for HTTPS. containerd/containerd#4938. */
 export const registryPlainHttp: KnownCause = {
   id: 'registry-plain-http',
-  of: 'containerd',
-  line: /server gave HTTP response to HTTPS client/,
-  words: {
+  source: 'containerd',
+  pattern: /server gave HTTP response to HTTPS client/,
+  messages: {
     en: () => ({
       what: 'The registry answers without TLS',
       todo: ['Allow plain HTTP in the settings (`registry.plainHttp`), or give the registry a certificate'],
@@ -123,9 +125,9 @@ export const registryPlainHttp: KnownCause = {
 /** The registry has no such image, or this login may not pull it (containerd prints the same message for both). */
 export const registryRefuses: KnownCause = {
   id: 'registry-refuses',
-  of: 'containerd',
-  line: /pull access denied|insufficient_scope: authorization failed|failed to authorize: .{0,300}401 Unauthorized/,
-  words: {
+  source: 'containerd',
+  pattern: /pull access denied|insufficient_scope: authorization failed|failed to authorize: .{0,300}401 Unauthorized/,
+  messages: {
     en: () => ({
       what: 'The registry denies the pull: the image does not exist, or the login is refused',
       todo: [
@@ -148,9 +150,9 @@ export const registryRefuses: KnownCause = {
  */
 export const sandboxImageMissing: KnownCause = {
   id: 'sandbox-image-missing',
-  of: 'containerd',
-  line: /failed to get sandbox image \\{0,3}"([\w.:\/@-]{1,200})/,
-  words: {
+  source: 'containerd',
+  pattern: /failed to get sandbox image \\{0,3}"([\w.:\/@-]{1,200})/,
+  messages: {
     en: (image = '') => ({
       what: `The image ${image} is not on the host`,
       todo: ['Resume the run: it imports missing images again', 'If it happens again, see what removes images from the host'],
@@ -165,9 +167,10 @@ export const sandboxImageMissing: KnownCause = {
 /** An image is not on the node and cannot be pulled. enix/kube-image-keeper#60 shows the lines. */
 export const imageMissing: KnownCause = {
   id: 'image-missing',
-  of: 'kubelet',
-  line: /(?:Back-off pulling image|[Ff]ailed to pull (?:and unpack )?image|Container image) \\{0,3}"([\w.:\/@-]{1,200})\\{0,3}"(?!.{0,40}already present)/,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /(?:Back-off pulling image|[Ff]ailed to pull (?:and unpack )?image|Container image) \\{0,3}"([\w.:\/@-]{1,200})\\{0,3}"(?!.{0,40}already present)/,
+  messages: {
     en: (image = '') => ({
       what: `The image ${image} is not on the node and cannot be pulled`,
       todo: [
@@ -192,12 +195,13 @@ export const imageMissing: KnownCause = {
 };
 
 /** containerd does not run, or a client uses the wrong socket. kubernetes/kubeadm#1495. */
-export const runtimeSilent: KnownCause = {
+export const runtimeUnreachable: KnownCause = {
   id: 'runtime-silent',
-  of: 'containerd',
+  source: 'containerd',
   // every kubelet's cAdvisor tries the sockets of all runtimes
-  line: /^(?!.*(?:container factory)).*?(?:dial unix (\/[\w.\/-]{1,200}containerd\.sock): connect: (?:no such file or directory|connection refused))/,
-  words: {
+  pattern:
+    /^(?!.*(?:container factory)).*?(?:dial unix (\/[\w.\/-]{1,200}containerd\.sock): connect: (?:no such file or directory|connection refused))/,
+  messages: {
     en: (socket = '') => ({
       what: `containerd does not answer at ${socket}`,
       todo: [

@@ -1,5 +1,5 @@
 import { likelyLine } from './likely-line.ts';
-import { causesIn, hasKnownCause } from './recognise.ts';
+import { findCauses, hasKnownCause } from './recognise.ts';
 
 /** The maximum number of lines with known causes that are kept in addition to the last lines. */
 const MAX_CAUSE_LINES = 10;
@@ -12,7 +12,7 @@ export function diagnosticLines(lines: readonly string[], last: number): string[
   const tail = lines.slice(-last);
   const before = [...new Set(lines.slice(0, -last))].filter((line) => !tail.includes(line));
   // only one line per cause: symptoms are logged every second
-  const latestPerCause = causesIn(before)
+  const latestPerCause = findCauses(before)
     .slice(0, MAX_CAUSE_LINES)
     .map(({ line }) => line);
   const causeLines = before.filter((line) => latestPerCause.includes(line));

@@ -3,9 +3,9 @@ import type { KnownCause } from './known-cause.ts';
 /** Another group in the same network uses the same virtual router ID. acassen/keepalived#2444 and #1515. */
 export const routerIdTaken: KnownCause = {
   id: 'router-id-taken',
-  of: 'Keepalived',
-  line: /ip address associated with VRID (\d{1,3}) not present in MASTER advert/,
-  words: {
+  source: 'Keepalived',
+  pattern: /ip address associated with VRID (\d{1,3}) not present in MASTER advert/,
+  messages: {
     en: (id = '') => ({
       what: `Another VRRP group in this network uses the virtual router ID ${id} too`,
       todo: [
@@ -36,9 +36,10 @@ export const routerIdTaken: KnownCause = {
  */
 export const nicMissing: KnownCause = {
   id: 'card-missing',
-  of: 'Keepalived',
-  line: /interface ([\w.@:-]{1,32}) for vrrp_instance \S{1,64} doesn't exist|Cant find interface ([\w.@:-]{1,32}) for vrrp_instance/,
-  words: {
+  source: 'Keepalived',
+  pattern:
+    /interface ([\w.@:-]{1,32}) for vrrp_instance \S{1,64} doesn't exist|Cant find interface ([\w.@:-]{1,32}) for vrrp_instance/,
+  messages: {
     en: (nic = '') => ({
       what: `The NIC ${nic} does not exist on the host`,
       todo: ['If the NIC was renamed, check the hosts again and resume the run: the configuration follows'],
@@ -51,9 +52,9 @@ export const nicMissing: KnownCause = {
 /** HAProxy cannot listen on its configured address or port. haproxytech/helm-charts#263. */
 export const balancerCannotListen: KnownCause = {
   id: 'balancer-cannot-listen',
-  of: 'HAProxy',
-  line: /cannot bind socket(?: \([\w ]{1,40}\) for)? \[([\d.:]{3,40})\]/,
-  words: {
+  source: 'HAProxy',
+  pattern: /cannot bind socket(?: \([\w ]{1,40}\) for)? \[([\d.:]{3,40})\]/,
+  messages: {
     en: (address = '') => ({
       what: `HAProxy cannot listen on ${address}`,
       todo: [

@@ -6,9 +6,9 @@ import type { KnownCause } from './known-cause.ts';
  */
 export const etcdFull: KnownCause = {
   id: 'etcd-full',
-  of: 'etcd',
-  line: /mvcc: database space exceeded|etcdserver: no space\b|alarm:NOSPACE/,
-  words: {
+  source: 'etcd',
+  pattern: /mvcc: database space exceeded|etcdserver: no space\b|alarm:NOSPACE/,
+  messages: {
     en: () => ({
       what: 'The database of etcd has reached its limit and refuses writes',
       todo: [
@@ -30,9 +30,10 @@ export const etcdFull: KnownCause = {
 /** The write-ahead log or the database is damaged, mostly by a power cut or a full disk. etcd-io/etcd#11220, #11488, #10722. */
 export const etcdDataDamaged: KnownCause = {
   id: 'etcd-data-damaged',
-  of: 'etcd',
-  line: /wal(?:pb)?: crc mismatch|wal: file not found|recovering backend from snapshot error|failed to (?:read|repair) WAL|read wal error .{0,200}cannot be repaired|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot|(?:tocommit\(|state\.commit )\d{1,20}\)? is out of range|failed to open database.{0,300}(?:invalid database|checksum error|version mismatch|file size too small)|freepages: failed to get all reachable pages|panic: (?:invalid freelist page|invalid page type|assertion failed: Page expected to be)/,
-  words: {
+  source: 'etcd',
+  pattern:
+    /wal(?:pb)?: crc mismatch|wal: file not found|recovering backend from snapshot error|failed to (?:read|repair) WAL|read wal error .{0,200}cannot be repaired|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot|(?:tocommit\(|state\.commit )\d{1,20}\)? is out of range|failed to open database.{0,300}(?:invalid database|checksum error|version mismatch|file size too small)|freepages: failed to get all reachable pages|panic: (?:invalid freelist page|invalid page type|assertion failed: Page expected to be)/,
+  messages: {
     en: () => ({
       what: 'The data of this etcd member is damaged',
       todo: [
@@ -59,9 +60,9 @@ export const etcdDataDamaged: KnownCause = {
 /** A member of the cluster starts without its data. cozystack/etcd-operator#98, etcd-io/etcd#2780. */
 export const etcdDataGone: KnownCause = {
   id: 'etcd-data-gone',
-  of: 'etcd',
-  line: /member ([0-9a-f]{1,16}) has already been bootstrapped/,
-  words: {
+  source: 'etcd',
+  pattern: /member ([0-9a-f]{1,16}) has already been bootstrapped/,
+  messages: {
     en: () => ({
       what: 'This etcd member has lost its data, and the cluster still knows it',
       todo: [
@@ -84,11 +85,11 @@ export const etcdDataGone: KnownCause = {
 };
 
 /** Members of two clusters connect to each other. etcd-io/etcd#13453 and #6998. */
-export const etcdOtherCluster: KnownCause = {
+export const etcdClusterIdMismatch: KnownCause = {
   id: 'etcd-other-cluster',
-  of: 'etcd',
-  line: /cluster ID mismatch/,
-  words: {
+  source: 'etcd',
+  pattern: /cluster ID mismatch/,
+  messages: {
     en: () => ({
       what: 'Members of two different etcd clusters connect to each other',
       todo: [
@@ -115,9 +116,9 @@ export const etcdOtherCluster: KnownCause = {
 /** A member's `initial-cluster` differs from the cluster's member list. etcd-io/etcd#10002, apecloud/kubeblocks#9941. */
 export const etcdMembersDiffer: KnownCause = {
   id: 'etcd-members-differ',
-  of: 'etcd',
-  line: /error validating peerURLs|member count is unequal/,
-  words: {
+  source: 'etcd',
+  pattern: /error validating peerURLs|member count is unequal/,
+  messages: {
     en: () => ({
       what: 'This etcd member’s member list differs from the cluster’s',
       todo: [
@@ -144,9 +145,9 @@ export const etcdMembersDiffer: KnownCause = {
 /** A member that was removed cannot come back with its old data. k3s-io/k3s#13498, etcd-io/etcd#10828. */
 export const etcdMemberRemoved: KnownCause = {
   id: 'etcd-member-removed',
-  of: 'etcd',
-  line: /the member has been permanently removed from the cluster/,
-  words: {
+  source: 'etcd',
+  pattern: /the member has been permanently removed from the cluster/,
+  messages: {
     en: () => ({
       what: 'This master was removed from etcd, and its old data is still there',
       todo: ['Remove the master from the cluster completely, which deletes its data, and let it join again'],
@@ -159,11 +160,11 @@ export const etcdMemberRemoved: KnownCause = {
 };
 
 /** An older etcd cannot open the data of a newer one. kubernetes/kubernetes#54027. */
-export const etcdOlder: KnownCause = {
+export const etcdDowngrade: KnownCause = {
   id: 'etcd-older',
-  of: 'etcd',
-  line: /cluster cannot be downgraded|invalid downgrade/,
-  words: {
+  source: 'etcd',
+  pattern: /cluster cannot be downgraded|invalid downgrade/,
+  messages: {
     en: () => ({
       what: 'This etcd is older than the one that wrote the data',
       todo: ['Choose a bundle whose etcd is as new as that of the cluster'],
@@ -175,10 +176,11 @@ export const etcdOlder: KnownCause = {
 /** A peer or client refuses the certificate that this member presents. etcd-io/etcd#11770. */
 export const etcdCertificateRefused: KnownCause = {
   id: 'etcd-certificate-refused',
-  of: 'etcd',
+  source: 'etcd',
   // any web server logs this for untrusted clients and port scanners
-  line: /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|(?:etcd|:23(?:79|80)|authentication handshake failed).{0,600}remote error: )tls: (?:bad certificate|unknown certificate authority)/,
-  words: {
+  pattern:
+    /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|(?:etcd|:23(?:79|80)|authentication handshake failed).{0,600}remote error: )tls: (?:bad certificate|unknown certificate authority)/,
+  messages: {
     en: () => ({
       what: 'Members of etcd refuse each other’s certificates',
       todo: [
@@ -206,9 +208,9 @@ export const etcdCertificateRefused: KnownCause = {
 /** The disk is too slow for etcd, so the leader keeps changing. etcd-io/etcd#7312 and #13169. */
 export const etcdSlowDisk: KnownCause = {
   id: 'etcd-slow-disk',
-  of: 'etcd',
-  line: /leader failed to send out heartbeat on time|failed to send out heartbeat on time|slow fdatasync/,
-  words: {
+  source: 'etcd',
+  pattern: /leader failed to send out heartbeat on time|failed to send out heartbeat on time|slow fdatasync/,
+  messages: {
     en: () => ({
       what: 'The disk of etcd is too slow',
       todo: [
@@ -227,9 +229,10 @@ export const etcdSlowDisk: KnownCause = {
 /** Too few members are available for a quorum. k3s-io/k3s#7428. */
 export const etcdNoQuorum: KnownCause = {
   id: 'etcd-no-quorum',
-  of: 'etcd',
-  line: /etcdserver: (?:no leader|unhealthy cluster|re-configuration failed due to not enough started members)|raft: no leader/,
-  words: {
+  source: 'etcd',
+  pattern:
+    /etcdserver: (?:no leader|unhealthy cluster|re-configuration failed due to not enough started members)|raft: no leader/,
+  messages: {
     en: () => ({
       what: 'etcd has no quorum',
       todo: [

@@ -3,9 +3,9 @@ import type { KnownCause } from './known-cause.ts';
 /** Helm was interrupted, for example by a power cut, and left the release locked. helm/helm#8987. */
 export const releasePending: KnownCause = {
   id: 'release-pending',
-  of: 'Helm',
-  line: /another operation \(install\/upgrade\/rollback\) is in progress/,
-  words: {
+  source: 'Helm',
+  pattern: /another operation \(install\/upgrade\/rollback\) is in progress/,
+  messages: {
     en: () => ({
       what: 'Helm still counts an earlier change of this release as running, perhaps because it was interrupted',
       todo: [
@@ -22,11 +22,12 @@ export const releasePending: KnownCause = {
 };
 
 /** Helm does not take over objects that were created without it. https://helm.sh/docs/helm/helm_install/ (--take-ownership) */
-export const notOfRelease: KnownCause = {
+export const objectNotOwnedByRelease: KnownCause = {
   id: 'not-of-release',
-  of: 'Helm',
-  line: /([A-Z][A-Za-z]{1,60}) \\{0,3}"([\w.:-]{1,253})\\{0,3}" in namespace \\{0,3}"[\w.-]{0,253}\\{0,3}" exists and cannot be imported/,
-  words: {
+  source: 'Helm',
+  pattern:
+    /([A-Z][A-Za-z]{1,60}) \\{0,3}"([\w.:-]{1,253})\\{0,3}" in namespace \\{0,3}"[\w.-]{0,253}\\{0,3}" exists and cannot be imported/,
+  messages: {
     en: (kind = '', name = '') => ({
       what: `The chart contains ${kind} ${name}, but the cluster has one already that belongs to no or another release`,
       todo: ['Use the name of the release that it belongs to, or delete it if nobody needs it'],

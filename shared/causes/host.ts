@@ -3,9 +3,9 @@ import type { KnownCause } from './known-cause.ts';
 /** The kernel allows too few inotify instances or watches. apecloud/kubeblocks#8460, kubermatic/kubermatic#7490. */
 export const inotifyLimit: KnownCause = {
   id: 'inotify-limit',
-  of: 'Linux',
-  line: /(?:inotify_init1?|fsnotify watcher): too many open files|inotify_add_watch .{1,500}: no space left on device/,
-  words: {
+  source: 'Linux',
+  pattern: /(?:inotify_init1?|fsnotify watcher): too many open files|inotify_add_watch .{1,500}: no space left on device/,
+  messages: {
     en: () => ({
       what: 'The host has used up its inotify watchers',
       todo: ['Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`'],
@@ -21,9 +21,9 @@ export const inotifyLimit: KnownCause = {
 /** A file system has no free space or no free inodes (ENOSPC in errno(3)). etcd-io/etcd#2819 shows how etcd fails then. */
 export const diskFull: KnownCause = {
   id: 'disk-full',
-  of: 'Linux',
-  line: /^(?!.*(?:inotify|\/sys\/fs\/cgroup)).*no space left on device/i,
-  words: {
+  source: 'Linux',
+  pattern: /^(?!.*(?:inotify|\/sys\/fs\/cgroup)).*no space left on device/i,
+  messages: {
     en: () => ({
       what: 'A disk of the host is full',
       todo: ['See which file system is full and what has filled it, and free space there'],
@@ -36,10 +36,10 @@ export const diskFull: KnownCause = {
 /** After a disk error, the kernel makes a file system read-only (EROFS in errno(3), errors=remount-ro in ext4(5)). */
 export const readOnly: KnownCause = {
   id: 'read-only',
-  of: 'Linux',
+  source: 'Linux',
   // ignores mounts that are read-only inside a container
-  line: /^(?!.*(?: \/(?:proc|sys|tmp)\/|rootfs)).*?(?:Remounting filesystem read-only|: read-only file system)/i,
-  words: {
+  pattern: /^(?!.*(?: \/(?:proc|sys|tmp)\/|rootfs)).*?(?:Remounting filesystem read-only|: read-only file system)/i,
+  messages: {
     en: () => ({
       what: 'A file system of the host is read-only',
       todo: [
@@ -55,10 +55,11 @@ export const readOnly: KnownCause = {
 /** The disk cannot read or write some blocks (EIO in errno(3)). */
 export const diskFails: KnownCause = {
   id: 'disk-fails',
-  of: 'Linux',
+  source: 'Linux',
   // ignores terminals, /proc and /sys
-  line: /^(?!.*(?: \/(?:proc|sys)\/|\/dev\/(?:ptmx|pts|tty))).*?(?:: input\/output error|blk_update_request: I\/O error|Buffer I\/O error on dev)/i,
-  words: {
+  pattern:
+    /^(?!.*(?: \/(?:proc|sys)\/|\/dev\/(?:ptmx|pts|tty))).*?(?:: input\/output error|blk_update_request: I\/O error|Buffer I\/O error on dev)/i,
+  messages: {
     en: () => ({
       what: 'A disk of the host fails',
       todo: ['Look in the kernel log for the disk, and replace it', 'On a virtual machine, ask the storage administrator'],
@@ -71,9 +72,9 @@ export const diskFails: KnownCause = {
 /** The kernel killed a process because there was no memory left. kubernetes-sigs/kubespray#1936. */
 export const outOfMemory: KnownCause = {
   id: 'out-of-memory',
-  of: 'Linux',
-  line: /Out of memory: Kill(?:ed)? process \d{1,10} \(([\w.:\/-]{1,64})\)/,
-  words: {
+  source: 'Linux',
+  pattern: /Out of memory: Kill(?:ed)? process \d{1,10} \(([\w.:\/-]{1,64})\)/,
+  messages: {
     en: (name = '') => ({
       what: `The host ran out of memory (${name})`,
       todo: ['See what uses the memory, and stop what does not belong there', 'Or give the host more memory'],
@@ -92,10 +93,10 @@ export const outOfMemory: KnownCause = {
  */
 export const killed: KnownCause = {
   id: 'killed',
-  of: 'Linux',
+  source: 'Linux',
   // ignores a process that was killed after a timeout
-  line: /^(?!.*(?:context (?:deadline|canceled)|timed out)).*?(?:exit(?:ed with)? status 137\b|signal: killed|status=9\/KILL)/,
-  words: {
+  pattern: /^(?!.*(?:context (?:deadline|canceled)|timed out)).*?(?:exit(?:ed with)? status 137\b|signal: killed|status=9\/KILL)/,
+  messages: {
     en: () => ({
       what: 'The program was killed, most likely for lack of memory',
       todo: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop what does not belong there'],
@@ -112,11 +113,12 @@ export const killed: KnownCause = {
  * The system does not allow a binary to run: SELinux, fapolicyd, or a file system mounted with noexec.
  * containerd/containerd#11814, kubernetes/minikube#5660.
  */
-export const notAllowedToRun: KnownCause = {
+export const execDenied: KnownCause = {
   id: 'not-allowed-to-run',
-  of: 'systemd',
-  line: /(?:Failed at step EXEC spawning|Failed to locate executable) ([\w.\/-]{1,200}): Permission denied|fork\/exec ([\w.\/-]{1,200}): permission denied/,
-  words: {
+  source: 'systemd',
+  pattern:
+    /(?:Failed at step EXEC spawning|Failed to locate executable) ([\w.\/-]{1,200}): Permission denied|fork\/exec ([\w.\/-]{1,200}): permission denied/,
+  messages: {
     en: (path = '') => ({
       what: `The host forbids starting ${path}`,
       todo: [
@@ -136,11 +138,11 @@ export const notAllowedToRun: KnownCause = {
  * The binary of a unit does not exist, for example because security software removed it.
  * kelseyhightower/kubernetes-the-hard-way#833.
  */
-export const programMissing: KnownCause = {
+export const binaryMissing: KnownCause = {
   id: 'program-missing',
-  of: 'systemd',
-  line: /(?:Failed at step EXEC spawning|Failed to locate executable) ([\w.\/-]{1,200}): No such file or directory/,
-  words: {
+  source: 'systemd',
+  pattern: /(?:Failed at step EXEC spawning|Failed to locate executable) ([\w.\/-]{1,200}): No such file or directory/,
+  messages: {
     en: (path = '') => ({
       what: `A program is gone from the host: ${path}`,
       todo: [
@@ -156,12 +158,12 @@ export const programMissing: KnownCause = {
 };
 
 /** The binary was built for another architecture (ENOEXEC in errno(3)). openshift/installer#1816 shows it for a kernel module. */
-export const otherArchitecture: KnownCause = {
+export const wrongArchitecture: KnownCause = {
   id: 'other-architecture',
-  of: 'Linux',
+  source: 'Linux',
   // ignores a module that was built for another kernel
-  line: /^(?!.*(?:could not insert)).*?(?:exec format error|no match for platform in manifest)/i,
-  words: {
+  pattern: /^(?!.*(?:could not insert)).*?(?:exec format error|no match for platform in manifest)/i,
+  messages: {
     en: () => ({
       what: 'A program or image is for another processor architecture',
       todo: [
@@ -182,9 +184,10 @@ export const otherArchitecture: KnownCause = {
 /** A program needs a newer x86-64 level; the default CPU models of hypervisors lack v2. projectcalico/calico#11352. */
 export const oldProcessor: KnownCause = {
   id: 'old-processor',
-  of: 'Linux',
-  line: /CPU does not support x86-64-(v[234])|can only be run on AMD64 processors with (v[234]) microarchitecture|CPU ISA level is lower than required/,
-  words: {
+  source: 'Linux',
+  pattern:
+    /CPU does not support x86-64-(v[234])|can only be run on AMD64 processors with (v[234]) microarchitecture|CPU ISA level is lower than required/,
+  messages: {
     en: (level = '') => ({
       what: `The processor lacks instructions that a program or image needs${level && ` (x86-64-${level})`}`,
       todo: [
@@ -206,9 +209,10 @@ export const oldProcessor: KnownCause = {
 /** The kernel lacks a cgroup controller, or it is turned off at boot. kubernetes/kubernetes#94329 and #120721. */
 export const cgroupControllerMissing: KnownCause = {
   id: 'cgroup-controller-missing',
-  of: 'Linux',
-  line: /missing required cgroups: (\w[\w ]{0,80})|Cgroup subsystem not mounted: \[(\w[\w ]{0,80})\]|[Ff]ailed to find subsystem mount for required subsystem: (\w{1,20})|\/sys\/fs\/cgroup\/kubepods(?:\.slice)?\/(cpu|memory|pids)\.(?:weight|max): no such file/,
-  words: {
+  source: 'Linux',
+  pattern:
+    /missing required cgroups: (\w[\w ]{0,80})|Cgroup subsystem not mounted: \[(\w[\w ]{0,80})\]|[Ff]ailed to find subsystem mount for required subsystem: (\w{1,20})|\/sys\/fs\/cgroup\/kubepods(?:\.slice)?\/(cpu|memory|pids)\.(?:weight|max): no such file/,
+  messages: {
     en: (controllers = '') => ({
       what: `The kernel does not offer a cgroup controller that Kubernetes needs: ${controllers}`,
       todo: [
@@ -230,10 +234,11 @@ export const cgroupControllerMissing: KnownCause = {
 /** The modules of the running kernel were deleted, for example by an update without a restart. rancher-archives/rke#642. */
 export const kernelUpdated: KnownCause = {
   id: 'kernel-updated',
-  of: 'Linux',
+  source: 'Linux',
   // kubeadm and kube-proxy try these two on every host
-  line: /modprobe: FATAL: Module (?!configs |nf_conntrack_ipv4 )([\w-]{1,64}) not found in directory \/lib\/modules\/([\w.+-]{1,100})/,
-  words: {
+  pattern:
+    /modprobe: FATAL: Module (?!configs |nf_conntrack_ipv4 )([\w-]{1,64}) not found in directory \/lib\/modules\/([\w.+-]{1,100})/,
+  messages: {
     en: (name = '', kernel = '') => ({
       what: `The running kernel has no module ${name}`,
       todo: [
@@ -255,9 +260,9 @@ export const kernelUpdated: KnownCause = {
 /** The kernel has not loaded the tables that kube-proxy writes its rules into. kubernetes-sigs/kubespray#1088. */
 export const iptablesMissing: KnownCause = {
   id: 'iptables-missing',
-  of: 'Linux',
-  line: /can't initialize iptables table `(\w{1,20})': Table does not exist/,
-  words: {
+  source: 'Linux',
+  pattern: /can't initialize iptables table `(\w{1,20})': Table does not exist/,
+  messages: {
     en: (table = '') => ({
       what: `The kernel lacks the iptables table ${table}`,
       todo: [
@@ -279,9 +284,9 @@ export const iptablesMissing: KnownCause = {
  */
 export const bridgeFilterOff: KnownCause = {
   id: 'bridge-filter-off',
-  of: 'Linux',
-  line: /\/proc\/sys\/net\/bridge\/bridge-nf-call-ip6?tables(?:: no such file or directory| does not exist)/i,
-  words: {
+  source: 'Linux',
+  pattern: /\/proc\/sys\/net\/bridge\/bridge-nf-call-ip6?tables(?:: no such file or directory| does not exist)/i,
+  messages: {
     en: () => ({
       what: 'The kernel module `br_netfilter` is not loaded',
       todo: ['Load it, and check that nothing unloads or blacklists it (`/etc/modprobe.d`)'],
@@ -295,11 +300,11 @@ export const bridgeFilterOff: KnownCause = {
 };
 
 /** The connection tracking table of netfilter is full, so new connections are dropped at random (nf_conntrack_core.c). */
-export const connectionsFull: KnownCause = {
+export const conntrackTableFull: KnownCause = {
   id: 'connections-full',
-  of: 'Linux',
-  line: /nf_conntrack: table full, dropping packet/,
-  words: {
+  source: 'Linux',
+  pattern: /nf_conntrack: table full, dropping packet/,
+  messages: {
     en: () => ({
       what: 'The host drops new connections: its connection table is full',
       todo: ['Raise `net.netfilter.nf_conntrack_max`', 'Find out who opens so many connections'],
@@ -313,11 +318,12 @@ export const connectionsFull: KnownCause = {
 };
 
 /** A process has inherited HTTP proxy variables. Go reports a refused CONNECT by the status text alone. kubernetes/kubeadm#2370. */
-export const proxyInTheWay: KnownCause = {
+export const requestsViaProxy: KnownCause = {
   id: 'proxy-in-the-way',
-  of: 'TCP',
-  line: /(?:proxyconnect tcp: dial tcp|socks connect tcp) ([\w.-]{1,200}:\d{1,5})|proxyconnect tcp: |(?:Get|Head|Post|Put|Patch|Delete) \\{0,3}"?https:\/\/\S{1,600}: (?:Forbidden|Proxy Authentication Required|Bad Gateway|Service Unavailable|Gateway Time-?out)(?:\\{0,3}"|$)/,
-  words: {
+  source: 'TCP',
+  pattern:
+    /(?:proxyconnect tcp: dial tcp|socks connect tcp) ([\w.-]{1,200}:\d{1,5})|proxyconnect tcp: |(?:Get|Head|Post|Put|Patch|Delete) \\{0,3}"?https:\/\/\S{1,600}: (?:Forbidden|Proxy Authentication Required|Bad Gateway|Service Unavailable|Gateway Time-?out)(?:\\{0,3}"|$)/,
+  messages: {
     en: (proxy = '') => ({
       what: proxy
         ? `Requests go through a proxy (${proxy}), and do not arrive`
@@ -344,9 +350,9 @@ export const proxyInTheWay: KnownCause = {
  */
 export const clockBehind: KnownCause = {
   id: 'clock-behind',
-  of: 'TLS',
-  line: /not yet valid: current time \S{1,40} is before|the certificate is not valid yet/,
-  words: {
+  source: 'TLS',
+  pattern: /not yet valid: current time \S{1,40} is before|the certificate is not valid yet/,
+  messages: {
     en: () => ({
       what: 'The clock of the host is behind',
       todo: [
@@ -365,9 +371,9 @@ export const clockBehind: KnownCause = {
 /** A certificate has expired, or a clock is ahead. kubernetes/website#43713. */
 export const certificateExpired: KnownCause = {
   id: 'certificate-expired',
-  of: 'TLS',
-  line: /not yet valid: current time \S{1,40} is after (\d{4}-\d\d-\d\d)/,
-  words: {
+  source: 'TLS',
+  pattern: /not yet valid: current time \S{1,40} is after (\d{4}-\d\d-\d\d)/,
+  messages: {
     en: (day = '') => ({
       what: `A certificate has expired on ${day}`,
       todo: [
@@ -389,9 +395,9 @@ export const certificateExpired: KnownCause = {
 /** Another program uses the port. kubernetes/kubeadm#2974. */
 export const portInUse: KnownCause = {
   id: 'port-in-use',
-  of: 'TCP',
-  line: /\[ERROR Port-(\d{1,5})\]|:(\d{1,5}): bind: address already in use/,
-  words: {
+  source: 'TCP',
+  pattern: /\[ERROR Port-(\d{1,5})\]|:(\d{1,5}): bind: address already in use/,
+  messages: {
     en: (port = '') => ({
       what: `Port ${port} is taken by another program`,
       todo: ['Find that program, and stop it or move it to another port'],
@@ -405,11 +411,12 @@ export const portInUse: KnownCause = {
  * A program is configured to listen on an address that the host does not have (EADDRNOTAVAIL in errno(3)). kube-vip/kube-vip#711.
  * Or the kubelet's `--node-ip` is gone, as after a new DHCP lease.
  */
-export const addressNotHere: KnownCause = {
+export const addressNotOnHost: KnownCause = {
   id: 'address-not-here',
-  of: 'TCP',
-  line: /listen (?:tcp )?\S{0,100}?([\d.]{7,15}):\d{1,5}: bind: cannot assign requested address|[Nn]ode IP: \\{0,3}"([\d.]{7,15})\\{0,3}" not found in the host's network interfaces/,
-  words: {
+  source: 'TCP',
+  pattern:
+    /listen (?:tcp )?\S{0,100}?([\d.]{7,15}):\d{1,5}: bind: cannot assign requested address|[Nn]ode IP: \\{0,3}"([\d.]{7,15})\\{0,3}" not found in the host's network interfaces/,
+  messages: {
     en: (address = '') => ({
       what: `The host does not have the address ${address}`,
       todo: [
@@ -431,9 +438,9 @@ export const addressNotHere: KnownCause = {
  */
 export const noDefaultRoute: KnownCause = {
   id: 'no-default-route',
-  of: 'Linux',
-  line: /unable to select an IP from default routes|unable to find default route|no default routes found in/i,
-  words: {
+  source: 'Linux',
+  pattern: /unable to select an IP from default routes|unable to find default route|no default routes found in/i,
+  messages: {
     en: () => ({
       what: 'The host has no default route',
       todo: ['Give it one, even if the gateway leads nowhere: kubeadm and Flannel choose the address of the host by it'],
@@ -447,11 +454,11 @@ export const noDefaultRoute: KnownCause = {
 };
 
 /** A container reached its own limit; the host itself has memory left. */
-export const containerMemory: KnownCause = {
+export const containerOomKilled: KnownCause = {
   id: 'container-memory',
-  of: 'Linux',
-  line: /Memory cgroup out of memory: Kill(?:ed)? process \d{1,10} \(([\w.:\/-]{1,64})\)/,
-  words: {
+  source: 'Linux',
+  pattern: /Memory cgroup out of memory: Kill(?:ed)? process \d{1,10} \(([\w.:\/-]{1,64})\)/,
+  messages: {
     en: (name = '') => ({
       what: `A container has reached its memory limit: ${name} was killed`,
       todo: ['Raise the memory limit of its pod', 'Or find out what fills it; the host itself has memory left'],

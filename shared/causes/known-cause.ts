@@ -1,5 +1,5 @@
 import type { Language } from '../model/language.ts';
-import type { Sentence } from '../model/sentence.ts';
+import type { FrontEndMessage } from '../model/front-end-message.ts';
 
 /** The program or layer that logs a message. The names are the same in every language. */
 export type LogSource =
@@ -26,19 +26,19 @@ export interface CauseText {
   /** What is wrong, in one sentence without a full stop. */
   readonly what: string;
   /** The remedies. */
-  readonly todo: readonly Sentence[];
+  readonly todo: readonly FrontEndMessage[];
 }
 
 /** A commonly reported cause of failures, recognised by a log line. */
 export interface KnownCause {
   readonly id: string;
-  readonly of: LogSource;
+  readonly source: LogSource;
   /**
    * Matches the log line; its groups capture the values for the messages. They come from a host, so a group matches a bounded
    * number of harmless characters. There are no nested quantifiers, so that no line causes catastrophic backtracking.
    */
-  readonly line: RegExp;
-  readonly words: Readonly<Record<Language, (...captures: readonly string[]) => CauseText>>;
+  readonly pattern: RegExp;
+  readonly messages: Readonly<Record<Language, (...captures: readonly string[]) => CauseText>>;
   /** Commands that diagnose or fix it. The operator reviews them and runs them on the host as root. None may lose data. */
   readonly commands?: (...captures: readonly string[]) => readonly string[];
 }

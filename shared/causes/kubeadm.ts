@@ -19,9 +19,9 @@ const grepCommands = (name = ''): string[] => [
 /** A component does not know one of its flags. The second alternative is etcd's wording. */
 export const unknownFlag: KnownCause = {
   id: 'unknown-flag',
-  of: 'Kubernetes',
-  line: /(?:unknown flag: --|flag provided but not defined: --?)(\w[\w-]{0,80})/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /(?:unknown flag: --|flag provided but not defined: --?)(\w[\w-]{0,80})/,
+  messages: {
     en: (flag = '') => ({ what: `This version of the component has no flag --${flag}`, todo: mergeRemedies.en }),
     zh: (flag = '') => ({ what: `该版本的组件没有 --${flag} 参数`, todo: mergeRemedies.zh }),
   },
@@ -30,9 +30,10 @@ export const unknownFlag: KnownCause = {
 
 export const unknownGate: KnownCause = {
   id: 'unknown-gate',
-  of: 'Kubernetes',
-  line: /(?:unrecognized feature(?: gate|-gate key)|feature.gates.{0,20}unrecognized key): \\?"?(\w{1,80})|\b(\w{1,80}) is not a valid feature name/,
-  words: {
+  source: 'Kubernetes',
+  pattern:
+    /(?:unrecognized feature(?: gate|-gate key)|feature.gates.{0,20}unrecognized key): \\?"?(\w{1,80})|\b(\w{1,80}) is not a valid feature name/,
+  messages: {
     en: (gate = '') => ({ what: `This version of Kubernetes has no feature gate ${gate}`, todo: mergeRemedies.en }),
     zh: (gate = '') => ({ what: `该版本的 Kubernetes 没有特性门控 ${gate}`, todo: mergeRemedies.zh }),
   },
@@ -41,9 +42,9 @@ export const unknownGate: KnownCause = {
 
 export const lockedGate: KnownCause = {
   id: 'locked-gate',
-  of: 'Kubernetes',
-  line: /cannot set feature gate (\w{1,80}) to \w{4,5}, feature is locked to (true|false)/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /cannot set feature gate (\w{1,80}) to \w{4,5}, feature is locked to (true|false)/,
+  messages: {
     en: (gate = '', value = '') => ({
       what: `In this version of Kubernetes the feature gate ${gate} is locked to ${value}`,
       todo: mergeRemedies.en,
@@ -55,9 +56,9 @@ export const lockedGate: KnownCause = {
 
 export const unknownAdmissionPlugin: KnownCause = {
   id: 'unknown-admission-plugin',
-  of: 'Kubernetes',
-  line: /admission-(?:plugins|control) plugin \\?"(\w{1,80})\\?" is unknown|[Uu]nknown admission plugin: (\w{1,80})/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /admission-(?:plugins|control) plugin \\?"(\w{1,80})\\?" is unknown|[Uu]nknown admission plugin: (\w{1,80})/,
+  messages: {
     en: (plugin = '') => ({
       what: `This version of Kubernetes has no admission plugin ${plugin}`,
       todo: ['Remove it from `merge.kubeadm.cluster.apiServer.extraArgs`'],
@@ -73,11 +74,12 @@ export const unknownAdmissionPlugin: KnownCause = {
  * The host has fewer processors or less memory than kubeadm requires for a master (NumCPU and Mem in
  * cmd/kubeadm/app/preflight/checks.go).
  */
-export const tooSmall: KnownCause = {
+export const hostTooSmall: KnownCause = {
   id: 'too-small',
-  of: 'kubeadm',
-  line: /\[ERROR (?:NumCPU|Mem)\]: the (?:number of available CPUs|system RAM) .{1,60} is less than the (?:required|minimum) (\d{1,6}(?: MB)?)/,
-  words: {
+  source: 'kubeadm',
+  pattern:
+    /\[ERROR (?:NumCPU|Mem)\]: the (?:number of available CPUs|system RAM) .{1,60} is less than the (?:required|minimum) (\d{1,6}(?: MB)?)/,
+  messages: {
     en: (minimum = '') => ({
       what: `The host is too small for a master: at least ${minimum} needed`,
       todo: ['Give the host more processors or memory, or make another one a master'],
@@ -92,9 +94,9 @@ export const tooSmall: KnownCause = {
 /** Files of an earlier cluster. kubernetes/kubeadm#3013. */
 export const clusterLeftovers: KnownCause = {
   id: 'cluster-leftovers',
-  of: 'kubeadm',
-  line: /\[ERROR (?:File|Dir)Available-[^\]]{1,200}\]: (\/[\w.\/-]{1,200}) (?:already exists|is not empty)/,
-  words: {
+  source: 'kubeadm',
+  pattern: /\[ERROR (?:File|Dir)Available-[^\]]{1,200}\]: (\/[\w.\/-]{1,200}) (?:already exists|is not empty)/,
+  messages: {
     en: (path = '') => ({
       what: `The host was part of a cluster before: ${path} is still there`,
       todo: [
@@ -110,11 +112,11 @@ export const clusterLeftovers: KnownCause = {
 };
 
 /** The cluster already has a Ready node with this name. kubernetes/kubernetes#89512 and #81056. */
-export const nameTaken: KnownCause = {
+export const nodeNameTaken: KnownCause = {
   id: 'name-taken',
-  of: 'kubeadm',
-  line: /a Node with name "([\w.-]{1,253})" and status "Ready" already exists in the cluster/,
-  words: {
+  source: 'kubeadm',
+  pattern: /a Node with name "([\w.-]{1,253})" and status "Ready" already exists in the cluster/,
+  messages: {
     en: (name = '') => ({
       what: `Another node of the cluster is called ${name}`,
       todo: ['Give this host another name (`hostname`): names of nodes are unique'],
@@ -129,9 +131,10 @@ export const nameTaken: KnownCause = {
  */
 export const tokenExpired: KnownCause = {
   id: 'token-expired',
-  of: 'kubeadm',
-  line: /(?:could not find a JWS signature in the cluster-info ConfigMap|there is no JWS signed token in the cluster-info ConfigMap)/i,
-  words: {
+  source: 'kubeadm',
+  pattern:
+    /(?:could not find a JWS signature in the cluster-info ConfigMap|there is no JWS signed token in the cluster-info ConfigMap)/i,
+  messages: {
     en: () => ({
       what: 'The cluster does not know the token of this join',
       todo: [
@@ -149,9 +152,10 @@ export const tokenExpired: KnownCause = {
 /** kubeadm gave up promoting the new member. Every join logs the same words as warnings while it waits. kubernetes/kubeadm#2997. */
 export const etcdLearnerStuck: KnownCause = {
   id: 'etcd-learner-stuck',
-  of: 'kubeadm',
-  line: /error (?:execution phase|creating local etcd static pod).{1,400}can only promote a learner member|^etcdserver: can only promote a learner member/,
-  words: {
+  source: 'kubeadm',
+  pattern:
+    /error (?:execution phase|creating local etcd static pod).{1,400}can only promote a learner member|^etcdserver: can only promote a learner member/,
+  messages: {
     en: () => ({
       what: 'The new etcd member did not start, or does not reach the other members',
       todo: [
@@ -170,9 +174,9 @@ export const etcdLearnerStuck: KnownCause = {
 /** No master can join while a listed member of etcd is unreachable. weaveworks/wksctl#284, kubernetes/kubeadm#1432. */
 export const etcdMemberDead: KnownCause = {
   id: 'etcd-member-dead',
-  of: 'kubeadm',
-  line: /etcd cluster is not healthy(?:: .{0,200}?dial tcp ([\d.]{7,15}):)?/,
-  words: {
+  source: 'kubeadm',
+  pattern: /etcd cluster is not healthy(?:: .{0,200}?dial tcp ([\d.]{7,15}):)?/,
+  messages: {
     en: (address = '') => ({
       what: `A member of etcd is dead${address ? `: ${address}` : ''}`,
       todo: [
@@ -190,9 +194,10 @@ export const etcdMemberDead: KnownCause = {
 /** The kubelet did not become healthy in time. The reason is in its log. kubernetes/kubeadm#2693. */
 export const kubeletUnhealthy: KnownCause = {
   id: 'kubelet-unhealthy',
-  of: 'kubeadm',
-  line: /\[kubelet-check\] The kubelet is not healthy after|failed while waiting for the kubelet to start|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
-  words: {
+  source: 'kubeadm',
+  pattern:
+    /\[kubelet-check\] The kubelet is not healthy after|failed while waiting for the kubelet to start|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
+  messages: {
     en: () => ({ what: 'The kubelet does not start', todo: ['Look in its log for the reason'] }),
     zh: () => ({ what: 'kubelet 未能启动', todo: ['在其日志中查找原因'] }),
   },
@@ -203,11 +208,12 @@ export const kubeletUnhealthy: KnownCause = {
  * The kubelet runs, but a component of the control plane does not start. The reason is in the log of its container.
  * kubernetes/kubeadm#2693.
  */
-export const controlPlaneSilent: KnownCause = {
+export const controlPlaneUnhealthy: KnownCause = {
   id: 'control-plane-silent',
-  of: 'kubeadm',
-  line: /^\s{0,8}timed out waiting for the condition|error execution phase wait-control-plane.{1,200}timed out waiting for the condition|failed while waiting for the control plane to start(?::.{0,1500}?(kube-apiserver) check failed|: \[?(kube-[a-z-]{1,30}) check failed)?|\[api-check\] The API server is not healthy after|\[control-plane-check\] (kube-[a-z-]{1,30}) is not healthy after/,
-  words: {
+  source: 'kubeadm',
+  pattern:
+    /^\s{0,8}timed out waiting for the condition|error execution phase wait-control-plane.{1,200}timed out waiting for the condition|failed while waiting for the control plane to start(?::.{0,1500}?(kube-apiserver) check failed|: \[?(kube-[a-z-]{1,30}) check failed)?|\[api-check\] The API server is not healthy after|\[control-plane-check\] (kube-[a-z-]{1,30}) is not healthy after/,
+  messages: {
     en: (component = '') => ({
       what: `${component || 'A component of the control plane'} does not come up`,
       todo: ['See how its container exited, and what it printed last'],

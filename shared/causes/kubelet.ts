@@ -1,18 +1,18 @@
-import type { Sentence } from '../model/sentence.ts';
+import type { FrontEndMessage } from '../model/front-end-message.ts';
 import type { KnownCause } from './known-cause.ts';
 
 /** The advice for files of a node that were deleted, or emptied by a full disk or a power cut. */
 const repair = {
-  en: (effect: string): Sentence => ({ cli: `Run \`barque repair\`: ${effect}`, window: `Press “Repair”: ${effect}` }),
-  zh: (effect: string): Sentence => ({ cli: `运行 \`barque repair\`：${effect}`, window: `点击“修复”：${effect}` }),
+  en: (effect: string): FrontEndMessage => ({ cli: `Run \`barque repair\`: ${effect}`, window: `Press “Repair”: ${effect}` }),
+  zh: (effect: string): FrontEndMessage => ({ cli: `运行 \`barque repair\`：${effect}`, window: `点击“修复”：${effect}` }),
 };
 
 /** Every kubelet logs this until kubeadm has run, so the line does not show whether the node has joined. */
 export const configMissing: KnownCause = {
   id: 'config-missing',
-  of: 'kubelet',
-  line: /failed to load kubelet config file.{1,400}no such file or directory/i,
-  words: {
+  source: 'kubelet',
+  pattern: /failed to load kubelet config file.{1,400}no such file or directory/i,
+  messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is missing',
       todo: [repair.en('a node of the cluster gets the file again'), 'If the host was still joining, resume the run instead'],
@@ -26,9 +26,10 @@ export const configMissing: KnownCause = {
 
 export const configDamaged: KnownCause = {
   id: 'config-damaged',
-  of: 'kubelet',
-  line: /kubelet config file \S{1,200} was empty|failed to load kubelet config file.{1,400}(?:'(?:Kind|apiVersion)' is missing|yaml: (?:line \d|control characters|invalid)|couldn't get version\/kind)/i,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /kubelet config file \S{1,200} was empty|failed to load kubelet config file.{1,400}(?:'(?:Kind|apiVersion)' is missing|yaml: (?:line \d|control characters|invalid)|couldn't get version\/kind)/i,
+  messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
       todo: [repair.en('it writes an empty file again, and shows an edit by hand'), 'Check that the disk is not full'],
@@ -43,9 +44,10 @@ export const configDamaged: KnownCause = {
 
 export const clientCertificateGone: KnownCause = {
   id: 'client-certificate-gone',
-  of: 'kubelet',
-  line: /unable to read client-(?:cert|key) \S{0,200}kubelet-client|kubelet-client-current\.pem\\{0,3}"?(?:: no such file or directory| into cert\/key pair)|failed to initialize (?:client certificate manager|certificate store): (?:could not|no cert)/,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /unable to read client-(?:cert|key) \S{0,200}kubelet-client|kubelet-client-current\.pem\\{0,3}"?(?:: no such file or directory| into cert\/key pair)|failed to initialize (?:client certificate manager|certificate store): (?:could not|no cert)/,
+  messages: {
     en: () => ({
       what: 'The kubelet’s client certificate is missing or damaged',
       todo: [repair.en('the kubelet gets a new certificate')],
@@ -58,9 +60,9 @@ export const clientCertificateGone: KnownCause = {
 /** A kubelet rotates its certificate only while that is valid, so a node that was off for long cannot. */
 export const clientCertificateExpired: KnownCause = {
   id: 'client-certificate-expired',
-  of: 'kubelet',
-  line: /existing bootstrap client certificate .{0,100}is expired: (\d{4}-\d\d-\d\d)/,
-  words: {
+  source: 'kubelet',
+  pattern: /existing bootstrap client certificate .{0,100}is expired: (\d{4}-\d\d-\d\d)/,
+  messages: {
     en: (day = '') => ({
       what: `The kubelet’s client certificate expired on ${day}`,
       todo: [
@@ -90,9 +92,10 @@ export const clientCertificateExpired: KnownCause = {
 /** Without usable credentials a kubelet looks for the bootstrap kubeconfig, which kubeadm deleted after the join, and names only that. */
 export const kubeconfigUnusable: KnownCause = {
   id: 'kubeconfig-unusable',
-  of: 'kubelet',
-  line: /unable to load bootstrap kubeconfig|unable to read existing bootstrap client config|failed to run Kubelet: invalid (?:kubeconfig|configuration: no (?:configuration|server))|\/etc\/kubernetes\/kubelet\.conf: no such file or directory/i,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /unable to load bootstrap kubeconfig|unable to read existing bootstrap client config|failed to run Kubelet: invalid (?:kubeconfig|configuration: no (?:configuration|server))|\/etc\/kubernetes\/kubelet\.conf: no such file or directory/i,
+  messages: {
     en: () => ({
       what: 'The kubelet has no credentials: `kubelet.conf` or its client certificate is missing, empty or expired',
       todo: [repair.en('it writes both again')],
@@ -107,9 +110,9 @@ export const kubeconfigUnusable: KnownCause = {
 
 export const clientCaGone: KnownCause = {
   id: 'client-ca-gone',
-  of: 'kubelet',
-  line: /unable to load client CA file (\/[\w./-]{1,200}): /,
-  words: {
+  source: 'kubelet',
+  pattern: /unable to load client CA file (\/[\w./-]{1,200}): /,
+  messages: {
     en: (path = '') => ({
       what: `The CA certificate ${path} is missing or empty`,
       todo: [repair.en('it writes the file again')],
@@ -121,9 +124,9 @@ export const clientCaGone: KnownCause = {
 
 export const manifestDamaged: KnownCause = {
   id: 'manifest-damaged',
-  of: 'kubelet',
-  line: /(\/etc\/kubernetes\/manifests\/[\w.-]{1,100}): couldn't parse as pod/,
-  words: {
+  source: 'kubelet',
+  pattern: /(\/etc\/kubernetes\/manifests\/[\w.-]{1,100}): couldn't parse as pod/,
+  messages: {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
       todo: [
@@ -142,9 +145,10 @@ export const manifestDamaged: KnownCause = {
 /** The file that `resolvConf` names. Not a sandbox's own copy, which the container runtime writes. */
 export const resolverFileGone: KnownCause = {
   id: 'resolver-file-gone',
-  of: 'kubelet',
-  line: /open (?!\S{0,200}\/(?:sandboxes|containers)\/)(\/[\w./-]{0,200}resolv[\w.-]{0,30}\.conf): no such file or directory|Could not open resolv conf file.{1,20}open (\/[\w./-]{1,200}): no such file/,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /open (?!\S{0,200}\/(?:sandboxes|containers)\/)(\/[\w./-]{0,200}resolv[\w.-]{0,30}\.conf): no such file or directory|Could not open resolv conf file.{1,20}open (\/[\w./-]{1,200}): no such file/,
+  messages: {
     en: (path = '') => ({
       what: `Pods cannot start: the kubelet’s resolvConf, ${path}, is missing`,
       todo: [
@@ -170,9 +174,9 @@ export const resolverFileGone: KnownCause = {
 /** The kubelet does not start while swap is on. kubernetes/kubernetes#50373, kubernetes/kubeadm#610. */
 export const swapOn: KnownCause = {
   id: 'swap-on',
-  of: 'kubelet',
-  line: /running with swap on is not supported/i,
-  words: {
+  source: 'kubelet',
+  pattern: /running with swap on is not supported/i,
+  messages: {
     en: () => ({
       what: 'Swap is on',
       todo: [
@@ -191,9 +195,9 @@ export const swapOn: KnownCause = {
 /** The kubelet and the container runtime use different cgroup drivers. kubernetes/kubernetes#43805. */
 export const cgroupDriver: KnownCause = {
   id: 'cgroup-driver',
-  of: 'kubelet',
-  line: /kubelet cgroup driver: \\?"'?(\w{1,20})'?\\?" is different from .{1,40}: \\?"(\w{1,20})/,
-  words: {
+  source: 'kubelet',
+  pattern: /kubelet cgroup driver: \\?"'?(\w{1,20})'?\\?" is different from .{1,40}: \\?"(\w{1,20})/,
+  messages: {
     en: (kubelet = '', runtime = '') => ({
       what: `The kubelet uses the cgroup driver ${kubelet}, but the container runtime uses ${runtime}`,
       todo: [
@@ -215,9 +219,9 @@ export const cgroupDriver: KnownCause = {
 /** From version 1.35 on, the kubelet does not start on a host with cgroup v1. NVIDIA/OpenShell#360, k0sproject/k0s#7264. */
 export const cgroupV1: KnownCause = {
   id: 'cgroup-v1',
-  of: 'kubelet',
-  line: /kubelet is configured to not run on a host using cgroup v1/,
-  words: {
+  source: 'kubelet',
+  pattern: /kubelet is configured to not run on a host using cgroup v1/,
+  messages: {
     en: () => ({
       what: 'The host uses cgroup v1, and this Kubernetes needs v2',
       todo: [
@@ -239,9 +243,9 @@ export const cgroupV1: KnownCause = {
 /** A mount has a space in its options, so its line has more than six fields. Shares of Windows hosts are the usual ones. */
 export const mountTableUnreadable: KnownCause = {
   id: 'mount-table-unreadable',
-  of: 'kubelet',
-  line: /wrong number of fields \(expected 6, got \d{1,3}\)/,
-  words: {
+  source: 'kubelet',
+  pattern: /wrong number of fields \(expected 6, got \d{1,3}\)/,
+  messages: {
     en: () => ({
       what: 'The kubelet cannot read a line of /proc/mounts',
       todo: [
@@ -263,9 +267,10 @@ export const mountTableUnreadable: KnownCause = {
 /** The kubelet's certificate contains the previous name of the host. openshift/microshift#761, sealerio/sealer#226. */
 export const hostRenamed: KnownCause = {
   id: 'host-renamed',
-  of: 'kubelet',
-  line: /node \\?"(\w[\w.-]{0,252})\\?" (?:is not allowed to|cannot) modify node \\?"(\w[\w.-]{0,252})|node '(\w[\w.-]{0,252})' cannot read '(\w[\w.-]{0,252})', only its own Node object/,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /node \\?"(\w[\w.-]{0,252})\\?" (?:is not allowed to|cannot) modify node \\?"(\w[\w.-]{0,252})|node '(\w[\w.-]{0,252})' cannot read '(\w[\w.-]{0,252})', only its own Node object/,
+  messages: {
     en: (before = '', now = '') => ({
       what: `The host is called ${now} now, and is ${before} in the cluster`,
       todo: [
@@ -284,9 +289,10 @@ export const hostRenamed: KnownCause = {
 /** A state file cannot be read, mostly after a power cut. kubernetes/kubernetes#135711 and #86676. */
 export const checkpointDamaged: KnownCause = {
   id: 'checkpoint-damaged',
-  of: 'kubelet',
-  line: /could not restore state from checkpoint: (?!configured policy)(?:.{1,400}checkpoint file \\{0,3}"(\/[\w.\/-]{1,200}_state))?/,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /could not restore state from checkpoint: (?!configured policy)(?:.{1,400}checkpoint file \\{0,3}"(\/[\w.\/-]{1,200}_state))?/,
+  messages: {
     en: (path = '') => ({
       what: `A state file of the kubelet is damaged${path && `: ${path}`}`,
       todo: [
@@ -305,9 +311,10 @@ export const checkpointDamaged: KnownCause = {
 /** The kubelet has deleted all unused images, and the disk is still over its threshold. kubernetes/kubernetes#71869. */
 export const imagesNotFreed: KnownCause = {
   id: 'images-not-freed',
-  of: 'kubelet',
-  line: /failed to garbage collect required amount of images|Insufficient free disk space on the node's image filesystem|Failed to free sufficient space by deleting unused images/i,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /failed to garbage collect required amount of images|Insufficient free disk space on the node's image filesystem|Failed to free sufficient space by deleting unused images/i,
+  messages: {
     en: () => ({
       what: 'The image file system is nearly full, and deleting unused images did not help',
       todo: [
@@ -329,9 +336,10 @@ export const imagesNotFreed: KnownCause = {
 /** The kubelet evicts pods because the disk is nearly full. kubernetes/kubernetes#91600. */
 export const diskPressure: KnownCause = {
   id: 'disk-pressure',
-  of: 'kubelet',
-  line: /The node was low on resource: (ephemeral-storage|nodefs|imagefs|inodes)|node (?:has|had) conditions?: \[DiskPressure\]|KubeletHasDiskPressure/,
-  words: {
+  source: 'kubelet',
+  pattern:
+    /The node was low on resource: (ephemeral-storage|nodefs|imagefs|inodes)|node (?:has|had) conditions?: \[DiskPressure\]|KubeletHasDiskPressure/,
+  messages: {
     en: () => ({
       what: 'The disk of the node is nearly full: pods are being evicted',
       todo: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet wants 10 to 15 % free'],
@@ -347,9 +355,9 @@ export const diskPressure: KnownCause = {
 /** The kubelet evicts pods because there is hardly any memory left (node-pressure eviction). */
 export const memoryPressure: KnownCause = {
   id: 'memory-pressure',
-  of: 'kubelet',
-  line: /The node was low on resource: memory|node (?:has|had) conditions?: \[MemoryPressure\]|KubeletHasInsufficientMemory/,
-  words: {
+  source: 'kubelet',
+  pattern: /The node was low on resource: memory|node (?:has|had) conditions?: \[MemoryPressure\]|KubeletHasInsufficientMemory/,
+  messages: {
     en: () => ({
       what: 'The node has hardly any memory left: pods are being evicted',
       todo: ['See what uses the memory, or give the node more'],
@@ -362,10 +370,10 @@ export const memoryPressure: KnownCause = {
 /** The container runtime has not answered the kubelet for three minutes. kubernetes/kubernetes#45419 and #61117. */
 export const runtimeHangs: KnownCause = {
   id: 'runtime-hangs',
-  of: 'kubelet',
+  source: 'kubelet',
   // after each start it logs that the PLEG "has yet to be successful"
-  line: /PLEG is not healthy: pleg was last seen active/,
-  words: {
+  pattern: /PLEG is not healthy: pleg was last seen active/,
+  messages: {
     en: () => ({
       what: 'The container runtime of the node hangs',
       todo: [
@@ -385,11 +393,11 @@ export const runtimeHangs: KnownCause = {
  * The kubelet of a node no longer reports: the host or its kubelet is off, or the network is interrupted (kubernetes/kubernetes,
  * node_lifecycle_controller.go).
  */
-export const nodeSilent: KnownCause = {
+export const nodeNotReporting: KnownCause = {
   id: 'node-silent',
-  of: 'Kubernetes',
-  line: /Kubelet stopped posting node status/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /Kubelet stopped posting node status/,
+  messages: {
     en: () => ({
       what: 'The node has stopped reporting: it is off, disconnected, or its kubelet does not run',
       todo: ['Check whether the host is running and reachable', 'Check on the host whether the kubelet runs'],

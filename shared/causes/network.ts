@@ -1,11 +1,11 @@
 import type { KnownCause } from './known-cause.ts';
 
 /** The bridge still has an address of an earlier pod network. inclavare-containers/inclavare-containers#1364. */
-export const bridgeAddress: KnownCause = {
+export const staleBridgeAddress: KnownCause = {
   id: 'bridge-address',
-  of: 'CNI',
-  line: /\\{0,3}"(cni0|cbr0|kube-bridge)\\{0,3}" already has an IP address different from ([\d.]{7,15}\/\d{1,2})/,
-  words: {
+  source: 'CNI',
+  pattern: /\\{0,3}"(cni0|cbr0|kube-bridge)\\{0,3}" already has an IP address different from ([\d.]{7,15}\/\d{1,2})/,
+  messages: {
     en: (bridge = '', expected = '') => ({
       what: `The bridge ${bridge} has the address of an earlier pod network, and not ${expected}`,
       todo: ['Remove the bridge: it is recreated with the next pod of the node'],
@@ -19,11 +19,11 @@ export const bridgeAddress: KnownCause = {
 };
 
 /** A CNI plugin is not on the host. k0sproject/k0s#582, rancher/rke2#7981. */
-export const cniProgramMissing: KnownCause = {
+export const cniPluginMissing: KnownCause = {
   id: 'cni-program-missing',
-  of: 'CNI',
-  line: /failed to find plugin \\{0,3}"([\w.-]{1,64})\\{0,3}" in path/,
-  words: {
+  source: 'CNI',
+  pattern: /failed to find plugin \\{0,3}"([\w.-]{1,64})\\{0,3}" in path/,
+  messages: {
     en: (name = '') => ({
       what: `The CNI plugin ${name} is missing on the node`,
       todo: [
@@ -40,11 +40,11 @@ export const cniProgramMissing: KnownCause = {
 };
 
 /** The pod subnet has no free range for another node. flannel-io/flannel#1688. */
-export const podNetworksUsedUp: KnownCause = {
+export const podCidrsExhausted: KnownCause = {
   id: 'pod-networks-used-up',
-  of: 'Kubernetes',
-  line: /no remaining CIDRs left to allocate|CIDRNotAvailable/,
-  words: {
+  source: 'Kubernetes',
+  pattern: /no remaining CIDRs left to allocate|CIDRNotAvailable/,
+  messages: {
     en: () => ({
       what: 'The pod network is too small for so many nodes',
       todo: [
@@ -59,11 +59,11 @@ export const podNetworksUsedUp: KnownCause = {
 };
 
 /** Flannel's own configuration does not contain the range that Kubernetes gave the node. */
-export const flannelOtherNetwork: KnownCause = {
+export const flannelSubnetMismatch: KnownCause = {
   id: 'flannel-other-network',
-  of: 'Flannel',
-  line: /subnet \\{0,3}"([\d.\/]{9,18})\\{0,3}" specified in the flannel net config doesn't contain \\{0,3}"([\d.\/]{9,18})/,
-  words: {
+  source: 'Flannel',
+  pattern: /subnet \\{0,3}"([\d.\/]{9,18})\\{0,3}" specified in the flannel net config doesn't contain \\{0,3}"([\d.\/]{9,18})/,
+  messages: {
     en: (network = '', range = '') => ({
       what: `Flannel’s manifest has the network ${network}, but the node’s pod range is ${range}`,
       todo: [
@@ -78,11 +78,11 @@ export const flannelOtherNetwork: KnownCause = {
 };
 
 /** The node has no pod subnet. flannel-io/flannel#1344 and #728. */
-export const nodeWithoutPodNetwork: KnownCause = {
+export const podCidrNotAssigned: KnownCause = {
   id: 'node-without-pod-network',
-  of: 'Flannel',
-  line: /node \\{0,3}"([\w.-]{1,253})\\{0,3}" pod cidr not assigned/,
-  words: {
+  source: 'Flannel',
+  pattern: /node \\{0,3}"([\w.-]{1,253})\\{0,3}" pod cidr not assigned/,
+  messages: {
     en: (node = '') => ({
       what: `The node ${node} has no pod CIDR`,
       todo: [
@@ -103,9 +103,9 @@ export const nodeWithoutPodNetwork: KnownCause = {
 /** The kernel has no VXLAN. On some systems the module is in a package of its own. flannel-io/flannel#1406 and #1747. */
 export const vxlanMissing: KnownCause = {
   id: 'vxlan-missing',
-  of: 'Flannel',
-  line: /Error registering network: operation not supported|VXLAN init: operation not supported/,
-  words: {
+  source: 'Flannel',
+  pattern: /Error registering network: operation not supported|VXLAN init: operation not supported/,
+  messages: {
     en: () => ({
       what: 'The kernel of the node has no VXLAN',
       todo: [
@@ -127,11 +127,11 @@ export const vxlanMissing: KnownCause = {
 /**
  * All pod addresses of a node are in use, mostly by pods that no longer exist. canonical/microk8s#1147, rancher/rancher#14504.
  */
-export const podAddressesUsedUp: KnownCause = {
+export const podAddressesExhausted: KnownCause = {
   id: 'pod-addresses-used-up',
-  of: 'CNI',
-  line: /no IP addresses available in range set: ([\d.]{7,15}-[\d.]{7,15})/,
-  words: {
+  source: 'CNI',
+  pattern: /no IP addresses available in range set: ([\d.]{7,15}-[\d.]{7,15})/,
+  messages: {
     en: (range = '') => ({
       what: `The node has no pod address left in ${range}`,
       todo: [
@@ -149,9 +149,9 @@ export const podAddressesUsedUp: KnownCause = {
 /** CoreDNS forwards to the DNS servers of its node, and does not start without any. coredns/coredns#3027. */
 export const noNameserver: KnownCause = {
   id: 'no-nameserver',
-  of: 'CoreDNS',
-  line: /plugin\/forward: no nameservers found/,
-  words: {
+  source: 'CoreDNS',
+  pattern: /plugin\/forward: no nameservers found/,
+  messages: {
     en: () => ({
       what: 'CoreDNS does not start: its node names no DNS server',
       todo: [
@@ -176,9 +176,9 @@ export const noNameserver: KnownCause = {
  */
 export const dnsLoop: KnownCause = {
   id: 'dns-loop',
-  of: 'CoreDNS',
-  line: /plugin\/loop: (?:Loop \(.{1,100}\) detected|Seen .{1,200} more than twice, loop detected)/,
-  words: {
+  source: 'CoreDNS',
+  pattern: /plugin\/loop: (?:Loop \(.{1,100}\) detected|Seen .{1,200} more than twice, loop detected)/,
+  messages: {
     en: () => ({
       what: 'CoreDNS forwards queries to itself: the host names itself as its DNS server',
       todo: [
@@ -203,9 +203,10 @@ export const dnsLoop: KnownCause = {
  */
 export const servicesUnreachable: KnownCause = {
   id: 'services-unreachable',
-  of: 'CoreDNS',
-  line: /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
-  words: {
+  source: 'CoreDNS',
+  pattern:
+    /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
+  messages: {
     en: (address = '') => ({
       what: `Pods of this node do not reach the API at its service address${address && ` (${address})`}`,
       todo: [
@@ -232,9 +233,9 @@ export const servicesUnreachable: KnownCause = {
 /** Flannel has not yet written the node's subnet to its file. flannel-io/flannel#2253 and #2232. */
 export const flannelNotRunning: KnownCause = {
   id: 'flannel-not-running',
-  of: 'Flannel',
-  line: /open \/run\/flannel\/subnet\.env: no such file or directory/,
-  words: {
+  source: 'Flannel',
+  pattern: /open \/run\/flannel\/subnet\.env: no such file or directory/,
+  messages: {
     en: () => ({
       what: 'Flannel does not run on the node',
       todo: ['Look at its pod there, in the namespace `kube-flannel`: why it does not start is in its log'],
@@ -250,10 +251,11 @@ export const flannelNotRunning: KnownCause = {
 /** No pod network has been set up on the node. kubernetes/kubernetes#71692, flannel-io/flannel#1989. */
 export const podNetworkMissing: KnownCause = {
   id: 'pod-network-missing',
-  of: 'kubelet',
+  source: 'kubelet',
   // containerd logs this at every start until a CNI is installed
-  line: /^(?!.*failed to load cni during init).*(?:cni plugin not initialized|cni config uninitialized|no network config found in \/etc\/cni\/net\.d)/i,
-  words: {
+  pattern:
+    /^(?!.*failed to load cni during init).*(?:cni plugin not initialized|cni config uninitialized|no network config found in \/etc\/cni\/net\.d)/i,
+  messages: {
     en: () => ({
       what: 'The pod network is not set up on the node',
       todo: [
@@ -272,9 +274,10 @@ export const podNetworkMissing: KnownCause = {
 /** CoreDNS forwards names outside the cluster to the nameservers of its node. */
 export const upstreamDns: KnownCause = {
   id: 'upstream-dns',
-  of: 'CoreDNS',
-  line: /(?:plugin\/errors: |unreachable backend: ).{0,400}?(?:->|dial (?:tcp|udp) )\[?([\da-f.:]{3,45})\]?:53: (?:i\/o timeout|(?:read|write|connect): (?:connection refused|no route to host|network is unreachable))/,
-  words: {
+  source: 'CoreDNS',
+  pattern:
+    /(?:plugin\/errors: |unreachable backend: ).{0,400}?(?:->|dial (?:tcp|udp) )\[?([\da-f.:]{3,45})\]?:53: (?:i\/o timeout|(?:read|write|connect): (?:connection refused|no route to host|network is unreachable))/,
+  messages: {
     en: (address = '') => ({
       what: `The nameserver ${address} does not answer CoreDNS`,
       todo: [

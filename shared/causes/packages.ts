@@ -3,9 +3,9 @@ import type { KnownCause } from './known-cause.ts';
 /** Another installation is running, mostly the host's automatic updates. servo/ci-runners#57. */
 export const packagesLocked: KnownCause = {
   id: 'packages-locked',
-  of: 'APT',
-  line: /Could not get lock \/var\/lib\/(?:dpkg|apt)\/\S{1,40}(?: It is held by process \d{1,10} \(([\w.-]{1,32})\))?/,
-  words: {
+  source: 'APT',
+  pattern: /Could not get lock \/var\/lib\/(?:dpkg|apt)\/\S{1,40}(?: It is held by process \d{1,10} \(([\w.-]{1,32})\))?/,
+  messages: {
     en: (name = '') => ({
       what: `Another installation is under way on the host${name ? `: ${name}` : ''}`,
       todo: [
@@ -22,11 +22,11 @@ export const packagesLocked: KnownCause = {
 };
 
 /** An installation was interrupted. Nothing else can be installed before it is completed (dpkg(1)). */
-export const packagesHalfDone: KnownCause = {
+export const dpkgInterrupted: KnownCause = {
   id: 'packages-half-done',
-  of: 'APT',
-  line: /dpkg was interrupted, you must manually run/,
-  words: {
+  source: 'APT',
+  pattern: /dpkg was interrupted, you must manually run/,
+  messages: {
     en: () => ({
       what: 'An earlier installation of packages was interrupted on the host',
       todo: ['Complete it, and resume the run'],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { causesIn } from './recognise.ts';
-import { recognised } from './recognised.fixture.ts';
+import { findCauses } from './recognise.ts';
+import { recogniseFirstCause } from './recognised.fixture.ts';
 
 it.each([
   // logged at every start of a kubelet or containerd, or by any busy cluster
@@ -48,7 +48,7 @@ it.each([
   ],
   ['error execution phase wait-control-plane: failed while waiting for the kubelet to start: no answer', ['kubelet-unhealthy']],
 ])('classifies a real log line: %s', (line, causes) => {
-  expect(recognised(line)).toEqual(causes);
+  expect(recogniseFirstCause(line)).toEqual(causes);
 });
 
 it.each([
@@ -87,5 +87,5 @@ it.each([
   ['etcd-certificate-refused', 'Head "https://registry.site/v2/pause/manifests/3.10": remote error: tls: bad certificate'],
   ['control-plane-silent', 'error execution phase kubelet-start: error uploading crisocket: timed out waiting for the condition'],
 ])('%s is not recognised in a line that only resembles it: %s', (id, line) => {
-  expect(causesIn([line]).map(({ cause }) => cause.id)).not.toContain(id);
+  expect(findCauses([line]).map(({ cause }) => cause.id)).not.toContain(id);
 });

@@ -5,7 +5,7 @@ import type { KnownCause } from './known-cause.ts';
 const MAX_LINE_LENGTH = 2000;
 
 /** A known cause, and the line that contains it. */
-export interface Recognised {
+export interface RecognisedCause {
   readonly cause: KnownCause;
   readonly line: string;
   /** The values that the pattern captured, as arguments for the cause's messages. */
@@ -13,21 +13,21 @@ export interface Recognised {
 }
 
 /** The known causes in a log, each once with its latest line. Root causes come first. */
-export const causesIn = (lines: readonly string[]): Recognised[] =>
+export const findCauses = (lines: readonly string[]): RecognisedCause[] =>
   knownCauses.flatMap((cause) => {
-    const line = lines.findLast((one) => matchCause(cause, one) !== null);
-    if (line === undefined) return [];
+    const pattern = lines.findLast((one) => matchCause(cause, one) !== null);
+    if (pattern === undefined) return [];
     // an expression may have alternatives with their own groups; only the groups of one alternative have values
     const named =
-      matchCause(cause, line)
+      matchCause(cause, pattern)
         ?.slice(1)
         .flatMap((group: string | undefined) => group ?? []) ?? [];
-    return [{ cause, line, named }];
+    return [{ cause, line: pattern, named }];
   });
 
 /** Whether a line contains a known cause. */
-export const hasKnownCause = (line: string): boolean => knownCauses.some((cause) => matchCause(cause, line) !== null);
+export const hasKnownCause = (pattern: string): boolean => knownCauses.some((cause) => matchCause(cause, pattern) !== null);
 
 // a log that was copied from a web page or a chat has no-break spaces
-const matchCause = ({ line }: KnownCause, text: string): RegExpExecArray | null =>
-  line.exec(text.slice(0, MAX_LINE_LENGTH).replaceAll('\u00a0', ' '));
+const matchCause = ({ pattern }: KnownCause, text: string): RegExpExecArray | null =>
+  pattern.exec(text.slice(0, MAX_LINE_LENGTH).replaceAll('\u00a0', ' '));

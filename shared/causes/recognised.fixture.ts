@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { causesIn } from './recognise.ts';
+import { findCauses } from './recognise.ts';
 
 /** The id of the first known cause in a log, and the values in its line; empty if there is none. */
-export function recognised(log: string): string[] {
-  const [first] = causesIn(log.split('\n'));
+export function recogniseFirstCause(log: string): string[] {
+  const [first] = findCauses(log.split('\n'));
   return first === undefined ? [] : [first.cause.id, ...first.named];
 }
 
@@ -22,7 +22,7 @@ export function testCauses(cases: readonly CauseCase[]): void {
   for (const { id, title, matches = [], ignores = [] } of cases)
     test(`${id}: ${title}`, () => {
       expect.hasAssertions();
-      for (const [log, ...values] of matches) expect(recognised(log), log).toEqual([id, ...values]);
-      for (const log of ignores) expect(recognised(log), log).not.toContain(id);
+      for (const [log, ...values] of matches) expect(recogniseFirstCause(log), log).toEqual([id, ...values]);
+      for (const log of ignores) expect(recogniseFirstCause(log), log).not.toContain(id);
     });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { sentencesFor } from '../model/sentence.ts';
-import { causesIn } from './recognise.ts';
-import { recognised } from './recognised.fixture.ts';
+import { selectMessages } from '../model/front-end-message.ts';
+import { findCauses } from './recognise.ts';
+import { recogniseFirstCause } from './recognised.fixture.ts';
 
 const pem = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const config = '/var/lib/kubelet/config.yaml';
@@ -106,7 +106,7 @@ it.each<[string, string[]]>([
     ['storage-class-missing', 'fast'],
   ],
 ])('recognises %s', (log, cause) => {
-  expect(recognised(log)).toEqual(cause);
+  expect(recogniseFirstCause(log)).toEqual(cause);
 });
 
 it.each([
@@ -118,13 +118,13 @@ it.each([
   'lookup db on 10.96.0.10:53: read udp 10.244.1.9:4000->10.96.0.10:53: i/o timeout',
   'waiting for first consumer to be created before binding',
 ])('finds no cause in %s', (line) => {
-  expect(recognised(line)).toEqual([]);
+  expect(recogniseFirstCause(line)).toEqual([]);
 });
 
 it.each(lostFiles)('recommends `barque repair` for %s', (log) => {
-  const [{ cause, named } = expect.unreachable()] = causesIn(log.split('\n'));
-  const [en, zh] = [cause.words.en(...named), cause.words.zh(...named)];
-  expect(sentencesFor('cli', en.todo).join()).toContain('`barque repair`');
-  expect(sentencesFor('window', zh.todo).join()).toContain('“修复”');
+  const [{ cause, named } = expect.unreachable()] = findCauses(log.split('\n'));
+  const [en, zh] = [cause.messages.en(...named), cause.messages.zh(...named)];
+  expect(selectMessages('cli', en.todo).join()).toContain('`barque repair`');
+  expect(selectMessages('window', zh.todo).join()).toContain('“修复”');
   expect(en.what).not.toContain('not joined');
 });

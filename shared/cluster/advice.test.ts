@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { bare, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { checkedStatus } from '../../test/fixtures/health.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { emptyHost, buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildStatusWithHealth } from '../../test/fixtures/health.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import type { HostView } from '../model/observed.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { HealthFinding } from './health-report.ts';
-import { adviceFor } from './advice.ts';
-import { type ClusterStatus, meaningOf } from './status.ts';
+import { recommendActions } from './advice.ts';
+import { type ClusterStatus, deriveDisplayState } from './status.ts';
 
-const spec = specOf();
+const spec = buildTestSpec();
 const day = 86_400_000;
 const at = Date.parse('2026-03-01T00:00:00Z');
 const statusWith = (change: Record<string, Partial<HostView>> = {}, more: Partial<ClusterStatus> = {}): ClusterStatus => ({
-  ...checkedStatus(spec, {
-    record: recordFor(spec),
-    observed: { ...observedOf(spec, change), at },
+  ...buildStatusWithHealth(spec, {
+    record: buildTestRecord(spec),
+    observed: { ...buildObservedHosts(spec, change), at },
     vipHolders: ['m1'],
     problems: [],
     skipped: [],
@@ -23,7 +23,7 @@ const statusWith = (change: Record<string, Partial<HostView>> = {}, more: Partia
   }),
   ...more,
 });
-const adviceLines = (status: ClusterStatus) => adviceFor(status).map(({ kind, nodes }) => [kind, ...nodes].join(' '));
+const adviceLines = (status: ClusterStatus) => recommendActions(status).map(({ kind, nodes }) => [kind, ...nodes].join(' '));
 const stopped = Object.fromEntries(['m1', 'm2', 'm3'].map((host) => [host, { etcd: undefined, api: undefined }]));
 
 const finding = (host: string, found: Problem, more: Partial<HealthFinding> = {}): HealthFinding => ({
@@ -33,17 +33,17 @@ const finding = (host: string, found: Problem, more: Partial<HealthFinding> = {}
 const withFindings = (...findings: HealthFinding[]): Pick<ClusterStatus, 'health'> => ({
   health: { verdict: 'failing', works: 'no', masters: [], tolerates: 0, reboots: [], findings },
 });
-const unreachable = { ...bare, reached: false };
+const unreachable = { ...emptyHost, reached: false };
 
 test('advises nothing for a healthy cluster with a recent backup', () => {
   expect(adviceLines(statusWith())).toEqual([]);
 });
 
 test('advises replacing a lost master before an overdue backup', () => {
-  const { api = expect.unreachable() } = observedOf(spec).hosts[0] ?? {};
+  const { api = expect.unreachable() } = buildObservedHosts(spec).hosts[0] ?? {};
   const nodes = api.kind === 'answers' ? api.nodes.map((node) => ({ ...node, ready: node.name !== 'm2' })) : [];
   const withoutM2 = { api: { ...api, nodes } };
-  const poweredOff = { ...bare, reached: false };
+  const poweredOff = { ...emptyHost, reached: false };
   expect(adviceLines(statusWith({ m2: poweredOff, m1: withoutM2, m3: withoutM2 }, { backups: [] }))).toEqual([
     'replace m2',
     'back-up',
@@ -51,7 +51,7 @@ test('advises replacing a lost master before an overdue backup', () => {
 });
 
 test('advises inspecting, not replacing, a Ready master that is unreachable over SSH', () => {
-  expect(adviceLines(statusWith({ m2: { ...bare, reached: false } }))).toEqual(['inspect m2']);
+  expect(adviceLines(statusWith({ m2: { ...emptyHost, reached: false } }))).toEqual(['inspect m2']);
 });
 
 test.each([
@@ -94,14 +94,14 @@ test('advises a repair first, even with the API down, and does not blame a maste
 
 test('advises only a start after a planned shutdown, and reports no outage', () => {
   const status = statusWith(stopped, { condition: { kind: 'shut-down', at }, backups: [] });
-  expect([meaningOf(status), adviceLines(status)]).toEqual(['shut-down', ['start']]);
-  expect(meaningOf(statusWith(stopped))).toBe('silent');
+  expect([deriveDisplayState(status), adviceLines(status)]).toEqual(['shut-down', ['start']]);
+  expect(deriveDisplayState(statusWith(stopped))).toBe('silent');
 });
 
 test('reports an outage even while a node replacement is unfinished', () => {
   const condition = { kind: 'replacement-unfinished' as const, nodes: ['m4'] };
-  expect(meaningOf(statusWith({}, { condition }))).toBe('replacement-unfinished');
-  expect(meaningOf(statusWith(stopped, { condition }))).toBe('silent');
+  expect(deriveDisplayState(statusWith({}, { condition }))).toBe('replacement-unfinished');
+  expect(deriveDisplayState(statusWith(stopped, { condition }))).toBe('silent');
 });
 
 test.each([

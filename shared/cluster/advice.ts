@@ -1,5 +1,12 @@
-import { faultsIn, type HealthFinding } from './health-report.ts';
-import { backedUpIn, type ClusterStatus, etcdWarnings, isWorking, meaningOf, supportOf } from './status.ts';
+import { listFaults, type HealthFinding } from './health-report.ts';
+import {
+  latestBackupTime,
+  type ClusterStatus,
+  etcdWarnings,
+  isWorking,
+  deriveDisplayState,
+  findUpstreamSupport,
+} from './status.ts';
 
 /** A recommended action. The health check's findings give the reason. */
 export interface Advice {
@@ -21,9 +28,9 @@ export interface Advice {
 
 const day = 86_400_000;
 /** Thresholds in days: time left until a certificate expires, and age of the latest backup. */
-export const adviceDays = { renew: 30, backUp: 7 } as const;
+export const adviceThresholdDays = { renew: 30, backUp: 7 } as const;
 /** The kubelet evicts pods when less than this fraction of a disk is free. */
-export const littleSpace = 0.1;
+export const evictionFreeFraction = 0.1;
 
 /** The hosts that are down or were reinstalled. Excludes hosts that only refuse the login, or whose node is Ready. */
 export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySet<string> =>
@@ -36,7 +43,7 @@ export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySe
 /** Groups findings by host, without advice. Being a single point of failure is not the master's own fault. */
 export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): ReadonlyMap<string, readonly HealthFinding[]> {
   const byHost = new Map<string, HealthFinding[]>();
-  for (const finding of health ? faultsIn(health) : []) {
+  for (const finding of health ? listFaults(health) : []) {
     const { host, code } = finding.problem;
     if (host !== undefined && code !== 'health.single-point') byHost.set(host, [...(byHost.get(host) ?? []), finding]);
   }
@@ -44,9 +51,9 @@ export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): Readonl
 }
 
 /** The recommended actions, most urgent first. Pure. */
-export function adviceFor(status: ClusterStatus): Advice[] {
+export function recommendActions(status: ClusterStatus): Advice[] {
   const { at, state, condition, hosts, nodes = [], expires, scheduled } = status;
-  const meaning = meaningOf(status);
+  const meaning = deriveDisplayState(status);
   if (meaning === 'shut-down') return [{ kind: 'start', nodes: [] }];
   const isUp = isWorking(state);
   const lost = lostHosts(status);
@@ -61,8 +68,8 @@ export function adviceFor(status: ClusterStatus): Advice[] {
     findings.some(({ problem }) => problem.code === 'health.login-refused') &&
     !findings.some(({ severity }) => severity === 'critical');
   const cordoned = new Set(nodes.filter((node) => node.cordoned).map(({ name }) => name));
-  const lastBackupAt = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
-  const expiresSoon = expires !== undefined && Date.parse(expires.until) - at < adviceDays.renew * day;
+  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const expiresSoon = expires !== undefined && Date.parse(expires.until) - at < adviceThresholdDays.renew * day;
   const adviseIf = (applies: boolean, kind: Advice['kind']): Advice[] => (applies ? [{ kind, nodes: [] }] : []);
   const adviseForNodes = (names: readonly string[], kind: Advice['kind']): Advice[] =>
     names.length > 0 ? [{ kind, nodes: names }] : [];
@@ -91,7 +98,7 @@ export function adviceFor(status: ClusterStatus): Advice[] {
       isUpgrading ? [] : hosts.filter(({ hostname = '' }) => cordoned.has(hostname)).map(({ name }) => name),
       'uncordon',
     ),
-    ...adviseIf(isUp && (scheduled?.overdue === true || at - lastBackupAt > adviceDays.backUp * day), 'back-up'),
-    ...adviseIf(isUp && !isUpgrading && supportOf(status)?.hasEnded === true, 'upgrade'),
+    ...adviseIf(isUp && (scheduled?.overdue === true || at - lastBackupAt > adviceThresholdDays.backUp * day), 'back-up'),
+    ...adviseIf(isUp && !isUpgrading && findUpstreamSupport(status)?.hasEnded === true, 'upgrade'),
   ];
 }

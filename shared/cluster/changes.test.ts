@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { followOf } from '../../test/fixtures/scope.ts';
-import { clusterUid, specOf } from '../../test/fixtures/site.ts';
+import { emptyHost, buildEtcdMember, buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildFollowScope } from '../../test/fixtures/scope.ts';
+import { clusterUid, buildTestSpec } from '../../test/fixtures/site.ts';
 import type { HostView } from '../model/observed.ts';
 import { clusterSpec, type ClusterSpec, type NodeSpec } from '../spec/cluster-spec.ts';
-import { changeableOf } from './changeable.ts';
+import { findChangePolicy } from './mutability.ts';
 import { changesBetween, type Changes } from './changes.ts';
 import type { ClusterRecord } from './record.ts';
-import { differencesOf } from './spec-differences.ts';
-import { stateOf } from './state.ts';
+import { diffSpecs } from './spec-differences.ts';
+import { deriveClusterState } from './state.ts';
 
-const spec = specOf();
-const runningRecord = recordFor(spec);
+const spec = buildTestSpec();
+const runningRecord = buildTestRecord(spec);
 const names = spec.nodes.map(({ name }) => name);
 
 function changes(
@@ -24,8 +24,8 @@ function changes(
     etcdVersion,
   }: { record?: ClusterRecord; views?: Record<string, Partial<HostView>>; etcdVersion?: string } = {},
 ): Changes {
-  const observed = observedOf(spec, views);
-  return changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed, etcdVersion });
+  const observed = buildObservedHosts(spec, views);
+  return changesBetween({ spec: wanted, record, state: deriveClusterState(clusterUid, record, observed), observed, etcdVersion });
 }
 const codes = (result: Changes) =>
   result.refused.map(({ code, params, host }) => [code, params['path'] ?? params['node'] ?? host ?? ''].join(' ').trim());
@@ -42,7 +42,7 @@ const worker: NodeSpec = {
   labels: {},
   taints: [],
 };
-const emptyScope = followOf();
+const emptyScope = buildFollowScope();
 
 describe('applying a spec to a running cluster', () => {
   test('does nothing if the spec is unchanged', () => {
@@ -101,17 +101,17 @@ describe('applying a spec to a running cluster', () => {
     const wanted: ClusterSpec = { ...spec, nodes: [...spec.nodes, { ...worker, roles: ['master'] }] };
     /** The record after a run that was interrupted while joining the new node. */
     const interruptedJoin = (role: 'master' | 'worker'): ClusterRecord => {
-      const { nodes } = recordFor({ ...spec, nodes: [...spec.nodes, { ...worker, roles: [role] }] });
+      const { nodes } = buildTestRecord({ ...spec, nodes: [...spec.nodes, { ...worker, roles: [role] }] });
       return { ...runningRecord, nodes: nodes.map((node) => ({ ...node, joined: node.name !== 'w2' })) };
     };
 
     test('joins it, and resumes the join if its etcd member already runs', () => {
       expect(changes(wanted)).toEqual({ scope: { ...emptyScope, joining: new Set(['w2']) }, refused: [] });
-      const observed = observedOf(wanted, {
-        w2: { ...bare, mark: clusterUid, etcd: { ...memberOf('w2', []), learner: true, members: undefined } },
+      const observed = buildObservedHosts(wanted, {
+        w2: { ...emptyHost, mark: clusterUid, etcd: { ...buildEtcdMember('w2', []), learner: true, members: undefined } },
       });
       const record = interruptedJoin('master');
-      const state = stateOf(clusterUid, record, observed);
+      const state = deriveClusterState(clusterUid, record, observed);
       expect([state, changesBetween({ spec: wanted, record, state, observed })]).toEqual([
         { kind: 'standing' },
         { scope: { ...emptyScope, joining: new Set(['w2']), started: new Set(['w2']) }, refused: [] },
@@ -119,19 +119,22 @@ describe('applying a spec to a running cluster', () => {
     });
 
     test('refuses the join while any node is unreachable', () => {
-      expect(codes(changes(wanted, { views: { w1: { ...bare, reached: false } } }))).toEqual(['cluster.master-waits']);
-      expect(changes(wanted, { views: { m2: { ...bare, reached: false } } }).refused[0]?.params).toEqual({
+      expect(codes(changes(wanted, { views: { w1: { ...emptyHost, reached: false } } }))).toEqual(['cluster.master-waits']);
+      expect(changes(wanted, { views: { m2: { ...emptyHost, reached: false } } }).refused[0]?.params).toEqual({
         nodes: ['w2'],
         away: ['m2 unreached'],
       });
     });
 
     test('resumes the join despite unreachable nodes if its etcd member already votes', () => {
-      const views = { w2: { ...bare, mark: clusterUid, etcd: memberOf('w2', []) }, m3: { ...bare, reached: false } };
-      const observed = observedOf(wanted, views);
+      const views = {
+        w2: { ...emptyHost, mark: clusterUid, etcd: buildEtcdMember('w2', []) },
+        m3: { ...emptyHost, reached: false },
+      };
+      const observed = buildObservedHosts(wanted, views);
       const known = observed.hosts.map((host) => (host.etcd ? { ...host, etcd: { ...host.etcd, members: undefined } } : host));
       const record = interruptedJoin('master');
-      const state = stateOf(clusterUid, record, { ...observed, hosts: known });
+      const state = deriveClusterState(clusterUid, record, { ...observed, hosts: known });
       expect(state.kind).toBe('degraded');
       expect(changesBetween({ spec: wanted, record, state, observed }).refused).toEqual([]);
     });
@@ -144,7 +147,7 @@ describe('applying a spec to a running cluster', () => {
 
     test('refuses it until the first deployment has finished', () => {
       const views = Object.fromEntries(names.map((name) => [name, { completed: false }]));
-      expect(codes(changes(wanted, { record: recordFor(spec, 'founding'), views }))).toEqual(['cluster.master-added w2']);
+      expect(codes(changes(wanted, { record: buildTestRecord(spec, 'founding'), views }))).toEqual(['cluster.master-added w2']);
     });
   });
 
@@ -157,7 +160,7 @@ describe('applying a spec to a running cluster', () => {
   test('applies only the changed setting, and refuses while a node is unreachable', () => {
     const wanted = { ...spec, mutualTrust: true };
     expect(changes(wanted).scope).toMatchObject({ settings: new Set(['mutualTrust']) });
-    expect(codes(changes(wanted, { views: { m3: { ...bare, reached: false } } }))).toEqual(['cluster.degraded']);
+    expect(codes(changes(wanted, { views: { m3: { ...emptyHost, reached: false } } }))).toEqual(['cluster.degraded']);
   });
 
   test('reports that changing a node’s storage requires the node to rejoin', () => {
@@ -167,8 +170,8 @@ describe('applying a spec to a running cluster', () => {
 
   test('applies changed labels through the API, even if nodes are unreachable', () => {
     const wanted = withNode('w1', { labels: { tier: 'x' } });
-    expect(changes(wanted)).toEqual({ scope: followOf({ settings: new Set(['labels']) }), refused: [] });
-    expect(changes(wanted, { views: { w1: { ...bare, reached: false } } }).refused).toEqual([]);
+    expect(changes(wanted)).toEqual({ scope: buildFollowScope({ settings: new Set(['labels']) }), refused: [] });
+    expect(changes(wanted, { views: { w1: { ...emptyHost, reached: false } } }).refused).toEqual([]);
   });
 
   describe('after an interrupted change of settings', () => {
@@ -185,14 +188,14 @@ describe('applying a spec to a running cluster', () => {
       ['another value', withLevel('4')],
       ['the previous value', spec],
     ])('rolls out %s to all masters', (_, wanted) => {
-      expect(changes(wanted, { record })).toEqual({ scope: followOf({ settings }), refused: [] });
+      expect(changes(wanted, { record })).toEqual({ scope: buildFollowScope({ settings }), refused: [] });
     });
 
     test('updates the master that the change broke first, and refuses if any other node is down', () => {
       const apiDown = { api: { kind: 'silent' as const, said: '' } };
       const { scope, refused } = changes(spec, { record, views: { m2: apiDown } });
-      expect([scope, refused]).toEqual([followOf({ settings, ailing: new Set(['m2']) }), []]);
-      expect(codes(changes(spec, { record, views: { m2: apiDown, m3: { ...bare, reached: false } } }))).toEqual([
+      expect([scope, refused]).toEqual([buildFollowScope({ settings, brokenMasters: new Set(['m2']) }), []]);
+      expect(codes(changes(spec, { record, views: { m2: apiDown, m3: { ...emptyHost, reached: false } } }))).toEqual([
         'cluster.degraded',
       ]);
       expect(codes(changes(withLevel('4'), { views: { m2: apiDown } }))).toEqual(['cluster.degraded']);
@@ -205,17 +208,19 @@ describe('applying a spec to a running cluster', () => {
   });
 
   test('refuses without a record to compare with', () => {
-    const observed = observedOf(spec);
+    const observed = buildObservedHosts(spec);
     const codesWithoutRecord = (views: typeof observed) =>
-      codes(changesBetween({ spec, record: undefined, state: stateOf(clusterUid, undefined, views), observed: views }));
+      codes(
+        changesBetween({ spec, record: undefined, state: deriveClusterState(clusterUid, undefined, views), observed: views }),
+      );
     expect(codesWithoutRecord(observed)).toEqual(['cluster.no-record']);
     const unfinished = observed.hosts.map((host) => ({ ...host, completed: false }));
     expect(codesWithoutRecord({ ...observed, hosts: unfinished })).toEqual(['cluster.no-record']);
   });
 
   test('refuses if a node’s disk was wiped, so that no second cluster is created', () => {
-    expect(codes(changes(spec, { views: { m1: bare } }))).toEqual(['cluster.emptied m1']);
-    expect(codes(changes(spec, { views: { w1: bare } }))).toEqual(['cluster.emptied w1']);
+    expect(codes(changes(spec, { views: { m1: emptyHost } }))).toEqual(['cluster.emptied m1']);
+    expect(codes(changes(spec, { views: { w1: emptyHost } }))).toEqual(['cluster.emptied w1']);
   });
 
   test('refuses while the API is down or rejects the credentials', () => {
@@ -226,8 +231,8 @@ describe('applying a spec to a running cluster', () => {
 });
 
 describe('applying a spec to a partly deployed cluster', () => {
-  const bootstrapping = recordFor(spec, 'founding');
-  const unfinished = Object.fromEntries(names.map((n) => [n, { completed: false, ...(n === 'w1' ? bare : {}) }]));
+  const bootstrapping = buildTestRecord(spec, 'founding');
+  const unfinished = Object.fromEntries(names.map((n) => [n, { completed: false, ...(n === 'w1' ? emptyHost : {}) }]));
 
   test('continues the deployment without touching healthy etcd members', () => {
     const { scope, refused } = changes(spec, {
@@ -245,7 +250,7 @@ describe('applying a spec to a partly deployed cluster', () => {
     expect(codes(changes({ ...spec, nodes: spec.nodes.slice(1) }, { record: bootstrapping, views: unfinished }))).toEqual([
       'cluster.row-removed m1',
     ]);
-    const nodes = observedOf(spec)
+    const nodes = buildObservedHosts(spec)
       .hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
       .filter(({ name }) => name !== 'w1');
     const views = {
@@ -265,21 +270,24 @@ describe('applying a spec to a partly deployed cluster', () => {
   });
 
   test('does not bootstrap again on a first master that was wiped after others joined', () => {
-    expect(codes(changes(spec, { record: bootstrapping, views: { ...unfinished, m1: bare } }))).toEqual([
+    expect(codes(changes(spec, { record: bootstrapping, views: { ...unfinished, m1: emptyHost } }))).toEqual([
       'cluster.founder-lost m1',
     ]);
   });
 
   test('allows any change until kubeadm init has started', () => {
     const prepared = Object.fromEntries(
-      names.map((n) => [n, { ...bare, mark: clusterUid, signs: ['/var/lib/etcd/member'], etcd: memberOf('m1', ['m1']) }]),
+      names.map((n) => [
+        n,
+        { ...emptyHost, mark: clusterUid, signs: ['/var/lib/etcd/member'], etcd: buildEtcdMember('m1', ['m1']) },
+      ]),
     );
     const other = {
       ...spec,
       network: { ...spec.network, podSubnet: '10.8.0.0/16' },
       endpoint: { ...spec.endpoint, address: '10.0.0.9' },
     };
-    expect(changes(other, { record: recordFor(spec, 'preparing'), views: prepared })).toEqual({
+    expect(changes(other, { record: buildTestRecord(spec, 'preparing'), views: prepared })).toEqual({
       scope: { kind: 'create', founded: false, serving: new Set() },
       refused: [],
     });
@@ -373,10 +381,10 @@ describe('every setting of the schema', () => {
     }),
   );
   for (const [key, value] of kinds) variants.push({ path: key, wanted: clusterSpec.parse({ ...full, [key]: value }) });
-  const record = recordFor(full);
-  const observed = observedOf(full);
+  const record = buildTestRecord(full);
+  const observed = buildObservedHosts(full);
   const changesFor = (wanted: ClusterSpec) =>
-    changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed });
+    changesBetween({ spec: wanted, record, state: deriveClusterState(clusterUid, record, observed), observed });
 
   test('has at least one variant to test', () => {
     const tried = new Set(variants.map(({ path }) => path));
@@ -389,8 +397,8 @@ describe('every setting of the schema', () => {
       const { scope, refused } = changesFor(wanted);
       if (refused.length > 0 || scope.kind !== 'follow' || scope.joining.size > 0 || scope.settings.size > 0) return false;
       const known = full.nodes.map(({ name }) => name);
-      const differing = differencesOf(full, wanted, known);
-      return !differing.every((difference) => changeableOf(difference) === 'operators-own');
+      const differing = diffSpecs(full, wanted, known);
+      return !differing.every((difference) => findChangePolicy(difference) === 'operators-own');
     });
     expect(ignoredVariants.map(({ path }) => path)).toEqual([]);
   });
@@ -410,16 +418,16 @@ describe('every setting of the schema', () => {
       const { scope, refused } = changesFor(wanted);
       if (refused.length > 0 || scope.kind !== 'follow') continue;
       const after = { ...record, spec: wanted };
-      const state = stateOf(clusterUid, after, observed);
+      const state = deriveClusterState(clusterUid, after, observed);
       expect(changesBetween({ spec: wanted, record: after, state, observed }).scope).toEqual(emptyScope);
     }
   });
 });
 
 test('allows changing the etcd quota, but not to less than the database size', () => {
-  const record = recordFor(spec);
-  const observed = observedOf(spec, { m2: { etcd: { ...memberOf('m2', ['m1', 'm2', 'm3']), dbSize: 2 ** 30 } } });
-  const state = stateOf(clusterUid, record, observed);
+  const record = buildTestRecord(spec);
+  const observed = buildObservedHosts(spec, { m2: { etcd: { ...buildEtcdMember('m2', ['m1', 'm2', 'm3']), dbSize: 2 ** 30 } } });
+  const state = deriveClusterState(clusterUid, record, observed);
   const changeTo = (quota: string) =>
     changesBetween({ spec: { ...spec, etcd: { ...spec.etcd, quota } }, record, state, observed });
   expect(changeTo('8Gi')).toMatchObject({ refused: [], scope: { settings: new Set(['etcd.quota']) } });
@@ -427,12 +435,12 @@ test('allows changing the etcd quota, but not to less than the database size', (
 });
 
 test('reports NOSPACE as the cause if the API servers are down because etcd is full', () => {
-  const record = recordFor(spec);
+  const record = buildTestRecord(spec);
   const full = (host: string): Partial<HostView> => ({
     api: { kind: 'silent', said: '' },
-    etcd: { ...memberOf(host, ['m1', 'm2', 'm3']), alarms: ['NOSPACE'] },
+    etcd: { ...buildEtcdMember(host, ['m1', 'm2', 'm3']), alarms: ['NOSPACE'] },
   });
-  const observed = observedOf(spec, { m1: full('m1'), m2: full('m2'), m3: full('m3') });
-  const { refused } = changesBetween({ spec, record, state: stateOf(clusterUid, record, observed), observed });
+  const observed = buildObservedHosts(spec, { m1: full('m1'), m2: full('m2'), m3: full('m3') });
+  const { refused } = changesBetween({ spec, record, state: deriveClusterState(clusterUid, record, observed), observed });
   expect(refused).toMatchObject([{ code: 'etcd.nospace' }]);
 });

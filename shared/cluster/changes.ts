@@ -1,12 +1,20 @@
-import { versionIn } from '../catalog/upgrade-path.ts';
+import { extractVersion } from '../catalog/upgrade-path.ts';
 import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { quotaOf } from '../spec/etcd-quota.ts';
+import { effectiveEtcdQuota } from '../spec/etcd-quota.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { type Changeable, changeableOf, type Followed, followed, isDeployed, isFollowed, needsNodes } from './changeable.ts';
+import {
+  type ChangePolicy,
+  findChangePolicy,
+  type MutableSetting,
+  mutableSettings,
+  isAppliedByDeployment,
+  isMutableSetting,
+  needsNodes,
+} from './mutability.ts';
 import { fitsQuota } from './health/etcd-space.ts';
-import { type ClusterRecord, identityOf, joiningIn } from './record.ts';
-import { type Difference, differencesOf } from './spec-differences.ts';
+import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
+import { type Difference, diffSpecs } from './spec-differences.ts';
 import { type UnreachableNode, type ClusterState, isServing } from './state.ts';
 
 /** What a plan may change. It leaves everything else untouched. */
@@ -25,9 +33,9 @@ export type Scope =
       readonly joining: ReadonlySet<string>;
       /** The joining masters whose etcd member already runs, because an earlier run was interrupted. */
       readonly started: ReadonlySet<string>;
-      readonly settings: ReadonlySet<Followed>;
+      readonly settings: ReadonlySet<MutableSetting>;
       /** Masters whose API server has been down since an unfinished change of settings. They are updated first. */
-      readonly ailing: ReadonlySet<string>;
+      readonly brokenMasters: ReadonlySet<string>;
       /** The ids of steps that the latest run skipped. */
       readonly left: ReadonlySet<string>;
     };
@@ -99,8 +107,8 @@ function continueDeployment({ spec, observed }: Situation, record: ClusterRecord
         .filter(({ name }) => isMaster(spec, name) && identityOf(record, name) === undefined)
         .map(({ name }) => problem('cluster.master-added', { node: name })),
       ...changedSettings(spec, record).flatMap((difference) => {
-        const how = changeableOf(difference);
-        return isFollowed(how) && !isDeployed(how)
+        const how = findChangePolicy(difference);
+        return isMutableSetting(how) && !isAppliedByDeployment(how)
           ? [cannotChange(difference, 'once-finished')]
           : refuseIfImmutable(difference, how);
       }),
@@ -109,19 +117,19 @@ function continueDeployment({ spec, observed }: Situation, record: ClusterRecord
 }
 
 function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, record: ClusterRecord): Changes {
-  const joining = joiningIn(spec, record);
+  const joining = listJoiningNodes(spec, record);
   const differences = changedSettings(spec, record);
   // settings that an unfinished run changed must also be rolled forward or back
   const partlyApplied = (record.attempted ?? [])
     .flatMap((attempted) => changedSettings(spec, { ...record, spec: attempted }))
     .filter(({ node }) => node === undefined || !joining.includes(node));
-  const changed = new Set([...differences, ...partlyApplied].map(changeableOf));
-  const settings = followed.filter((setting) => changed.has(setting));
+  const changed = new Set([...differences, ...partlyApplied].map(findChangePolicy));
+  const settings = mutableSettings.filter((setting) => changed.has(setting));
   const onNodes = settings.filter(needsNodes);
   const singleMaster = state.kind === 'silent' ? findBrokenSingleMaster(observed, record) : undefined;
   const unreachable = singleMaster ? [singleMaster] : state.kind === 'degraded' ? state.away : [];
   const isCausedByUnfinishedRun = onNodes.length > 0 && mayBeCausedByUnfinishedRun(unreachable, record);
-  const ailing = isCausedByUnfinishedRun
+  const brokenMasters = isCausedByUnfinishedRun
     ? unreachable.filter(({ host }) => isApiServerDown(observed, record, host)).map(({ host }) => host)
     : [];
   const started = observed.hosts.filter(({ host, etcd }) => joining.includes(host) && etcd !== undefined).map(({ host }) => host);
@@ -134,7 +142,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       joining: new Set(joining),
       started: new Set(started),
       settings: new Set(settings),
-      ailing: new Set(ailing),
+      brokenMasters: new Set(brokenMasters),
       left: new Set(record.left),
     },
     refused: [
@@ -146,7 +154,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
         ? [problem('cluster.master-waits', { nodes: masters, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
         : []),
       ...refuseUncleanedHosts(observed, record),
-      ...differences.flatMap((difference) => refuseIfImmutable(difference, changeableOf(difference))),
+      ...differences.flatMap((difference) => refuseIfImmutable(difference, findChangePolicy(difference))),
       ...(onNodes.length > 0 && unreachable.length > 0 && !isCausedByUnfinishedRun
         ? [problem('cluster.degraded', { settings: onNodes, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
         : []),
@@ -177,7 +185,7 @@ function findBrokenSingleMaster({ hosts }: Observed, { nodes, attempted = [] }: 
 
 /** Only existing nodes are compared. Writing a node's present host name into the spec is no change. */
 export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Difference[] =>
-  differencesOf(
+  diffSpecs(
     record.spec,
     spec,
     record.nodes.map(({ name }) => name),
@@ -189,7 +197,7 @@ export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Diffe
 
 const workarounds = { never: 'new-cluster', 'not-yet': 'change-back', rejoin: 'rejoin' } as const;
 
-const refuseIfImmutable = (difference: Difference, how: Changeable): Problem[] =>
+const refuseIfImmutable = (difference: Difference, how: ChangePolicy): Problem[] =>
   how === 'never' || how === 'not-yet' || how === 'rejoin' ? [cannotChange(difference, workarounds[how])] : [];
 
 function cannotChange(
@@ -265,8 +273,8 @@ function refuseWipedFirstMaster({ hosts }: Observed, { founder, nodes }: Cluster
 
 /** etcd members must be upgraded one at a time and in order, which an apply does not do. */
 function refuseEtcdVersionChange({ hosts }: Observed, bundled: string | undefined): Problem[] {
-  const wanted = versionIn(bundled ?? '');
-  const runningVersions = [...new Set(hosts.flatMap(({ etcd }) => versionIn(etcd?.version ?? '') ?? []))];
+  const wanted = extractVersion(bundled ?? '');
+  const runningVersions = [...new Set(hosts.flatMap(({ etcd }) => extractVersion(etcd?.version ?? '') ?? []))];
   return wanted === undefined || runningVersions.every((version) => version === wanted)
     ? []
     : [problem('cluster.other-etcd', { runs: runningVersions.join(', '), bundle: wanted })];
@@ -277,7 +285,7 @@ const defaultQuota = 2 * 2 ** 30;
 
 /** Refuses a new quota that the current database would fill at once. */
 function refuseSmallQuota(spec: ClusterSpec, { hosts }: Observed): Problem[] {
-  const quota = quotaOf(spec) ?? defaultQuota;
+  const quota = effectiveEtcdQuota(spec) ?? defaultQuota;
   const size = Math.max(0, ...hosts.map(({ etcd }) => etcd?.dbSize ?? 0));
   return fitsQuota(size, quota) ? [] : [problem('etcd.quota-too-small', { size, quota })];
 }

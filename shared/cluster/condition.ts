@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from '../model/limits.ts';
-import { said } from '../model/said.ts';
+import { hostText } from '../model/host-text.ts';
 
 /**
  * The condition in which Barque's operations left a cluster. It cannot be observed on the hosts: a shutdown looks like an outage.
@@ -14,7 +14,7 @@ export const clusterCondition = z.discriminatedUnion('kind', [
   }),
   z.strictObject({
     kind: z.literal('replacement-unfinished'),
-    nodes: z.array(said()).max(limits.nodes).describe('removed, and not joined again'),
+    nodes: z.array(hostText()).max(limits.nodes).describe('removed, and not joined again'),
   }),
   z.strictObject({ kind: z.literal('deleted') }),
 ]);

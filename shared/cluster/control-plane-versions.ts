@@ -13,7 +13,7 @@ export const controlPlaneQuery = (layout: HostLayout): string[] => [
 ];
 
 /** The versions in the output of `controlPlaneQuery`, the oldest first. */
-export const controlPlaneVersionsIn = (output: string): string[] =>
+export const parseControlPlaneVersions = (output: string): string[] =>
   [...output.matchAll(/\/kube-(?:apiserver|controller-manager|scheduler):v(\d{1,4}\.\d{1,4}\.\d{1,4})\s*?$/gm)]
     .map(([, version = '']) => version)
     .sort(compareVersions);

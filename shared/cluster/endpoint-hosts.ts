@@ -9,7 +9,7 @@ export const wantedEndpointHosts = ({ spec, endpointHosts = [] }: Pick<Site, 'sp
 type ProbedSite = Pick<Site, 'spec' | 'cluster' | 'endpointHosts'>;
 
 /** The endpoint hosts with this cluster's marker. Excludes a former one that was cleaned and has the marker again as a node. */
-export const markedEndpointHosts = ({ spec, cluster, endpointHosts = [] }: ProbedSite): EndpointHost[] =>
+export const ownedEndpointHosts = ({ spec, cluster, endpointHosts = [] }: ProbedSite): EndpointHost[] =>
   endpointHosts.filter(
     (host) =>
       host.facts.cluster === cluster &&
@@ -17,23 +17,23 @@ export const markedEndpointHosts = ({ spec, cluster, endpointHosts = [] }: Probe
   );
 
 /** The endpoint hosts that were removed from the spec and still belong to the cluster. */
-export const leavingEndpointHosts = (site: ProbedSite): EndpointHost[] =>
-  markedEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
+export const removedEndpointHosts = (site: ProbedSite): EndpointHost[] =>
+  ownedEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
 
-type SiteWithPreviousSpecs = Pick<Site, 'spec' | 'formerly' | 'endpointHosts'>;
+type SiteWithPreviousSpecs = Pick<Site, 'spec' | 'previousSpecs' | 'endpointHosts'>;
 type HostAddress = Pick<EndpointHost, 'name' | 'nodeAddress'>;
 
 const toHostAddress = (row: NodeSpec): HostAddress => ({ name: row.name, nodeAddress: endpointHostAddress(row) });
 
 /** The unreachable endpoint hosts of the current and previous specs; empty if the operation does not connect to them. */
-export const unreachedEndpointHosts = ({ spec, formerly, endpointHosts }: SiteWithPreviousSpecs): HostAddress[] =>
-  endpointHostRows(spec, ...formerly)
+export const unreachableEndpointHosts = ({ spec, previousSpecs, endpointHosts }: SiteWithPreviousSpecs): HostAddress[] =>
+  endpointHostRows(spec, ...previousSpecs)
     .map(toHostAddress)
     .filter(({ nodeAddress }) => endpointHosts?.every((host) => host.nodeAddress !== nodeAddress));
 
 /** The unreachable endpoint hosts that were removed from the spec. They cannot be cleaned. */
 export const lostEndpointHosts = (site: SiteWithPreviousSpecs): HostAddress[] =>
-  unreachedEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
+  unreachableEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
 
 /** Whether an endpoint host can be reconfigured: it is installed, and its address is still on a NIC. */
 export const isUpdatable = (host: EndpointHost, cluster: string): boolean =>

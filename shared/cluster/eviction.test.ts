@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { claimsBoundTo, evictionOf } from './eviction.ts';
+import { claimsBoundTo, analyzeEviction } from './eviction.ts';
 
 const pod = (name: string, more: { owner?: string; labels?: object; volumes?: object[]; phase?: string } = {}) => ({
   metadata: {
@@ -26,7 +26,7 @@ test('evicts all but DaemonSet and static pods, and reports running pods without
     pod('by-hand'),
     pod('migrated', { phase: 'Succeeded' }),
   ];
-  expect(evictionOf(listJson(...pods), listJson())).toMatchObject({
+  expect(analyzeEviction(listJson(...pods), listJson())).toMatchObject({
     leaving: ['shop/web', 'shop/by-hand', 'shop/migrated'].map((name) => ({ name })),
     bare: ['shop/by-hand'],
     scratch: [],
@@ -40,7 +40,7 @@ test('reports emptyDir volumes on disk, but not those in memory', () => {
     pod('disk', { owner: 'Job', volumes: [{ emptyDir: {} }] }),
     pod('memory', { owner: 'Job', volumes: [{ emptyDir: { medium: 'Memory' } }, { configMap: {} }] }),
   ];
-  expect(evictionOf(listJson(...pods), listJson())?.scratch).toEqual(['shop/disk']);
+  expect(analyzeEviction(listJson(...pods), listJson())?.scratch).toEqual(['shop/disk']);
 });
 
 test.each([
@@ -60,7 +60,7 @@ test.each([
   ],
   ['blocks if its selector is empty', budget('b', {}, 0), ['shop/b']],
 ])('a PodDisruptionBudget %s', (_, pdb, blocking) => {
-  expect(evictionOf(listJson(pod('web', { owner: 'ReplicaSet', labels: web })), listJson(pdb))?.budgets).toEqual(blocking);
+  expect(analyzeEviction(listJson(pod('web', { owner: 'ReplicaSet', labels: web })), listJson(pdb))?.budgets).toEqual(blocking);
 });
 
 test('matches a local volume to its node by the exact host name', () => {
@@ -79,7 +79,7 @@ test('matches a local volume to its node by the exact host name', () => {
 test('does not throw on arbitrary kubectl output', () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), fc.json(), (pods, budgets) => {
-      evictionOf(pods, budgets);
+      analyzeEviction(pods, budgets);
       claimsBoundTo('w1', pods);
     }),
   );
@@ -90,5 +90,5 @@ test('reports CoreDNS pods unless a PodDisruptionBudget protects them', () => {
   const dns = (namespace: string) => ({ metadata: { namespace, name: 'coredns-1', labels }, spec: {} });
   const dnsBudget = { metadata: { namespace: 'kube-system', name: 'dns' }, spec: { selector: { matchLabels: labels } } };
   const pods = listJson(dns('kube-system'), dns('shop'));
-  expect([evictionOf(pods, listJson())?.dns, evictionOf(pods, listJson(dnsBudget))?.dns]).toEqual([['coredns-1'], []]);
+  expect([analyzeEviction(pods, listJson())?.dns, analyzeEviction(pods, listJson(dnsBudget))?.dns]).toEqual([['coredns-1'], []]);
 });

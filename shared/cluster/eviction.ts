@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { jsonIn } from '../model/text/json.ts';
+import { tryParseJson } from '../model/text/json.ts';
 import { type HostLayout, kubectl } from '../model/host-layout.ts';
 
 // What prevents the eviction of pods. https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
@@ -57,7 +57,7 @@ const volumes = z.object({
 });
 
 const get = (layout: HostLayout, ...args: string[]): string[] => kubectl(layout, 'get', ...args, '-o', 'json');
-/** The input of `evictionOf`, from a master. */
+/** The input of `analyzeEviction`, from a master. */
 export const podsQuery = (layout: HostLayout, hostname: string) =>
   get(layout, 'pods', '--all-namespaces', `--field-selector=spec.nodeName=${hostname}`);
 export const budgetsQuery = (layout: HostLayout) => get(layout, 'poddisruptionbudgets', '--all-namespaces');
@@ -68,7 +68,7 @@ type Pod = z.infer<typeof pods>['items'][number];
 type Budget = z.infer<typeof budgets>['items'][number];
 
 /** A pod that a drain evicts. */
-export interface LeavingPod {
+export interface EvictablePod {
   /** `namespace/name`. */
   readonly name: string;
   /** Distinguishes the pod from its replacement, which may have the same name. */
@@ -84,7 +84,7 @@ export interface LeavingPod {
 /** What draining a node would evict, and what blocks it. All names are `namespace/name`. */
 export interface Eviction {
   /** All pods except DaemonSet pods and static pods. */
-  readonly leaving: readonly LeavingPod[];
+  readonly leaving: readonly EvictablePod[];
   /** Pods without a controller: nothing creates them again. */
   readonly bare: readonly string[];
   /** Pods that lose the data in an emptyDir volume on disk. */
@@ -119,7 +119,7 @@ function blocksEviction({ spec, status = {} }: Budget, pod: Pod): boolean {
   return disruptionsAllowed === 0 && !(isUnhealthy && allowsUnhealthyEviction);
 }
 
-function toEvictablePod(pod: Pod): LeavingPod {
+function toEvictablePod(pod: Pod): EvictablePod {
   const { uid = fullName(pod), labels = {}, deletionTimestamp, finalizers = [] } = pod.metadata;
   const graceSeconds = hasCompleted(pod) ? 0 : (pod.spec.terminationGracePeriodSeconds ?? 30);
   const endsAt = deletionTimestamp === undefined ? undefined : Date.parse(deletionTimestamp);
@@ -133,9 +133,9 @@ function toEvictablePod(pod: Pod): LeavingPod {
  * @param only the uids of the pods to consider; all by default
  * @returns undefined if either input is not a valid list
  */
-export function evictionOf(podsJson: string, budgetsJson: string, only?: ReadonlySet<string>): Eviction | undefined {
-  const podList = pods.safeParse(jsonIn(podsJson)).data;
-  const budgetList = budgets.safeParse(jsonIn(budgetsJson)).data;
+export function analyzeEviction(podsJson: string, budgetsJson: string, only?: ReadonlySet<string>): Eviction | undefined {
+  const podList = pods.safeParse(tryParseJson(podsJson)).data;
+  const budgetList = budgets.safeParse(tryParseJson(budgetsJson)).data;
   if (podList === undefined || budgetList === undefined) return undefined;
   const leaving = podList.items.filter((pod) => !isDaemonOrStaticPod(pod) && only?.has(toEvictablePod(pod).uid) !== false);
   const running = leaving.filter((pod) => !hasCompleted(pod));
@@ -175,7 +175,7 @@ export const slowPods = ({ leaving }: Eviction, seconds: number): string[] =>
   leaving.filter(({ graceSeconds }) => graceSeconds >= seconds).map(({ name, graceSeconds }) => `${name} (${graceSeconds} s)`);
 
 /** Builds a label selector that matches all `wanted` pods, and excludes those `others` that differ from them in a label. */
-export function selectorWithout(others: readonly LeavingPod[], wanted: readonly LeavingPod[]): string {
+export function buildExclusionSelector(others: readonly EvictablePod[], wanted: readonly EvictablePod[]): string {
   const terms = others.flatMap(({ labels }) =>
     Object.entries(labels)
       .filter(([key, value]) => /^[\w./-]+=[\w.-]+$/.test(`${key}=${value}`) && wanted.every((pod) => pod.labels[key] !== value))
@@ -211,11 +211,11 @@ function selects({ metadata: { namespace }, spec }: Budget, pod: Pod): boolean {
 
 /** The claims whose volumes are only on this node, so their pods cannot run elsewhere. @param json `kubectl get pv -o json` */
 export const claimsBoundTo = (hostname: string, json: string): string[] =>
-  (volumes.safeParse(jsonIn(json)).data?.items ?? [])
+  (volumes.safeParse(tryParseJson(json)).data?.items ?? [])
     .filter(({ spec }) => spec.nodeAffinity !== undefined && JSON.stringify(spec.nodeAffinity).includes(`"${hostname}"`))
     .flatMap(({ spec: { claimRef } }) => (claimRef ? [`${claimRef.namespace}/${claimRef.name}`] : []));
 
 const lists = { pods, poddisruptionbudgets: budgets, persistentvolumes: volumes };
 
 /** Whether kubectl's output is a valid list of this kind. */
-export const isListOf = (kind: keyof typeof lists, json: string): boolean => lists[kind].safeParse(jsonIn(json)).success;
+export const isListOf = (kind: keyof typeof lists, json: string): boolean => lists[kind].safeParse(tryParseJson(json)).success;

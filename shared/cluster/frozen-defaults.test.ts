@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { clusterUid, specOf } from '../../test/fixtures/site.ts';
+import { buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { clusterUid, buildTestSpec } from '../../test/fixtures/site.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
-import { quotaOf } from '../spec/etcd-quota.ts';
-import { contradictions } from '../spec/site-settings.ts';
+import { effectiveEtcdQuota } from '../spec/etcd-quota.ts';
+import { checkMergeConflicts } from '../spec/merge-conflicts.ts';
 import { changesBetween } from './changes.ts';
 import { withFrozenDefaults } from './frozen-defaults.ts';
-import { stateOf } from './state.ts';
+import { deriveClusterState } from './state.ts';
 
-const spec = specOf();
+const spec = buildTestSpec();
 const hardened = clusterSpec.parse({ ...spec, hardening: 'standard' });
 
 test('defaults to standard hardening until kubeadm init has started, unless the spec sets a level', () => {
   expect(withFrozenDefaults(spec, undefined).hardening).toBe('standard');
-  expect(withFrozenDefaults(spec, recordFor(spec, 'preparing')).hardening).toBe('standard');
+  expect(withFrozenDefaults(spec, buildTestRecord(spec, 'preparing')).hardening).toBe('standard');
   expect(withFrozenDefaults(clusterSpec.parse({ ...spec, hardening: 'strict' }), undefined).hardening).toBe('strict');
 });
 
@@ -22,19 +22,24 @@ test.each([
   ['a release with default hardening', hardened],
   ['this release', withFrozenDefaults(spec, undefined)],
 ])('keeps the hardening and etcd quota of a cluster created by %s', (_, recordedSpec) => {
-  const record = recordFor(recordedSpec);
+  const record = buildTestRecord(recordedSpec);
   const wanted = withFrozenDefaults(spec, record);
   expect([wanted.hardening, wanted.etcd.quota]).toEqual([recordedSpec.hardening, recordedSpec.etcd.quota]);
-  const observed = observedOf(recordedSpec);
-  const { refused, scope } = changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed });
+  const observed = buildObservedHosts(recordedSpec);
+  const { refused, scope } = changesBetween({
+    spec: wanted,
+    record,
+    state: deriveClusterState(clusterUid, record, observed),
+    observed,
+  });
   expect([refused, scope.kind === 'follow' && [...scope.settings]]).toEqual([[], []]);
 });
 
 const withQuota = (quota: unknown) => clusterSpec.safeParse({ ...spec, etcd: { quota } }).data;
 
 test('gives a new cluster an etcd quota of 8 GiB, unless the spec sets one', () => {
-  expect(quotaOf(withFrozenDefaults(spec, undefined))).toBe(8 * 2 ** 30);
-  expect(quotaOf(withFrozenDefaults(withQuota('512Mi') ?? spec, undefined))).toBe(512 * 2 ** 20);
+  expect(effectiveEtcdQuota(withFrozenDefaults(spec, undefined))).toBe(8 * 2 ** 30);
+  expect(effectiveEtcdQuota(withFrozenDefaults(withQuota('512Mi') ?? spec, undefined))).toBe(512 * 2 ** 20);
   for (const wrong of ['8', '8GB', '1.5Gi', '0Gi', '63Mi', '65Gi', 8]) expect(withQuota(wrong)).toBeUndefined();
 });
 
@@ -44,7 +49,9 @@ test.each([[{ 'quota-backend-bytes': '4294967296' }], [[{ name: 'quota-backend-b
     const merge = { kubeadm: { cluster: { etcd: { local: { extraArgs } } } } };
     const merged = clusterSpec.parse({ ...spec, etcd: { topology: 'stacked' }, merge });
     const frozen = withFrozenDefaults(merged, undefined);
-    expect([frozen.etcd.quota, quotaOf(frozen), contradictions(frozen)]).toEqual([undefined, 2 ** 32, []]);
-    expect(contradictions({ ...merged, etcd: { ...merged.etcd, quota: '8Gi' } })).toMatchObject([{ code: 'spec.merge-differs' }]);
+    expect([frozen.etcd.quota, effectiveEtcdQuota(frozen), checkMergeConflicts(frozen)]).toEqual([undefined, 2 ** 32, []]);
+    expect(checkMergeConflicts({ ...merged, etcd: { ...merged.etcd, quota: '8Gi' } })).toMatchObject([
+      { code: 'spec.merge-differs' },
+    ]);
   },
 );

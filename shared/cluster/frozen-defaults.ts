@@ -1,6 +1,6 @@
-import { usualHardening } from '../components/chosen.ts';
+import { defaultHardening } from '../components/chosen.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { mergedQuota, usualQuota } from '../spec/etcd-quota.ts';
+import { mergedQuota, defaultEtcdQuota } from '../spec/etcd-quota.ts';
 import type { ClusterRecord } from './record.ts';
 
 /**
@@ -9,8 +9,8 @@ import type { ClusterRecord } from './record.ts';
  */
 export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | undefined): ClusterSpec {
   const recorded = record === undefined || record.stage === 'preparing' ? undefined : record.spec;
-  const hardening = spec.hardening ?? (recorded ? recorded.hardening : usualHardening);
-  const quota = spec.etcd.quota ?? (recorded ? recorded.etcd.quota : usualQuota);
+  const hardening = spec.hardening ?? (recorded ? recorded.hardening : defaultHardening);
+  const quota = spec.etcd.quota ?? (recorded ? recorded.etcd.quota : defaultEtcdQuota);
   return {
     ...spec,
     ...(hardening !== undefined && { hardening }),

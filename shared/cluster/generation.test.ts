@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { specOf } from '../../test/fixtures/site.ts';
-import { differ, generationOf, nextGeneration, type Replica, staleness } from './generation.ts';
-import { type ClusterRecord, keptGenerations } from './record.ts';
+import { buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { recordsDiffer, generationOf, nextGeneration, type Replica, checkRecordIsCurrent } from './generation.ts';
+import { type ClusterRecord, maxGenerations } from './record.ts';
 
-const spec = specOf();
-const first = recordFor(spec);
+const spec = buildTestSpec();
+const first = buildTestRecord(spec);
 const next = (record: ClusterRecord, run: string) => nextGeneration(record, record.generations ?? [], { run, by: 'ops@laptop' });
 const replicaOn = (host: string, record: ClusterRecord): Replica => ({ host, generation: generationOf(record) });
-const codes = (record: ClusterRecord, replicas: Replica[], observed = observedOf(spec)) =>
-  staleness(record, replicas, observed)
+const codes = (record: ClusterRecord, replicas: Replica[], observed = buildObservedHosts(spec)) =>
+  checkRecordIsCurrent(record, replicas, observed)
     .slice(0, 1)
     .map(({ code }) => code);
 
@@ -27,7 +27,7 @@ test('a diverged record is stale even if its generation number is higher', () =>
 
 test('a generation older than the stored history counts as an ancestor, unless the cluster was recreated', () => {
   const oldest = next(first, 'run-0');
-  const latest = Array.from({ length: keptGenerations + 5 }, (_, at) => `run-1${at}`).reduce(next, oldest);
+  const latest = Array.from({ length: maxGenerations + 5 }, (_, at) => `run-1${at}`).reduce(next, oldest);
   expect(codes(latest, [replicaOn('m1', oldest)])).toEqual([]);
   expect(codes(latest, [replicaOn('m1', next(first, 'run-2'))])).toEqual(['workspace.stale']);
 });
@@ -41,10 +41,10 @@ test('an unreadable record on a master is an error, unless another master has a 
 
 test('a worker that has joined with a token does not make a workspace stale', () => {
   const own = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') };
-  const record = next(recordFor(own), 'a');
+  const record = next(buildTestRecord(own), 'a');
   expect(codes(record, [replicaOn('m1', record)])).toEqual([]);
-  expect(codes(recordFor(own), [{ host: 'm1', applied: own }])).toEqual([]);
-  expect(codes(recordFor(own), [{ host: 'm1' }])).toContain('workspace.stale');
+  expect(codes(buildTestRecord(own), [{ host: 'm1', applied: own }])).toEqual([]);
+  expect(codes(buildTestRecord(own), [{ host: 'm1' }])).toContain('workspace.stale');
 });
 
 test('records do not differ by the SSH login or the last observed etcd revision', () => {
@@ -53,6 +53,6 @@ test('records do not differ by the SSH login or the last observed etcd revision'
     spec: { ...spec, access: { ...spec.access, user: 'other' } },
     seen: { uid: 'uid-1', revision: '9000' },
   };
-  expect(differ(first, own)).toBe(false);
-  expect(differ(first, { ...first, spec: { ...spec, hardening: 'strict' } })).toBe(true);
+  expect(recordsDiffer(first, own)).toBe(false);
+  expect(recordsDiffer(first, { ...first, spec: { ...spec, hardening: 'strict' } })).toBe(true);
 });

@@ -2,10 +2,10 @@ import { type Problem, problem } from '../problems/problem.ts';
 import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { stepId } from '../plan/step-draft.ts';
-import { handOver } from '../plan/steps/core.ts';
-import { changeableOf, isFollowed } from './changeable.ts';
-import { type ClusterRecord, type Generation, keptGenerations } from './record.ts';
-import { differencesOf } from './spec-differences.ts';
+import { handover } from '../plan/steps/core.ts';
+import { findChangePolicy, isMutableSetting } from './mutability.ts';
+import { type ClusterRecord, type Generation, maxGenerations } from './record.ts';
+import { diffSpecs } from './spec-differences.ts';
 
 // The masters hold replicas of the record, so that several copies of a workspace can share a cluster.
 
@@ -26,7 +26,7 @@ const isSame = (a: Generation, b: Generation): boolean => a.number === b.number 
 function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): boolean {
   const [oldest] = generations;
   const predatesHistory =
-    oldest && generations.length === keptGenerations && other.number < oldest.number && other.run <= oldest.run;
+    oldest && generations.length === maxGenerations && other.number < oldest.number && other.run <= oldest.run;
   return predatesHistory === true || generations.some((own) => isSame(own, other));
 }
 
@@ -44,7 +44,7 @@ export function nextGeneration(
   { run, by }: Omit<Generation, 'number'>,
 ): ClusterRecord {
   const number = Math.max(0, ...earlier.map((one) => one.number)) + 1;
-  return { ...record, generations: [...earlier, { number, run, by: by.slice(0, 300) }].slice(-keptGenerations) };
+  return { ...record, generations: [...earlier, { number, run, by: by.slice(0, 300) }].slice(-maxGenerations) };
 }
 
 /**
@@ -52,16 +52,16 @@ export function nextGeneration(
  * names.
  */
 export const settingsChanged = (was: ClusterSpec, now: ClusterSpec): string[] =>
-  differencesOf(
+  diffSpecs(
     was,
     now,
     was.nodes.map(({ name }) => name),
   )
-    .filter((difference) => isFollowed(changeableOf(difference)) && difference.path !== 'registry.login.secret')
+    .filter((difference) => isMutableSetting(findChangePolicy(difference)) && difference.path !== 'registry.login.secret')
     .map(({ path }) => path);
 
 /** Whether two records differ in something that another copy of the workspace must know. */
-export function differ(a: ClusterRecord | undefined, b: ClusterRecord | undefined): boolean {
+export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | undefined): boolean {
   if (a === undefined || b === undefined) return a !== b;
   const sharedFields = ({
     stage,
@@ -97,14 +97,14 @@ export function unrecordedNodes({ nodes }: ClusterRecord, { hosts }: Observed): 
 }
 
 /** The spec on the masters, if an earlier release has applied it from another copy of the workspace. */
-export function appliedElsewhere(
+export function findSpecAppliedElsewhere(
   record: ClusterRecord,
   replicas: readonly Replica[],
   observed: Observed,
 ): ClusterSpec | undefined {
   if (record.stage !== 'standing') return undefined;
   // a master that was offline during a change has an older one
-  const current = replicas.filter(({ host }) => record.left?.includes(stepId(handOver, { name: host })) !== true);
+  const current = replicas.filter(({ host }) => record.left?.includes(stepId(handover, { name: host })) !== true);
   const specs = [...new Set(current.flatMap(({ applied }) => applied ?? []))];
   const recorded = new Set(record.nodes.map(({ name }) => name));
   const live = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0];
@@ -121,18 +121,18 @@ export function appliedElsewhere(
  * Whether neither side has version data, as with the first release, which stored nothing on the masters. Then only the node list
  * can reveal a stale record. Otherwise an unrecorded worker has joined with a token, and Barque does not manage it.
  */
-export const isUnvouched = (record: ClusterRecord, replicas: readonly Replica[]): boolean =>
+export const hasNoVersionData = (record: ClusterRecord, replicas: readonly Replica[]): boolean =>
   record.generations === undefined && replicas.every(({ generation, applied }) => !generation && !applied);
 
 /** Why a workspace must be synchronised before it acts on its cluster; empty if its record is current. */
-export function staleness(record: ClusterRecord, replicas: readonly Replica[], observed: Observed): Problem[] {
+export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly Replica[], observed: Observed): Problem[] {
   const unreadable = replicas.filter(({ generation }) => generation === 'unreadable');
   if (unreadable.length > 0 && !replicas.some(({ generation }) => typeof generation === 'object'))
     return unreadable.map(({ host }) => problem('cluster.record-unreadable', {}, { host }));
   const newest = unknownGenerations(record, replicas).at(-1);
-  const applied = newest ? undefined : appliedElsewhere(record, replicas, observed);
+  const applied = newest ? undefined : findSpecAppliedElsewhere(record, replicas, observed);
   const nodes = unrecordedNodes(record, observed);
-  if (!newest && !applied && (nodes.length === 0 || !isUnvouched(record, replicas))) return [];
+  if (!newest && !applied && (nodes.length === 0 || !hasNoVersionData(record, replicas))) return [];
   const params = {
     ...{ own: generationOf(record)?.number ?? 0, generation: newest?.number ?? 0, by: newest?.by ?? '' },
     ...{ nodes, settings: applied ? settingsChanged(record.spec, applied) : [] },
@@ -152,7 +152,7 @@ function unrecordedMembers({ nodes }: ClusterRecord, { hosts }: Observed): Probl
  * Why the record must not change now. While etcd has a quorum, a majority of its voters must be reachable: any two majorities
  * share a master, so a change by another copy cannot be missed.
  */
-export function unsafeToChange(record: ClusterRecord, observed: Observed): Problem[] {
+export function checkSafeToChange(record: ClusterRecord, observed: Observed): Problem[] {
   const { hosts } = observed;
   const voters =
     hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members?.filter(({ learner }) => !learner) ?? [];

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from '../model/limits.ts';
-import { said } from '../model/said.ts';
+import { hostText } from '../model/host-text.ts';
 import { problem } from '../problems/problem-schema.ts';
 
 // The result of the health check (shared/health), as part of a cluster's status.
@@ -27,7 +27,7 @@ export const controlPlaneParts = ['quorum', 'api-server', 'endpoint', 'scheduler
 export type ControlPlanePart = (typeof controlPlaneParts)[number];
 
 export const masterLoss = z.strictObject({
-  host: said(),
+  host: hostText(),
   survives: answer.describe('whether the cluster would work without this master'),
   lacks: z.array(z.enum(controlPlaneParts)).describe('what it would lack, or is not known to keep'),
 });
@@ -40,13 +40,13 @@ export const healthReport = z.strictObject({
   works: answer.describe('API, DNS, pod network, nodes, disks and clocks'),
   masters: z.array(masterLoss).max(limits.nodes),
   tolerates: z.int().min(0).describe('how many masters are known to be dispensable, whichever they are'),
-  reboots: z.array(z.strictObject({ host: said(), comesBack: answer })).max(limits.nodes),
+  reboots: z.array(z.strictObject({ host: hostText(), comesBack: answer })).max(limits.nodes),
   findings: z.array(healthFinding).describe('the most severe first'),
 });
 export type HealthReport = z.infer<typeof healthReport>;
 
 /** The findings that keep a cluster from being healthy. */
-export const faultsIn = ({ findings }: Pick<HealthReport, 'findings'>): HealthFinding[] =>
+export const listFaults = ({ findings }: Pick<HealthReport, 'findings'>): HealthFinding[] =>
   findings.filter(({ severity }) => severity !== 'advice');
 
 /** Three-valued AND: no if any answer is no, and yes only if all are yes. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nodeDetailsOf } from './node-details.ts';
+import { parseNodeDetails } from './node-details.ts';
 
 const nodeInfo = { osImage: 'Debian 12', kernelVersion: '6.1.0', containerRuntimeVersion: 'containerd://2.1.4' };
 const ready = { type: 'Ready', status: 'True', message: 'kubelet is posting ready status' };
@@ -17,7 +17,7 @@ test('shows why a pod restarts, and lists events newest first', () => {
     { type: 'Normal', reason: 'Starting', lastTimestamp: null, eventTime: '2026-01-01T00:00:00.000001Z' },
     { type: 'Warning', reason: 'Rebooted', count: 2, lastTimestamp: '2026-01-02T00:00:00Z' },
   );
-  expect(nodeDetailsOf([node, events, list({ metadata, status: { phase: 'Running', containerStatuses } })])).toMatchObject({
+  expect(parseNodeDetails([node, events, list({ metadata, status: { phase: 'Running', containerStatuses } })])).toMatchObject({
     system: { os: 'Debian 12' },
     conditions: [ready],
     pods: [{ ...metadata, state: 'CrashLoopBackOff', ready: false, restarts: 7 }],
@@ -29,9 +29,9 @@ test('shows why a pod restarts, and lists events newest first', () => {
 });
 
 test('distinguishes a failed query from a node without pods or events', () => {
-  expect(nodeDetailsOf([node, list(), ''])).toBeUndefined();
-  expect(nodeDetailsOf([node, '{"items":[', list()])).toBeUndefined();
-  expect(nodeDetailsOf([node, list(), list()])).toMatchObject({ pods: [], events: [] });
+  expect(parseNodeDetails([node, list(), ''])).toBeUndefined();
+  expect(parseNodeDetails([node, '{"items":[', list()])).toBeUndefined();
+  expect(parseNodeDetails([node, list(), list()])).toMatchObject({ pods: [], events: [] });
 });
 
 test('parses arbitrary values without throwing, and bounds the result', () => {
@@ -40,7 +40,7 @@ test('parses arbitrary values without throwing, and bounds the result', () => {
   fc.assert(
     fc.property(event, any, (one, phase) => {
       const pods = list({ metadata, status: { phase, conditions: phase, containerStatuses: phase } });
-      const details = nodeDetailsOf([node, list(...Array<unknown>(150).fill(one)), pods]);
+      const details = parseNodeDetails([node, list(...Array<unknown>(150).fill(one)), pods]);
       expect(details?.events).toHaveLength(100);
       expect(details?.events[0]?.message.length).toBeLessThanOrEqual(501);
     }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { atMost, said } from '../model/said.ts';
-import { jsonIn } from '../model/text/json.ts';
+import { truncatedArray, hostText } from '../model/host-text.ts';
+import { tryParseJson } from '../model/text/json.ts';
 import type { HostLayout } from '../model/host-layout.ts';
 
 /** The maximum number of pods and events shown for a node. */
@@ -8,22 +8,28 @@ const maxItems = 100;
 
 /** What Kubernetes reports about a node. */
 export const nodeDetails = z.strictObject({
-  system: z.strictObject({ os: said(), kernel: said(), runtime: said() }),
-  conditions: atMost(maxItems, z.strictObject({ type: said(), status: said(), message: said(500) })),
+  system: z.strictObject({ os: hostText(), kernel: hostText(), runtime: hostText() }),
+  conditions: truncatedArray(maxItems, z.strictObject({ type: hostText(), status: hostText(), message: hostText(500) })),
   /** The node's pods in the system namespaces. */
-  pods: atMost(
+  pods: truncatedArray(
     maxItems,
-    z.strictObject({ name: said(), namespace: said(), state: said(), ready: z.boolean(), restarts: z.int() }),
+    z.strictObject({ name: hostText(), namespace: hostText(), state: hostText(), ready: z.boolean(), restarts: z.int() }),
   ),
   /** The events of the Node object, newest first. */
-  events: atMost(
+  events: truncatedArray(
     maxItems,
-    z.strictObject({ at: z.number().optional(), isWarning: z.boolean(), reason: said(), message: said(500), count: z.int() }),
+    z.strictObject({
+      at: z.number().optional(),
+      isWarning: z.boolean(),
+      reason: hostText(),
+      message: hostText(500),
+      count: z.int(),
+    }),
   ),
 });
 export type NodeDetails = z.infer<typeof nodeDetails>;
 
-/** kubectl's arguments for the input of `nodeDetailsOf`. */
+/** kubectl's arguments for the input of `parseNodeDetails`. */
 export const nodeQueries = (hostname: string, namespaces: readonly string[]): string[][] =>
   [
     ['node', hostname],
@@ -48,11 +54,11 @@ const pod = z.object({
 });
 
 const parseItems = <T>(answer: string, item: z.ZodType<T>): T[] | undefined =>
-  z.object({ items: z.array(item) }).safeParse(jsonIn(answer)).data?.items;
+  z.object({ items: z.array(item) }).safeParse(tryParseJson(answer)).data?.items;
 
 /** Parses the outputs of `nodeQueries`; undefined if any is unusable, so that a failed query does not look like an empty list. */
-export function nodeDetailsOf([nodeJson = '', eventsJson = '', ...podListsJson]: readonly string[]): NodeDetails | undefined {
-  const status = node.safeParse(jsonIn(nodeJson)).data?.status;
+export function parseNodeDetails([nodeJson = '', eventsJson = '', ...podListsJson]: readonly string[]): NodeDetails | undefined {
+  const status = node.safeParse(tryParseJson(nodeJson)).data?.status;
   const [events, pods] = [parseItems(eventsJson, event), podListsJson.map((answer) => parseItems(answer, pod))];
   if (status === undefined || events === undefined || !pods.every((found) => found !== undefined)) return undefined;
   const { osImage, kernelVersion, containerRuntimeVersion } = status.nodeInfo;

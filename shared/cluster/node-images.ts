@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { readReference, referenceName } from '../bundle/reference.ts';
-import { jsonIn } from '../model/text/json.ts';
+import { parseImageReference, formatImageReference } from '../bundle/reference.ts';
+import { tryParseJson } from '../model/text/json.ts';
 import { type HostLayout, kubectl } from '../model/host-layout.ts';
 
 // Without a registry, an evicted pod starts only on a node that has its image already.
 
 const fields = ['.metadata.name', '.spec.taints[*].effect', '.status.images[*].sizeBytes', '.status.images[*].names[*]'];
 
-/** The input of `nodeImagesIn`, from a master. */
+/** The input of `parseNodeImages`, from a master. */
 export const nodeImagesQuery = (layout: HostLayout): string[] => [
   ...kubectl(layout, 'get', 'nodes', '-o'),
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`,
@@ -24,7 +24,7 @@ export interface NodeImages {
   readonly images: ReadonlySet<string> | undefined;
 }
 
-export const nodeImagesIn = (output: string): NodeImages[] =>
+export const parseNodeImages = (output: string): NodeImages[] =>
   output.split('\n').flatMap((line) => {
     const [name = '', effects = '', sizes = '', names] = line.split('\t');
     if (names === undefined) return [];
@@ -62,14 +62,14 @@ export function imagesOnlyOn(
 ): string[] {
   const others = nodes.filter(({ name, takesPods }) => takesPods && name !== hostname);
   if (others.length === 0) return [];
-  const needed = (pods.safeParse(jsonIn(podsJson)).data?.items ?? []).flatMap(({ metadata: { namespace, name }, spec }) => {
+  const needed = (pods.safeParse(tryParseJson(podsJson)).data?.items ?? []).flatMap(({ metadata: { namespace, name }, spec }) => {
     const isBound =
       'kubernetes.io/hostname' in spec.nodeSelector ||
       spec.volumes.some(({ persistentVolumeClaim: claim }) => claim && localClaims.includes(`${namespace}/${claim.claimName}`));
     if (isBound || !evicted.includes(`${namespace}/${name}`)) return [];
     // nodes list an image by its tag, and by digest only if it was pulled
     const references = [...spec.initContainers, ...spec.containers].filter(({ image }) => !image.includes('@'));
-    return references.flatMap(({ image }) => readReference(image) ?? []).map(referenceName);
+    return references.flatMap(({ image }) => parseImageReference(image) ?? []).map(formatImageReference);
   });
   return [...new Set(needed)].filter((image) => others.every(({ images }) => images?.has(image) === false));
 }

@@ -39,7 +39,7 @@ export const isDefaultClass = ({ kind, metadata }: KubernetesObject): boolean =>
   defaultClassAnnotations.some((key) => metadata.annotations?.[key] === 'true');
 
 /** The type of an object for kubectl. It has no version: the cluster may serve another. */
-export const typeOf = ({ kind, apiVersion }: KubernetesObject): string =>
+export const kubectlResourceType = ({ kind, apiVersion }: KubernetesObject): string =>
   apiVersion.includes('/') ? `${kind}.${apiVersion.slice(0, apiVersion.indexOf('/'))}` : kind;
 
 const annotation = (key: string): string => `{.metadata.annotations.${key.replaceAll('.', '\\.')}}`;
@@ -54,7 +54,7 @@ const output = ['-o', `jsonpath=${line}{range .items[*]}${line}{end}`];
 /** Prints the given objects if they exist. All must be in one namespace. */
 export function objectsQuery(objects: readonly KubernetesObject[]): string[] {
   const namespace = objects[0]?.metadata.namespace ?? '';
-  const names = objects.map((object) => `${typeOf(object)}/${object.metadata.name}`);
+  const names = objects.map((object) => `${kubectlResourceType(object)}/${object.metadata.name}`);
   return ['get', '--ignore-not-found', ...(namespace === '' ? [] : [`--namespace=${namespace}`]), ...output, '--', ...names];
 }
 
@@ -62,7 +62,7 @@ export function objectsQuery(objects: readonly KubernetesObject[]): string[] {
 export const classesQuery = (type: string): string[] => ['get', ...output, '--', type];
 
 /** Parses the output of `objectsQuery` or `classesQuery`; undefined if a line is unreadable. */
-export function existingIn(answer: string): ExistingObject[] | undefined {
+export function parseExistingObjects(answer: string): ExistingObject[] | undefined {
   const rows = answer.split('\n').flatMap((row) => (row === '' ? [] : [row.split('\t')]));
   if (rows.some(({ length }) => length !== fields.length)) return undefined;
   return rows
@@ -80,7 +80,7 @@ const sanitize = (text: string): string => text.slice(0, 253).replaceAll(/[^\w.:
  * The kind that the cluster does not define, if kubectl failed for that reason; then no such objects exist. kubectl prints the
  * same error when API discovery fails, which does not count.
  */
-export function undefinedKindIn(errors: string, objects: readonly KubernetesObject[]): string | undefined {
+export function findUndefinedKind(errors: string, objects: readonly KubernetesObject[]): string | undefined {
   const [, kind] = /the server doesn't have a resource type "(\w+)"/.exec(errors) ?? [];
   const versions = objects.filter((object) => object.kind === kind).map(({ apiVersion }) => apiVersion.replace(/\/.*/, '/'));
   const hasDiscoveryFailed =
@@ -98,7 +98,7 @@ export interface Existing {
 const MAX_LISTED = 30;
 
 /** Why these objects must not be applied: they would overwrite objects of another owner, or add a second default class. */
-export function conflictsOf(wanted: readonly KubernetesObject[], { objects, classes }: Existing): Problem[] {
+export function findOwnershipConflicts(wanted: readonly KubernetesObject[], { objects, classes }: Existing): Problem[] {
   const foreign = objects
     .filter(({ isOwn }) => !isOwn)
     .map(({ kind, namespace, name }) => `${kind}/${name}${namespace === '' ? '' : ` (${namespace})`}`);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { pendingChanges, permanentSettings } from './pending.ts';
 
-const spec = specOf();
-const record = recordFor(spec);
+const spec = buildTestSpec();
+const record = buildTestRecord(spec);
 
 test('reports no pending change for the applied spec, or for another SSH user', () => {
   expect(pendingChanges(spec, record)).toEqual([]);
@@ -12,10 +12,10 @@ test('reports no pending change for the applied spec, or for another SSH user', 
 });
 
 test('reports nodes that were added to or deleted from the spec', () => {
-  expect(pendingChanges(specOf({ workers: 2 }), record)).toEqual([
+  expect(pendingChanges(buildTestSpec({ workers: 2 }), record)).toEqual([
     { kind: 'add-node', node: 'w2', address: '10.1.0.3', roles: ['worker'] },
   ]);
-  expect(pendingChanges(specOf({ workers: 0 }), record)).toEqual([{ kind: 'missing-row', node: 'w1' }]);
+  expect(pendingChanges(buildTestSpec({ workers: 0 }), record)).toEqual([{ kind: 'missing-row', node: 'w1' }]);
 });
 
 test('reports a setting’s old and new value, and whether an apply can change it', () => {

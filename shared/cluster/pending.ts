@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { resolveStorage } from '../spec/resolve.ts';
-import { changeableOf, followed, isFollowed } from './changeable.ts';
+import { findChangePolicy, mutableSettings, isMutableSetting } from './mutability.ts';
 import { changedSettings, type Scope } from './changes.ts';
 import { withFrozenDefaults } from './frozen-defaults.ts';
-import { type ClusterRecord, joiningIn } from './record.ts';
+import { type ClusterRecord, listJoiningNodes } from './record.ts';
 
 /** One difference between the desired spec and the cluster. */
 export const pendingChange = z.discriminatedUnion('kind', [
@@ -28,7 +28,7 @@ export type PendingChange = z.infer<typeof pendingChange>;
  */
 export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): PendingChange[] {
   const spec = withFrozenDefaults(wanted, record);
-  const joining = new Set(joiningIn(spec, record));
+  const joining = new Set(listJoiningNodes(spec, record));
   const rows = new Set(spec.nodes.map(({ name }) => name));
   return [
     ...spec.nodes
@@ -44,20 +44,27 @@ export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): Pend
       .map(({ name }): PendingChange => ({ kind: 'missing-row', node: name })),
     ...changedSettings(spec, record).flatMap((difference): PendingChange[] => {
       const { path, node, was, wanted: value } = difference;
-      const mutability = changeableOf(difference);
+      const mutability = findChangePolicy(difference);
       if (mutability === 'operators-own') return [];
       const relativePath = node === undefined ? path : path.slice(`nodes.${node}.`.length);
-      return [{ kind: 'setting', path: relativePath, node, was, wanted: value, applicable: isFollowed(mutability) }];
+      return [{ kind: 'setting', path: relativePath, node, was, wanted: value, applicable: isMutableSetting(mutability) }];
     }),
   ];
 }
 
 /** The scope of an apply as derived from the record alone, for preflight checks before the cluster is queried. */
 export function expectedScope(spec: ClusterSpec, record: ClusterRecord): Scope {
-  const changed = new Set(changedSettings(spec, record).map(changeableOf));
+  const changed = new Set(changedSettings(spec, record).map(findChangePolicy));
   const none = new Set<never>();
-  const settings = new Set(followed.filter((setting) => changed.has(setting)));
-  return { kind: 'follow', joining: new Set(joiningIn(spec, record)), settings, started: none, ailing: none, left: none };
+  const settings = new Set(mutableSettings.filter((setting) => changed.has(setting)));
+  return {
+    kind: 'follow',
+    joining: new Set(listJoiningNodes(spec, record)),
+    settings,
+    started: none,
+    brokenMasters: none,
+    left: none,
+  };
 }
 
 export const permanentSetting = z.strictObject({ path: z.string(), value: z.string().describe('JSON') });
@@ -82,6 +89,6 @@ export function permanentSettings(spec: ClusterSpec): PermanentSetting[] {
     'certificates.algorithm': certificates.algorithm,
     'certificates.validity.authorities': certificates.validity.authorities,
   })
-    .filter(([path]) => !isFollowed(changeableOf({ path, node: undefined })))
+    .filter(([path]) => !isMutableSetting(findChangePolicy({ path, node: undefined })))
     .map(([path, value]) => ({ path, value: JSON.stringify(value) }));
 }

@@ -24,7 +24,7 @@ export const generation = z.object({
 export type Generation = z.infer<typeof generation>;
 
 /** How many generations a record stores. */
-export const keptGenerations = 100;
+export const maxGenerations = 100;
 
 export const recordSchema = 'barque-cluster-record/v2';
 
@@ -38,7 +38,7 @@ export const clusterRecord = z.strictObject({
   /** v1 has no `generations`, `restore` and `renewedAt`. It is converted to v2 when it is next saved. */
   schema: z.enum(['barque-cluster-record/v1', recordSchema]),
   /** The record's ancestors, followed by its own generation. */
-  generations: z.array(generation).min(1).max(keptGenerations).optional(),
+  generations: z.array(generation).min(1).max(maxGenerations).optional(),
   stage: z.enum(['preparing', 'founding', 'standing']),
   /** The master that the cluster was bootstrapped on, by its name in the spec. */
   founder: hostname,
@@ -67,11 +67,11 @@ export type ClusterRecord = z.infer<typeof clusterRecord>;
  * Whether data comes from a previous cluster of the same workspace.
  * @param kubeSystem the uid of the kube-system namespace in that data, if known
  */
-export const isOfFormer = (kubeSystem: string | undefined, { seen }: Pick<ClusterRecord, 'seen'>): boolean =>
+export const isFromPreviousCluster = (kubeSystem: string | undefined, { seen }: Pick<ClusterRecord, 'seen'>): boolean =>
   kubeSystem !== undefined && seen !== undefined && kubeSystem !== seen.uid;
 
 /** The specs that were applied or begun: parts of them may be in place. */
-export const specsIn = (record: ClusterRecord | undefined): ClusterSpec[] =>
+export const listRecordedSpecs = (record: ClusterRecord | undefined): ClusterSpec[] =>
   record === undefined ? [] : [record.spec, ...(record.attempted ?? [])];
 
 export const identityOf = (record: Pick<ClusterRecord, 'nodes'> | undefined, name: string): NodeIdentity | undefined =>
@@ -89,5 +89,5 @@ export function inRecordedOrder<T extends { readonly name: string }>(
 }
 
 /** The nodes of a spec that the cluster does not have yet. */
-export const joiningIn = (spec: Pick<ClusterSpec, 'nodes'>, record: Pick<ClusterRecord, 'nodes'>): string[] =>
+export const listJoiningNodes = (spec: Pick<ClusterSpec, 'nodes'>, record: Pick<ClusterRecord, 'nodes'>): string[] =>
   spec.nodes.map(({ name }) => name).filter((name) => identityOf(record, name)?.joined !== true);

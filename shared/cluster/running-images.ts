@@ -1,5 +1,5 @@
 import { withoutDigest } from '../bundle/pods.ts';
-import { readReference, referenceName } from '../bundle/reference.ts';
+import { parseImageReference, formatImageReference } from '../bundle/reference.ts';
 
 const pod = '.spec.template.spec';
 
@@ -10,11 +10,11 @@ export const daemonSetImagesQuery = [
 ] as const;
 
 /** Parses the output of `daemonSetImagesQuery` into distinct, fully qualified image names. */
-export function runningImagesIn(answer: string): string[] {
+export function parseRunningImages(answer: string): string[] {
   const names = new Set(answer.split(/\s+/).filter((name) => name !== '' && name.length <= 300));
   const found = [...names].slice(0, 500).flatMap((name) => {
-    const reference = readReference(withoutDigest(name));
-    return reference ? [referenceName(reference)] : [];
+    const reference = parseImageReference(withoutDigest(name));
+    return reference ? [formatImageReference(reference)] : [];
   });
   return [...new Set(found)];
 }

@@ -1,6 +1,6 @@
 import type { Scope } from './changes.ts';
-import type { BeyondBaseline } from './pod-security.ts';
-import { type ClusterRecord, identityOf, inRecordedOrder, specsIn } from './record.ts';
+import type { BaselineViolations } from './pod-security.ts';
+import { type ClusterRecord, identityOf, inRecordedOrder, listRecordedSpecs } from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Nic, HostFacts } from '../model/facts.ts';
 import type { NodeIdentity } from '../model/identity.ts';
@@ -32,7 +32,7 @@ export interface SurveyedSite {
   /** The nodes of the control plane, in the spec's order. */
   readonly masters: readonly SiteNode[];
   /** Existing nodes whose hosts are unreachable; only their recorded identities are known. */
-  readonly away: readonly NamedNode[];
+  readonly unreachable: readonly NamedNode[];
   /** The endpoint hosts of this spec and of earlier ones that were reached; absent unless the operation connects to them. */
   readonly endpointHosts?: readonly EndpointHost[] | undefined;
   /** Addresses of masters and endpoint hosts that were removed while powered off. */
@@ -63,9 +63,9 @@ export interface Site extends SurveyedSite {
   /**
    * The namespaces with pods that violate the `baseline` Pod Security level, if an existing cluster switches to strict hardening.
    */
-  readonly beyondBaseline?: BeyondBaseline | undefined;
+  readonly beyondBaseline?: BaselineViolations | undefined;
   /** The specs that were applied or begun before: parts of them may be in place. */
-  readonly formerly: readonly ClusterSpec[];
+  readonly previousSpecs: readonly ClusterSpec[];
   /** For a cluster that is being recreated, the specs of the workspace's backups: a restore needs their settings. */
   readonly backedUp?: readonly ClusterSpec[];
 }
@@ -92,7 +92,7 @@ const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdent
   return identity === undefined ? withHostname(resolved, found) : { ...resolved, hostname: identity.hostname };
 };
 
-export function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
+export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
   const identity = recordedIdentity(record, node.name);
   const own = resolveNamedNode(spec, node, identity, facts.hostname);
   const isNodeAddress = ({ address }: { address: string }) => address === own.nodeAddress;
@@ -107,7 +107,7 @@ export function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, re
 }
 
 /** Combines the spec with the facts of its hosts; `facts` must have an entry for every node. */
-export function surveyedSite(
+export function assembleSurveyedSite(
   spec: ClusterSpec,
   cluster: string,
   facts: ReadonlyMap<string, HostFacts>,
@@ -117,20 +117,20 @@ export function surveyedSite(
   const nodes = rows.map((node) => {
     const found = facts.get(node.name);
     if (!found) throw new Error(`no facts of ${node.name}`);
-    return siteNode(spec, node, found, record);
+    return buildSiteNode(spec, node, found, record);
   });
   return {
     spec,
     cluster,
     nodes,
     masters: nodes.filter((n) => n.master),
-    away: [],
+    unreachable: [],
     ...(record?.stage === 'standing' && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
   };
 }
 
 /** The same with the bundle for the cluster. Nodes without facts must be in the record. */
-export function siteOf(
+export function assembleSite(
   spec: ClusterSpec,
   cluster: string,
   facts: ReadonlyMap<string, HostFacts>,
@@ -139,7 +139,7 @@ export function siteOf(
 ): Site {
   const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && recordedIdentity(record, name) !== undefined;
   const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
-  const surveyed = { ...surveyedSite(reached, cluster, facts, record), spec };
+  const surveyed = { ...assembleSurveyedSite(reached, cluster, facts, record), spec };
   const first = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
   if (!first) throw new Error('a spec without a master is refused when it is parsed');
   const unreachable = spec.nodes
@@ -153,9 +153,9 @@ export function siteOf(
     workers: surveyed.nodes.filter((n) => !n.master),
     first,
     scope,
-    formerly: specsIn(record),
+    previousSpecs: listRecordedSpecs(record),
     gone: record?.gone,
-    away: unreachable,
+    unreachable,
   };
 }
 

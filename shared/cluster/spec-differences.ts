@@ -1,4 +1,4 @@
-import { usualRuntime } from '../components/chosen.ts';
+import { defaultRuntime } from '../components/chosen.ts';
 import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
 import { resolveNode } from '../spec/resolve.ts';
 import { endpointHostAddresses, endpointHostsKey } from '../spec/endpoint-hosts.ts';
@@ -19,7 +19,7 @@ export interface Difference {
  * matters, nor where a setting is written.
  * @param nodes the names of the nodes to compare; they are in both specs
  */
-export function differencesOf(was: ClusterSpec, wanted: ClusterSpec, nodes: readonly string[]): Difference[] {
+export function diffSpecs(was: ClusterSpec, wanted: ClusterSpec, nodes: readonly string[]): Difference[] {
   const before = clusterSettings(was);
   const after = clusterSettings(wanted);
   return [
@@ -34,7 +34,7 @@ export function differencesOf(was: ClusterSpec, wanted: ClusterSpec, nodes: read
 
 /** All settings that are not about one node. `access` and `storage` are compared with the nodes, and endpoint hosts by their addresses. */
 const clusterSettings = (spec: ClusterSpec): object => ({
-  ...omit({ runtime: usualRuntime, ...spec }, ['nodes', 'access', 'storage']),
+  ...omit({ runtime: defaultRuntime, ...spec }, ['nodes', 'access', 'storage']),
   [endpointHostsKey]: spec[endpointHostsKey] && endpointHostAddresses(spec).toSorted(),
 });
 

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { clusterUid, specOf } from '../../test/fixtures/site.ts';
+import { emptyHost, buildEtcdMember, buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { clusterUid, buildTestSpec } from '../../test/fixtures/site.ts';
 import type { HostView } from '../model/observed.ts';
 import type { ClusterRecord } from './record.ts';
-import { type ClusterState, seenIn, stateOf } from './state.ts';
+import { type ClusterState, observedUidAndRevision, deriveClusterState } from './state.ts';
 
-const spec = specOf();
-const runningRecord = recordFor(spec);
+const spec = buildTestSpec();
+const runningRecord = buildTestRecord(spec);
 const masters = ['m1', 'm2', 'm3'];
 const everywhere = (view: Partial<HostView>) => Object.fromEntries([...masters, 'w1'].map((host) => [host, view]));
 const onMasters = (view: Partial<HostView>) => Object.fromEntries(masters.map((host) => [host, view]));
 const stateWith = (change: Readonly<Record<string, Partial<HostView>>>, record: ClusterRecord | undefined = runningRecord) =>
-  stateOf(clusterUid, record, observedOf(spec, change));
-const unreachable: Partial<HostView> = { ...bare, reached: false };
+  deriveClusterState(clusterUid, record, buildObservedHosts(spec, change));
+const unreachable: Partial<HostView> = { ...emptyHost, reached: false };
 const apiDown: Partial<HostView> = { api: { kind: 'silent', said: 'connection refused' } };
 const expired: Partial<HostView> = { api: { kind: 'refuses', said: 'x509: certificate has expired' } };
 
@@ -20,13 +20,23 @@ describe('the state of a cluster', () => {
   test.each<[string, ClusterState['kind'], Readonly<Record<string, Partial<HostView>>>, ClusterRecord | undefined]>([
     ['with all nodes healthy', 'standing', {}, runningRecord],
     ['whose record has no last observed state', 'standing', {}, { ...runningRecord, seen: undefined }],
-    ['on empty hosts, before the first apply', 'absent', everywhere(bare), undefined],
-    ['with all hosts wiped', 'absent', everywhere(bare), runningRecord],
-    ['with hosts that were only prepared', 'absent', everywhere({ ...bare, mark: clusterUid }), recordFor(spec, 'preparing')],
+    ['on empty hosts, before the first apply', 'absent', everywhere(emptyHost), undefined],
+    ['with all hosts wiped', 'absent', everywhere(emptyHost), runningRecord],
+    [
+      'with hosts that were only prepared',
+      'absent',
+      everywhere({ ...emptyHost, mark: clusterUid }),
+      buildTestRecord(spec, 'preparing'),
+    ],
     ['whose API servers do not answer', 'silent', onMasters(apiDown), runningRecord],
     ['with all masters unreachable', 'silent', onMasters(unreachable), runningRecord],
-    ['with wiped masters and an unreachable worker', 'silent', { ...everywhere(bare), w1: unreachable }, runningRecord],
-    ['without etcd quorum', 'silent', onMasters({ etcd: { ...memberOf('m1', masters), hasLeader: false } }), runningRecord],
+    ['with wiped masters and an unreachable worker', 'silent', { ...everywhere(emptyHost), w1: unreachable }, runningRecord],
+    [
+      'without etcd quorum',
+      'silent',
+      onMasters({ etcd: { ...buildEtcdMember('m1', masters), hasLeader: false } }),
+      runningRecord,
+    ],
     ['whose credentials have expired', 'locked-out', onMasters(expired), runningRecord],
     [
       'that booted with expired certificates',
@@ -49,43 +59,45 @@ describe('the state of a cluster', () => {
     [
       'whose etcd revision has gone backwards',
       'split',
-      onMasters({ etcd: { ...memberOf('m1', masters), revision: '999' } }),
+      onMasters({ etcd: { ...buildEtcdMember('m1', masters), revision: '999' } }),
       runningRecord,
     ],
-    ['whose etcd members report different member lists', 'split', { m3: { etcd: memberOf('m3', ['m3']) } }, runningRecord],
+    ['whose etcd members report different member lists', 'split', { m3: { etcd: buildEtcdMember('m3', ['m3']) } }, runningRecord],
     ['with a host that has another cluster’s marker', 'foreign', { w1: { mark: 'another' } }, runningRecord],
     ['that Barque did not create', 'foreign', everywhere({ mark: undefined }), undefined],
   ])('%s is "%s"', (_, kind, change, record) => {
-    expect(stateOf(clusterUid, record, observedOf(spec, change)).kind).toBe(kind);
+    expect(deriveClusterState(clusterUid, record, buildObservedHosts(spec, change)).kind).toBe(kind);
   });
 
   test('counts as bootstrapped if the record or any host shows that kubeadm has started', () => {
-    const begun = { ...bare, mark: clusterUid, signs: ['/var/lib/etcd/member'] };
-    expect(stateWith(everywhere(begun), recordFor(spec, 'preparing'))).toEqual({ kind: 'begun', founded: false });
-    expect(stateWith(everywhere(begun), recordFor(spec, 'founding'))).toEqual({ kind: 'begun', founded: true });
-    expect(stateWith({ ...everywhere(begun), m1: { ...begun, kubeadmStarted: true } }, recordFor(spec, 'preparing'))).toEqual({
+    const begun = { ...emptyHost, mark: clusterUid, signs: ['/var/lib/etcd/member'] };
+    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'preparing'))).toEqual({ kind: 'begun', founded: false });
+    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'founding'))).toEqual({ kind: 'begun', founded: true });
+    expect(
+      stateWith({ ...everywhere(begun), m1: { ...begun, kubeadmStarted: true } }, buildTestRecord(spec, 'preparing')),
+    ).toEqual({
       kind: 'begun',
       founded: true,
     });
   });
 
   test('counts as deployed if any host shows that the deployment finished', () => {
-    expect(stateWith(onMasters({ ...apiDown, completed: true }), recordFor(spec, 'founding')).kind).toBe('silent');
+    expect(stateWith(onMasters({ ...apiDown, completed: true }), buildTestRecord(spec, 'founding')).kind).toBe('silent');
   });
 
   test.each<[string, string, Partial<HostView>]>([
     ['m2', 'unreached', unreachable],
-    ['m1', 'emptied', bare],
+    ['m1', 'emptied', emptyHost],
     ['m2', 'api-silent', apiDown],
     ['m2', 'etcd-away', { etcd: undefined }],
-    ['w1', 'emptied', bare],
-    ['m1', 'emptied', { ...bare, kubeadmStarted: true }],
+    ['w1', 'emptied', emptyHost],
+    ['m1', 'emptied', { ...emptyHost, kubeadmStarted: true }],
   ])('is degraded if %s is unavailable, with the reason "%s"', (host, reason, view) => {
     expect(stateWith({ [host]: view })).toEqual({ kind: 'degraded', away: [{ host, how: reason }] });
   });
 
   test('is degraded if a Node object is missing or not Ready', () => {
-    const { hosts } = observedOf(spec);
+    const { hosts } = buildObservedHosts(spec);
     const nodes = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
     const withNodes = (shown: typeof nodes) => stateWith(onMasters({ api: { kind: 'answers', uid: 'uid-1', nodes: shown } }));
     expect(withNodes(nodes.filter(({ name }) => name !== 'w1'))).toEqual({
@@ -103,21 +115,25 @@ describe('the state of a cluster', () => {
       ...spec,
       nodes: [...spec.nodes, { ...spec.nodes[3], name: 'w2', address: '10.1.0.9', roles: ['worker' as const] }],
     };
-    const observed = observedOf(specOf({ workers: 1 }));
+    const observed = buildObservedHosts(buildTestSpec({ workers: 1 }));
     const all = {
       ...observed,
       hosts: [...observed.hosts, { host: 'w2', reached: true, signs: ['/etc/k0s'], completed: false, kubeadmStarted: false }],
     };
     expect(wider.nodes).toHaveLength(5);
-    expect(stateOf(clusterUid, runningRecord, all).kind).toBe('standing');
+    expect(deriveClusterState(clusterUid, runningRecord, all).kind).toBe('standing');
   });
 });
 
 test('records the highest etcd revision among members with quorum, without rounding it', () => {
   const largeRevision = '9007199254740993';
-  expect(seenIn(observedOf(spec, { m2: { etcd: { ...memberOf('m2', masters), revision: largeRevision } } }))).toEqual({
+  expect(
+    observedUidAndRevision(
+      buildObservedHosts(spec, { m2: { etcd: { ...buildEtcdMember('m2', masters), revision: largeRevision } } }),
+    ),
+  ).toEqual({
     uid: 'uid-1',
     revision: largeRevision,
   });
-  expect(seenIn(observedOf(spec, onMasters(apiDown)))).toBeUndefined();
+  expect(observedUidAndRevision(buildObservedHosts(spec, onMasters(apiDown)))).toBeUndefined();
 });

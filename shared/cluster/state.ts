@@ -1,22 +1,22 @@
 import { z } from 'zod';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { EtcdView, HostView, KubeNode, Observed } from '../model/observed.ts';
-import { atMost, said } from '../model/said.ts';
+import { truncatedArray, hostText } from '../model/host-text.ts';
 import type { ClusterRecord } from './record.ts';
 import { limits } from '../model/limits.ts';
 
 /** Why a node of an existing cluster is unavailable. */
-export const absences = ['unreached', 'emptied', 'no-node', 'not-ready', 'api-silent', 'etcd-away'] as const;
+export const unavailabilityReasons = ['unreached', 'emptied', 'no-node', 'not-ready', 'api-silent', 'etcd-away'] as const;
 /**
  * An unavailable node. `emptied`: the host answered but has no trace of the cluster, so its disk was replaced or its system
  * reinstalled. `no-node`: it has no Node object. `api-silent`: its API server does not answer. `etcd-away`: its etcd member does
  * not serve.
  */
-const unreachable = z.strictObject({ host: said(), how: z.enum(absences) });
+const unreachable = z.strictObject({ host: hostText(), how: z.enum(unavailabilityReasons) });
 export type UnreachableNode = z.infer<typeof unreachable>;
 
 /** The evidence from the hosts, one line each. */
-const evidence = atMost(1000, said(500));
+const evidence = truncatedArray(1000, hostText(500));
 
 /**
  * The state of a cluster. Exactly one of these applies; `said` holds the evidence.
@@ -64,7 +64,7 @@ const isMember = (host: HostView): boolean =>
  * @param uid the workspace's uid, which is in the marker file on its hosts
  * @param record what the workspace knows of the cluster; undefined before the first apply
  */
-export function stateOf(uid: string, record: ClusterRecord | undefined, { hosts }: Observed): ClusterState {
+export function deriveClusterState(uid: string, record: ClusterRecord | undefined, { hosts }: Observed): ClusterState {
   const known = record === undefined ? hosts : hosts.filter(({ host }) => record.nodes.some(({ name }) => name === host));
   const foreignHosts = known.filter((host) => isForeignHost(uid, host));
   if (foreignHosts.length > 0)
@@ -153,7 +153,7 @@ export const isServing = (member: EtcdView | undefined): boolean => member !== u
 export const answeringMasters = ({ hosts }: Observed): string[] => hosts.filter(hasAnsweringApi).map(({ host }) => host);
 
 /** The uid of kube-system and etcd's highest revision; undefined if no API server, or no etcd member with a quorum, answered. */
-export function seenIn({ hosts }: Observed): ClusterRecord['seen'] {
+export function observedUidAndRevision({ hosts }: Observed): ClusterRecord['seen'] {
   const uid = hosts.find(hasAnsweringApi)?.api.uid;
   const revisions = hosts.flatMap(({ etcd }) => (etcd?.hasLeader ? [BigInt(etcd.revision)] : []));
   if (uid === undefined || revisions.length === 0) return undefined;

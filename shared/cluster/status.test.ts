@@ -1,18 +1,26 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
-import { checkedStatus } from '../../test/fixtures/health.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { emptyHost, buildEtcdMember, buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildStatusWithHealth } from '../../test/fixtures/health.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import type { EtcdView, HostView } from '../model/observed.ts';
 import { problem } from '../problems/problem.ts';
-import { backedUpIn, type ClusterStatus, clusterStatus, etcdWarnings, isHealthy, meaningOf, type Seen } from './status.ts';
+import {
+  latestBackupTime,
+  type ClusterStatus,
+  clusterStatus,
+  etcdWarnings,
+  isHealthy,
+  deriveDisplayState,
+  type StatusInput,
+} from './status.ts';
 
-const spec = specOf();
+const spec = buildTestSpec();
 const masters = ['m1', 'm2', 'm3'];
-const statusWith = (change: Readonly<Record<string, Partial<HostView>>> = {}, more: Partial<Seen> = {}): ClusterStatus =>
-  checkedStatus(spec, {
-    record: recordFor(spec),
-    observed: observedOf(spec, change),
+const statusWith = (change: Readonly<Record<string, Partial<HostView>>> = {}, more: Partial<StatusInput> = {}): ClusterStatus =>
+  buildStatusWithHealth(spec, {
+    record: buildTestRecord(spec),
+    observed: buildObservedHosts(spec, change),
     vipHolders: ['m1'],
     problems: [],
     skipped: [],
@@ -20,7 +28,7 @@ const statusWith = (change: Readonly<Record<string, Partial<HostView>>> = {}, mo
     mounts: new Map([['m1', [{ path: '/', type: 'xfs', sizeBytes: 80e9, freeBytes: 50e9 }]]]),
     ...more,
   });
-const unreachable: Partial<HostView> = { ...bare, reached: false };
+const unreachable: Partial<HostView> = { ...emptyHost, reached: false };
 const unfinished = Object.fromEntries(masters.map((host) => [host, { completed: false }]));
 const connectionLost = { problems: [problem('ssh.connection-lost', { address: '10.0.0.12', reason: 'closed' }, { host: 'm2' })] };
 
@@ -37,7 +45,7 @@ describe('the cluster status', () => {
       [2, false],
       [1, true],
     ]);
-    expect(backedUpIn(status)).toBe(2);
+    expect(latestBackupTime(status)).toBe(2);
   });
 
   test('is healthy if every component works', () => {
@@ -57,13 +65,13 @@ describe('the cluster status', () => {
   });
 
   test('distinguishes a host in another cluster from a host in none', () => {
-    const { hosts } = statusWith({ m2: { mark: 'another' }, m3: { mark: undefined }, w1: bare });
+    const { hosts } = statusWith({ m2: { mark: 'another' }, m3: { mark: undefined }, w1: emptyHost });
     expect(hosts.map(({ belongs }) => belongs)).toEqual(['here', 'elsewhere', 'elsewhere', 'nowhere']);
   });
 
   test('distinguishes rejected credentials and lost quorum from components that do not answer', () => {
     const status = statusWith({
-      m1: { api: { kind: 'refuses', said: 'x509' }, etcd: { ...memberOf('m1', masters), hasLeader: false } },
+      m1: { api: { kind: 'refuses', said: 'x509' }, etcd: { ...buildEtcdMember('m1', masters), hasLeader: false } },
       m2: { api: { kind: 'silent', said: '' }, etcd: undefined },
     });
     expect(status.apiServers.map(({ state }) => state)).toEqual(['refuses', 'silent', 'answers']);
@@ -71,26 +79,26 @@ describe('the cluster status', () => {
   });
 
   test('shows a joining etcd member, whether it has started or not', () => {
-    const listed = memberOf('m1', masters);
+    const listed = buildEtcdMember('m1', masters);
     const members = listed.members?.map((member) =>
       member.name === 'm3' ? { ...member, name: '', peerAddresses: ['10.0.0.13'], learner: true } : member,
     );
     const { etcd } = statusWith({ m1: { etcd: { ...listed, members } }, m3: { etcd: undefined } });
     expect(etcd[2]).toEqual({ host: 'm3', state: 'unstarted' });
-    const withLearner = statusWith({ m3: { etcd: { ...memberOf('m3', masters), learner: true, members: undefined } } });
+    const withLearner = statusWith({ m3: { etcd: { ...buildEtcdMember('m3', masters), learner: true, members: undefined } } });
     expect(withLearner.etcd[2]).toMatchObject({ host: 'm3', state: 'joining' });
     expect(isHealthy(withLearner)).toBe(false);
   });
 
-  test.each<[string, Readonly<Record<string, Partial<HostView>>>, Partial<Seen>]>([
+  test.each<[string, Readonly<Record<string, Partial<HostView>>>, Partial<StatusInput>]>([
     ['a host is unreachable', { m2: unreachable }, connectionLost],
     ['no master holds the VIP', {}, { vipHolders: [] }],
     ['two masters hold the VIP', {}, { vipHolders: ['m1', 'm2'] }],
     ['an API server does not answer', { m2: { api: { kind: 'silent', said: '' } } }, {}],
     ['an etcd member is down', { m2: { etcd: undefined } }, {}],
     ['a host has lost its cluster marker', { w1: { mark: undefined, signs: [] } }, {}],
-    ['a worker of the spec has not joined', { w1: bare }, { record: withoutWorker() }],
-    ['the deployment is not finished', unfinished, { record: recordFor(spec, 'founding') }],
+    ['a worker of the spec has not joined', { w1: emptyHost }, { record: withoutWorker() }],
+    ['the deployment is not finished', unfinished, { record: buildTestRecord(spec, 'founding') }],
   ])('is unhealthy if %s', (_, change, more) => {
     expect(isHealthy(statusWith(change, more))).toBe(false);
   });
@@ -98,13 +106,13 @@ describe('the cluster status', () => {
 
 describe('the status of etcd’s database', () => {
   const onMembers = (change: Partial<EtcdView>, more: Partial<HostView> = {}) =>
-    Object.fromEntries(masters.map((host) => [host, { etcd: { ...memberOf(host, masters), ...change }, ...more }]));
+    Object.fromEntries(masters.map((host) => [host, { etcd: { ...buildEtcdMember(host, masters), ...change }, ...more }]));
 
   test.each<Partial<HostView>>([{}, { api: { kind: 'silent', said: '' } }])(
     'reports a full etcd under the NOSPACE alarm: %j',
     (api) => {
       const status = statusWith(onMembers({ alarms: ['NOSPACE'] }, api));
-      expect([isHealthy(status), meaningOf(status)]).toEqual([false, 'etcd-full']);
+      expect([isHealthy(status), deriveDisplayState(status)]).toEqual([false, 'etcd-full']);
       expect(etcdWarnings(status).map(({ code }) => code)).toEqual(['etcd.nospace']);
       // the states that allow a backup and a defragmentation
       expect(['standing', 'degraded', 'silent']).toContain(status.state.kind);
@@ -113,7 +121,7 @@ describe('the status of etcd’s database', () => {
 
   test('does not report a full etcd under the CORRUPT alarm', () => {
     const status = statusWith(onMembers({ alarms: ['CORRUPT'] }));
-    expect([meaningOf(status), etcdWarnings(status).map(({ code }) => code)]).toEqual(['unhealthy', ['etcd.corrupt']]);
+    expect([deriveDisplayState(status), etcdWarnings(status).map(({ code }) => code)]).toEqual(['unhealthy', ['etcd.corrupt']]);
   });
 
   test('warns when a member reaches 80 % of its own quota', () => {
@@ -130,7 +138,7 @@ describe('the status of etcd’s database', () => {
 
 describe('scheduled backups', () => {
   const hour = 3_600_000;
-  const record = recordFor({ ...spec, backup: { interval: '6h', retention: 14 } });
+  const record = buildTestRecord({ ...spec, backup: { interval: '6h', retention: 14 } });
 
   test.each([
     [11 * hour, false],
@@ -148,7 +156,7 @@ describe('scheduled backups', () => {
 });
 
 function withoutWorker() {
-  const record = recordFor(spec);
+  const record = buildTestRecord(spec);
   return { ...record, nodes: record.nodes.filter(({ name }) => name !== 'w1') };
 }
 
@@ -167,7 +175,7 @@ test('bounds text from hosts in the status, and strips control characters', () =
   fc.assert(
     fc.property(hostile, hostile, fc.constantFrom(0, 3, 5001), (one, two, count) => {
       const node = { name: one, uid: two, ready: true, address: one, version: two };
-      const etcd = { ...memberOf('m1', masters), version: one, revision: '1' };
+      const etcd = { ...buildEtcdMember('m1', masters), version: one, revision: '1' };
       const status = statusWith({
         m1: { etcd, api: { kind: 'answers', uid: 'uid-1', nodes: Array.from({ length: count }, () => node) } },
         m2: { mark: one, signs: [two] },

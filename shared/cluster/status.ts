@@ -1,19 +1,19 @@
-import { endpointOf } from '../components/chosen.ts';
+import { resolveEndpoint } from '../components/chosen.ts';
 import { z } from 'zod';
-import { mountOf } from './facts/mount-of.ts';
+import { findMount } from './facts/find-mount.ts';
 import type { HostFacts } from '../model/facts.ts';
-import { atMost, said } from '../model/said.ts';
+import { truncatedArray, hostText } from '../model/host-text.ts';
 import { type EtcdAlarm, etcdAlarm, type HostView, type Observed } from '../model/observed.ts';
 import { type BackupSpec, type ClusterSpec, role } from '../spec/cluster-spec.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { type Problem, problem as problemOf } from '../problems/problem.ts';
-import { isOverdue } from '../spec/backup-interval.ts';
+import { isBackupOverdue } from '../spec/backup-interval.ts';
 import { resolveNode } from '../spec/resolve.ts';
-import { type ClusterRecord, identityOf, isOfFormer } from './record.ts';
-import { clusterState, isServing, isForeignHost, seenIn, type StateKind, stateOf } from './state.ts';
+import { type ClusterRecord, identityOf, isFromPreviousCluster } from './record.ts';
+import { clusterState, isServing, isForeignHost, observedUidAndRevision, type StateKind, deriveClusterState } from './state.ts';
 import { limits } from '../model/limits.ts';
 import { releases } from '../catalog/releases.ts';
-import { compareVersions, minorOf, versionIn } from '../catalog/upgrade-path.ts';
+import { compareVersions, minorOf, extractVersion } from '../catalog/upgrade-path.ts';
 import { clusterCondition } from './condition.ts';
 import { healthReport } from './health-report.ts';
 import { declarationOfHost, endpointHostRows } from '../spec/endpoint-hosts.ts';
@@ -21,20 +21,20 @@ import type { EndpointHost } from './site.ts';
 
 // The state of a cluster as `barque status` prints it and the UI shows it. The schema limits text that came from hosts.
 
-const isoTime = said().describe('ISO 8601');
+const isoTime = hostText().describe('ISO 8601');
 
 const space = z.strictObject({ free: z.number().min(0), size: z.number().min(0) });
 
 /** A host: whether it was reached, and which cluster it belongs to, by its marker and files. */
 export const hostStatus = z.strictObject({
-  name: said(),
-  address: said(),
-  nodeAddress: said().optional().describe('where it is not the address for SSH'),
+  name: hostText(),
+  address: hostText(),
+  nodeAddress: hostText().optional().describe('where it is not the address for SSH'),
   reached: z.boolean(),
   belongs: z
     .enum(['here', 'elsewhere', 'nowhere', 'unknown'])
     .describe('to this cluster, another one, or none; unknown if the host was not reached'),
-  hostname: said().optional().describe('its name in Kubernetes; absent before it joins'),
+  hostname: hostText().optional().describe('its name in Kubernetes; absent before it joins'),
   roles: z.array(role).max(2).optional(),
   usage: z
     .strictObject({
@@ -51,19 +51,19 @@ export type HostStatus = z.infer<typeof hostStatus>;
 /** The status of a master's etcd member, as the member reports it. */
 export const memberStatus = z.discriminatedUnion('state', [
   z.strictObject({
-    host: said(),
+    host: hostText(),
     /** `healthy`: a voter with a quorum and no alarm. `joining`: a learner that is still catching up. */
     state: z.enum(['healthy', 'unhealthy', 'joining']),
     leads: z.boolean(),
-    version: said(),
-    revision: said(),
+    version: hostText(),
+    revision: hostText(),
     dbSize: z.number().int().min(0).describe('in bytes'),
     dbSizeInUse: z.number().int().min(0).optional().describe('in bytes: what a defragmentation would leave'),
     quota: z.number().int().min(1).optional().describe('in bytes; absent if the member does not report it'),
     alarms: z.array(etcdAlarm).max(2).optional().describe('absent if there are none'),
   }),
   /** `silent`: it did not answer. `unknown`: its host is unreachable. `unstarted`: it is in the member list but has never run. */
-  z.strictObject({ host: said(), state: z.enum(['silent', 'unknown', 'unstarted']) }),
+  z.strictObject({ host: hostText(), state: z.enum(['silent', 'unknown', 'unstarted']) }),
 ]);
 export type MemberStatus = z.infer<typeof memberStatus>;
 
@@ -71,23 +71,23 @@ export type MemberStatus = z.infer<typeof memberStatus>;
  * The status of a master's API server. `refuses`: it rejects the credentials. `silent`: it did not answer. `unknown`: its host is
  * unreachable.
  */
-export const apiStatus = z.strictObject({ host: said(), state: z.enum(['answers', 'refuses', 'silent', 'unknown']) });
+export const apiStatus = z.strictObject({ host: hostText(), state: z.enum(['answers', 'refuses', 'silent', 'unknown']) });
 export type ApiStatus = z.infer<typeof apiStatus>;
 
 export const endpointHostStatus = z.strictObject({
-  host: said(),
-  address: said(),
+  host: hostText(),
+  address: hostText(),
   state: z.enum(['running', 'stopped', 'unknown']).describe('unknown if the host was not reached'),
-  pool: z.array(said()).max(limits.nodes).describe('the masters that it forwards to'),
+  pool: z.array(hostText()).max(limits.nodes).describe('the masters that it forwards to'),
 });
 export type EndpointHostStatus = z.infer<typeof endpointHostStatus>;
 
 export const nodeStatus = z.strictObject({
-  name: said(),
-  uid: said(),
+  name: hostText(),
+  uid: hostText(),
   ready: z.boolean(),
-  address: said(),
-  version: said(),
+  address: hostText(),
+  version: hostText(),
   cordoned: z.literal(true).optional(),
 });
 
@@ -99,23 +99,23 @@ export const clusterStatus = z.strictObject({
   health: healthReport.optional().describe('absent until a deployment has finished'),
   hosts: z.array(hostStatus).max(limits.nodes),
   /** The Kubernetes nodes, from the first API server that answers; undefined if none does. */
-  nodes: atMost(5000, nodeStatus).optional(),
+  nodes: truncatedArray(5000, nodeStatus).optional(),
   /** One entry for each master. */
   etcd: z.array(memberStatus).max(limits.nodes),
   apiServers: z.array(apiStatus).max(limits.nodes),
   /** The VIP and the masters or endpoint hosts that hold it (exactly one if all is well); absent without a VIP. */
-  vip: z.strictObject({ address: said(), holders: z.array(said()).max(limits.nodes) }).optional(),
-  /** The endpoint hosts; the key is part of the released format. Read them with `endpointHostsIn`. */
+  vip: z.strictObject({ address: hostText(), holders: z.array(hostText()).max(limits.nodes) }).optional(),
+  /** The endpoint hosts; the key is part of the released format. Read them with `endpointHostStatuses`. */
   directors: z.array(endpointHostStatus).max(limits.nodes).optional().describe('with LVS'),
   /** Why hosts are unreachable. */
   problems: z.array(problem),
   /** The ids of the steps that were skipped in the latest deployment. */
-  skipped: z.array(said(600)),
+  skipped: z.array(hostText(600)),
   /** The newest backups in the workspace, newest first. */
   backups: z
     .array(
       z.strictObject({
-        name: said(),
+        name: hostText(),
         at: z.number().int().describe('milliseconds since the epoch'),
         /** Whether it predates the recreation of the cluster. */
         former: z.boolean(),
@@ -125,36 +125,40 @@ export const clusterStatus = z.strictObject({
   /** With scheduled backups: the newest one, and whether the next is overdue. */
   scheduled: z
     .strictObject({
-      latest: z.strictObject({ host: said(), at: z.number().int().describe('milliseconds since the epoch') }).optional(),
+      latest: z.strictObject({ host: hostText(), at: z.number().int().describe('milliseconds since the epoch') }).optional(),
       overdue: z.boolean(),
-      unknown: z.array(said()).max(limits.nodes).optional().describe('masters that could not be asked; absent if all answered'),
+      unknown: z
+        .array(hostText())
+        .max(limits.nodes)
+        .optional()
+        .describe('masters that could not be asked; absent if all answered'),
     })
     .optional(),
   /** The file system with etcd's data on each master that was reached, in bytes. */
-  etcdDisks: z.array(z.strictObject({ host: said(), free: z.number().min(0), size: z.number().min(0) })).max(limits.nodes),
+  etcdDisks: z.array(z.strictObject({ host: hostText(), free: z.number().min(0), size: z.number().min(0) })).max(limits.nodes),
   /** The certificate of a component that expires first, among those in the workspace. */
-  expires: z.strictObject({ certificate: said(), host: said().optional(), from: isoTime, until: isoTime }).optional(),
+  expires: z.strictObject({ certificate: hostText(), host: hostText().optional(), from: isoTime, until: isoTime }).optional(),
 });
 export type ClusterStatus = z.infer<typeof clusterStatus>;
 
 type Schedule = NonNullable<ClusterStatus['scheduled']>;
 
 /** The scheduled backups observed on the masters. */
-export interface SeenSchedule extends Pick<Schedule, 'latest'> {
+export interface ObservedSchedule extends Pick<Schedule, 'latest'> {
   readonly unknown: readonly string[];
   /** How long ago the first timer was installed, in ms; undefined if none was found on any master. */
   readonly timerAge: number | undefined;
 }
 
 /** What was observed of a cluster. */
-export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expires'> {
+export interface StatusInput extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expires'> {
   readonly record: ClusterRecord | undefined;
   readonly observed: Observed;
   readonly vipHolders: readonly string[];
   readonly endpointHosts?: readonly EndpointHost[];
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly { readonly name: string; readonly at: number; readonly kubeSystem?: string | undefined }[];
-  readonly scheduled?: SeenSchedule;
+  readonly scheduled?: ObservedSchedule;
   /** The quotas of etcd members that have them only in their metrics, in bytes. */
   readonly quotas?: ReadonlyMap<string, number | undefined>;
   /** The file systems of the hosts that were reached. */
@@ -166,14 +170,14 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
  * Computes the status from what was observed. Pure.
  * @param uid the workspace's uid, which is in the marker file on its hosts
  */
-export function statusIn(spec: ClusterSpec, uid: string, input: Seen): ClusterStatus {
+export function buildClusterStatus(spec: ClusterSpec, uid: string, input: StatusInput): ClusterStatus {
   const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = input;
   const viewOf = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
   const resolved = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
   const masters = resolved.map(({ name }) => name);
   const unstartedMembers = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
   const isUnstartedMember = (address: string) => unstartedMembers.some(({ peerAddresses }) => peerAddresses.includes(address));
-  const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
+  const { virtualService, vip = virtualService?.address } = resolveEndpoint(spec.endpoint);
   const endpointHosts = endpointHostRows(spec).map(({ name: host, address }): EndpointHostStatus => {
     const found = input.endpointHosts?.find(({ name }) => name === host);
     const output = found?.probeOutput;
@@ -183,7 +187,7 @@ export function statusIn(spec: ClusterSpec, uid: string, input: Seen): ClusterSt
   });
   return clusterStatus.parse({
     at: observed.at,
-    state: stateOf(uid, record, observed),
+    state: deriveClusterState(uid, record, observed),
     hosts: spec.nodes.map(({ name, address, nodeAddress = address, roles }): HostStatus => {
       const view = viewOf(name);
       const [hostname, usage] = [identityOf(record, name)?.hostname, usages?.get(name)];
@@ -207,7 +211,7 @@ export function statusIn(spec: ClusterSpec, uid: string, input: Seen): ClusterSt
       const view = viewOf(host);
       return { host, state: view === undefined ? 'unknown' : (view.api?.kind ?? 'silent') };
     }),
-    ...(virtualAddress !== undefined && { vip: { address: virtualAddress, holders: vipHolders } }),
+    ...(vip !== undefined && { vip: { address: vip, holders: vipHolders } }),
     ...(endpointHosts.length > 0 && { directors: endpointHosts }),
     problems,
     skipped,
@@ -217,22 +221,23 @@ export function statusIn(spec: ClusterSpec, uid: string, input: Seen): ClusterSt
       .map(({ name, at, kubeSystem }) => ({
         name,
         at,
-        former: isOfFormer(kubeSystem, { seen: seenIn(observed) ?? record?.seen }),
+        former: isFromPreviousCluster(kubeSystem, { seen: observedUidAndRevision(observed) ?? record?.seen }),
       })),
     ...(record?.spec.backup &&
       scheduled && { scheduled: buildScheduleStatus(record.spec.backup, scheduled, record.stage === 'standing', observed.at) }),
     etcdDisks: resolved.flatMap(({ name, storage }) => {
-      const disk = mountOf(storage.etcd, mounts.get(name) ?? []);
+      const disk = findMount(storage.etcd, mounts.get(name) ?? []);
       return disk === undefined ? [] : [{ host: name, free: disk.freeBytes, size: disk.sizeBytes }];
     }),
     ...(expires && { expires }),
   });
 }
 
-export const endpointHostsIn = ({ directors = [] }: Pick<ClusterStatus, 'directors'>): readonly EndpointHostStatus[] => directors;
+export const endpointHostStatuses = ({ directors = [] }: Pick<ClusterStatus, 'directors'>): readonly EndpointHostStatus[] =>
+  directors;
 
 /** The time of the latest backup of the present cluster, in milliseconds since the epoch. */
-export const backedUpIn = ({ backups }: Pick<ClusterStatus, 'backups'>): number | undefined =>
+export const latestBackupTime = ({ backups }: Pick<ClusterStatus, 'backups'>): number | undefined =>
   backups.find(({ former }) => !former)?.at;
 
 /**
@@ -240,13 +245,13 @@ export const backedUpIn = ({ backups }: Pick<ClusterStatus, 'backups'>): number 
  */
 function buildScheduleStatus(
   backup: BackupSpec,
-  { latest, unknown, timerAge }: SeenSchedule,
+  { latest, unknown, timerAge }: ObservedSchedule,
   isFinished: boolean,
   now: number,
 ): Schedule {
   const overdue = latest
-    ? isOverdue(backup, now - latest.at)
-    : isFinished && unknown.length === 0 && isOverdue(backup, timerAge ?? Infinity);
+    ? isBackupOverdue(backup, now - latest.at)
+    : isFinished && unknown.length === 0 && isBackupOverdue(backup, timerAge ?? Infinity);
   return { ...(latest && { latest }), overdue, ...(unknown.length > 0 && { unknown: [...unknown] }) };
 }
 
@@ -299,14 +304,14 @@ export const isHealthy = ({ health }: Pick<ClusterStatus, 'health'>): boolean =>
 export const isWorking = ({ kind }: ClusterStatus['state']): boolean => kind === 'standing' || kind === 'degraded';
 
 /** The state shown to the operator. It refines `StateKind` where different actions are needed. */
-export type Meaning =
+export type DisplayState =
   StateKind | 'founded' | 'unhealthy' | 'etcd-full' | 'shut-down' | 'upgrade-paused' | 'replacement-unfinished';
 
 /**
  * `founded` is `begun` after `kubeadm init`, so there may be data. `unhealthy` is `standing` (running) with faults. `etcd-full`
  * is NOSPACE while all members answer; it also explains unresponsive API servers and NotReady nodes.
  */
-export function meaningOf(status: ClusterStatus): Meaning {
+export function deriveDisplayState(status: ClusterStatus): DisplayState {
   const { state, condition } = status;
   if (state.kind === 'begun' && state.founded) return 'founded';
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
@@ -318,11 +323,11 @@ export function meaningOf(status: ClusterStatus): Meaning {
 }
 
 /** The oldest version among the nodes, and the last day of its upstream support; undefined if either is unknown. */
-export function supportOf({
+export function findUpstreamSupport({
   at,
   nodes = [],
 }: Pick<ClusterStatus, 'at' | 'nodes'>): { version: string; until: string; hasEnded: boolean } | undefined {
-  const [version] = nodes.flatMap((node) => versionIn(node.version) ?? []).sort(compareVersions);
+  const [version] = nodes.flatMap((node) => extractVersion(node.version) ?? []).sort(compareVersions);
   const until = releases.find(({ minor }) => minor === minorOf(version ?? ''))?.endOfLife;
   if (version === undefined || until === undefined) return undefined;
   return { version, until, hasEnded: until < new Date(at).toISOString().slice(0, 10) };

@@ -1,14 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hostStatus } from './status.ts';
-import { usageOf } from './usage.ts';
+import { parseHostUsage } from './usage.ts';
 
 const mounts = [
   { path: '/', type: 'xfs', sizeBytes: 100, freeBytes: 50 },
   { path: '/data', type: 'xfs', sizeBytes: 1000, freeBytes: 90 },
   { path: '/mnt', type: 'xfs', sizeBytes: 100, freeBytes: 0 },
 ];
-const usage = (answer: string) => usageOf(answer, { cpus: 4, memoryBytes: 8e9, mounts }, ['/var/lib/kubelet', '/data/etcd']);
+const usage = (answer: string) =>
+  parseHostUsage(answer, { cpus: 4, memoryBytes: 8e9, mounts }, ['/var/lib/kubelet', '/data/etcd']);
 const answer = '1.25 0.80 0.50 2/345 6789\nMemTotal:  7812500 kB\nMemFree:  100 kB\nMemAvailable:    2000000 kB\n';
 
 test('reports the load, the available memory, and the fullest data disk', () => {

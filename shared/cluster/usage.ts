@@ -1,5 +1,5 @@
 import type { HostFacts } from '../model/facts.ts';
-import { mountOf } from './facts/mount-of.ts';
+import { findMount } from './facts/find-mount.ts';
 import type { HostStatus } from './status.ts';
 
 export const usageQuery = ['cat', '/proc/loadavg', '/proc/meminfo'] as const;
@@ -8,7 +8,7 @@ export const usageQuery = ['cat', '/proc/loadavg', '/proc/meminfo'] as const;
  * Parses a host's load, memory and disk usage from the output of `usageQuery`.
  * @param directories the cluster's data directories
  */
-export function usageOf(
+export function parseHostUsage(
   output: string,
   { cpus, memoryBytes, mounts }: Pick<HostFacts, 'cpus' | 'memoryBytes' | 'mounts'>,
   directories: readonly string[],
@@ -16,7 +16,7 @@ export function usageOf(
   const [load, available] = [/^(\d{1,6}\.\d\d) /.exec(output)?.[1], /^MemAvailable: +(\d{1,13}) kB$/m.exec(output)?.[1]];
   if (load === undefined || available === undefined) return undefined;
   const [disk] = directories
-    .flatMap((path) => mountOf(path, mounts) ?? [])
+    .flatMap((path) => findMount(path, mounts) ?? [])
     .map(({ freeBytes, sizeBytes }) => ({ free: freeBytes, size: sizeBytes }))
     .filter(({ size }) => size > 0)
     .sort((a, b) => a.free / a.size - b.free / b.size);

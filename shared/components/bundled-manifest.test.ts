@@ -1,28 +1,29 @@
 import { describe, expect, test } from 'vitest';
 import type { BundleManifest } from '../model/bundle.ts';
-import { practiceManifests } from '../bundle/practice/network-manifests.ts';
+import { practiceManifests } from '../bundle/practice/manifests.ts';
 import { ProblemError } from '../problems/problem.ts';
-import { sample } from '../templates/sample.fixture.ts';
-import { objectsIn } from '../model/text/kubernetes-yaml.ts';
+import { sampleCluster } from '../templates/sample.fixture.ts';
+import { parseKubernetesObjects } from '../model/text/kubernetes-yaml.ts';
 import { yaml } from '../model/text/yaml.ts';
-import { networkOf, networkSchema } from './chosen.ts';
-import { manifestFaults, manifestFor } from './bundled-manifest.ts';
+import { resolveNetwork, networkSchema } from './chosen.ts';
+import { manifestFaults, renderManifest } from './bundled-manifest.ts';
 
 const bundleWith = (files: Readonly<Record<string, string>>): BundleManifest => ({
   schema: 'barque-bundle/v1',
   kubernetes: '1.34.4',
   parts: Object.entries(files).map(([name, text]) => ({ kind: 'file', name, arch: 'any', digest: 'sha256:0', size: 1, text })),
 });
-const { nodes, spec } = sample();
+const { nodes, spec } = sampleCluster();
 const contextWith = (files: Readonly<Record<string, string>>, members = nodes) => ({
   ...{ nodes: members, endpoint: spec.endpoint, podSubnet: '172.30.0.0/16', bundle: bundleWith(files) },
 });
 const cniManifest = (settings: object) => {
-  const { manifest } = networkOf(networkSchema.parse(settings));
+  const { manifest } = resolveNetwork(networkSchema.parse(settings));
   if (manifest === undefined) throw new Error('its manifest comes with the bundle');
   return manifest;
 };
-const objectsFor = (settings: object) => objectsIn(manifestFor(contextWith(practiceManifests), cniManifest(settings)));
+const objectsFor = (settings: object) =>
+  parseKubernetesObjects(renderManifest(contextWith(practiceManifests), cniManifest(settings)));
 
 describe('Calico', () => {
   test("gets the cluster's pod network, the kubelet's address and the endpoint; everything else stays", () => {
@@ -38,13 +39,15 @@ describe('Calico', () => {
       kind: 'ConfigMap',
       data: { KUBERNETES_SERVICE_HOST: '10.0.0.5', KUBERNETES_SERVICE_PORT: '6443' },
     });
-    const [before] = objectsIn(practiceManifests['calico-vxlan.yaml'] ?? '');
+    const [before] = parseKubernetesObjects(practiceManifests['calico-vxlan.yaml'] ?? '');
     expect(objects[1]?.metadata).toEqual(before?.metadata);
   });
 
   test('detects the MTU from all node NICs, but not from container interfaces', () => {
     const bonded = nodes.map((node, i) => ({ ...node, card: { name: i === 0 ? 'lan.5' : 'eth1' } }));
-    const text = yaml({ ...objectsIn(manifestFor(contextWith(practiceManifests, bonded), cniManifest({ kind: 'calico' })))[1] });
+    const text = yaml({
+      ...parseKubernetesObjects(renderManifest(contextWith(practiceManifests, bonded), cniManifest({ kind: 'calico' })))[1],
+    });
     const pattern = /FELIX_MTUIFACEPATTERN\n *value: (.*)/.exec(text)?.[1] ?? '';
     for (const [nic, counts] of [
       ['lan.5', true],
@@ -89,9 +92,9 @@ test('a custom manifest is unchanged, except that images are used by tag and nev
   const text = practiceManifests['canal.yaml'] ?? '';
   const custom = cniManifest({ kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' });
   const pulled = text.replaceAll(/^( *)(image: \S+)/gm, `$1$2@sha256:${'0'.repeat(64)}\n$1imagePullPolicy: Always`);
-  const written = manifestFor(contextWith({ 'own.yaml': pulled }), custom);
+  const written = renderManifest(contextWith({ 'own.yaml': pulled }), custom);
   expect(written.match(/imagePullPolicy: .*/g)).toEqual(Array(3).fill('imagePullPolicy: IfNotPresent'));
-  expect(objectsIn(written.replaceAll(/\n *imagePullPolicy: .*/g, ''))).toEqual(objectsIn(text));
+  expect(parseKubernetesObjects(written.replaceAll(/\n *imagePullPolicy: .*/g, ''))).toEqual(parseKubernetesObjects(text));
 });
 
 describe('an unusable manifest', () => {
@@ -122,6 +125,6 @@ describe('an unusable manifest', () => {
     const faults = manifestFaults(contextWith(files), cniManifest({ kind: 'calico' }));
     expect(faults).toMatchObject([{ code, params }]);
     if (code === 'bundle.manifest-lacking')
-      expect(() => manifestFor(contextWith(files), cniManifest({ kind: 'calico' }))).toThrow(ProblemError);
+      expect(() => renderManifest(contextWith(files), cniManifest({ kind: 'calico' }))).toThrow(ProblemError);
   });
 });

@@ -1,26 +1,26 @@
 import { z } from 'zod';
-import { fullName, mentionsIn } from '../bundle/image-mentions.ts';
-import { type Pods, podsOf, withoutDigest, workload } from '../bundle/pods.ts';
+import { normalizeImageName, findImageMentions } from '../bundle/image-mentions.ts';
+import { type PodRequirements, findPodRequirements, withoutDigest, workload } from '../bundle/pods.ts';
 import type { BundleManifest, FilePart } from '../model/bundle.ts';
 import { type Problem, problem, ProblemError } from '../problems/problem.ts';
-import { type KubernetesObject, objectsIn } from '../model/text/kubernetes-yaml.ts';
+import { type KubernetesObject, parseKubernetesObjects } from '../model/text/kubernetes-yaml.ts';
 import { ManifestError } from '../model/text/yaml-documents.ts';
 import { yaml } from '../model/text/yaml.ts';
-import type { Place } from './component.ts';
+import type { ComponentContext } from './component.ts';
 
 /** A manifest that comes with the bundle: upstream's, or the operator's own. */
-export interface BundledManifest<Where = Pick<Place, 'endpoint' | 'podSubnet' | 'nodes'>> {
+export interface BundledManifest<Where = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'nodes'>> {
   /** Its name in the bundle. */
   readonly file: string;
   /** Whether nodes pull its images from a registry. They are then left as it names them. */
   readonly pull?: boolean | undefined;
   /** The changes for a cluster; everything else stays as it is. */
-  readonly changes: (context: Where) => readonly Change[];
+  readonly changes: (context: Where) => readonly ManifestChange[];
 }
 
 type Objects = readonly KubernetesObject[];
 /** @throws {UnfitManifestError} if the object to change is missing */
-export type Change = (objects: Objects) => Objects;
+export type ManifestChange = (objects: Objects) => Objects;
 
 /** The manifest does not contain the object or field to change. */
 class UnfitManifestError extends Error {
@@ -28,12 +28,12 @@ class UnfitManifestError extends Error {
 }
 
 /** Adds an object before all others, which may need it. */
-export const added =
-  (object: KubernetesObject): Change =>
+export const prependObject =
+  (object: KubernetesObject): ManifestChange =>
   (objects) => [object, ...objects];
 
 /** Without internet, nodes can only run the images that they have from the bundle, by their tags. */
-const useBundledImages: Change = (objects) =>
+const useBundledImages: ManifestChange = (objects) =>
   objects.map((object) => {
     if (object.kind === 'Pod') return { ...object, ...withLocalImages({ spec: { template: object } }).spec.template };
     const cron = cronJob.safeParse(object).data;
@@ -60,7 +60,12 @@ function withLocalImages<One extends object>(object: One): One {
 
 /** Changes one object, which must match this schema. */
 const patchObject =
-  <Schema extends z.ZodObject>(kind: string, name: string, schema: Schema, change: (object: z.infer<Schema>) => object): Change =>
+  <Schema extends z.ZodObject>(
+    kind: string,
+    name: string,
+    schema: Schema,
+    change: (object: z.infer<Schema>) => object,
+  ): ManifestChange =>
   (objects) => {
     const isTarget = (object: KubernetesObject) => object.kind === kind && object.metadata.name === name;
     const found = schema.safeParse(objects.find(isTarget));
@@ -70,11 +75,11 @@ const patchObject =
 
 const configMap = z.looseObject({ data: z.record(z.string(), z.string()) });
 /** Sets values of a ConfigMap. */
-export const withData = (name: string, values: Readonly<Record<string, string>>): Change =>
+export const withData = (name: string, values: Readonly<Record<string, string>>): ManifestChange =>
   patchObject('ConfigMap', name, configMap, ({ data }) => ({ data: { ...data, ...values } }));
 
 /** Sets the image of the one container of a pod whose YAML is a value of a ConfigMap. */
-export const withPodImage = (name: string, key: string, image: string): Change =>
+export const withPodImage = (name: string, key: string, image: string): ManifestChange =>
   patchObject('ConfigMap', name, configMap, ({ data }) => {
     const { data: pod } = singleContainerPod.safeParse(parseFirstObject(data[key] ?? ''));
     if (pod === undefined) throw new UnfitManifestError(`ConfigMap ${name}, ${key}`);
@@ -88,7 +93,7 @@ const singleContainerPod = z.looseObject({
 
 function parseFirstObject(text: string): unknown {
   try {
-    return objectsIn(text)[0];
+    return parseKubernetesObjects(text)[0];
   } catch {
     return undefined;
   }
@@ -102,7 +107,7 @@ export const withMetadata = (
   name: string,
   which: 'labels' | 'annotations',
   values: Readonly<Record<string, string>>,
-): Change =>
+): ManifestChange =>
   patchObject(kind, name, withLabelsSchema, ({ metadata }) => ({
     metadata: { ...metadata, [which]: { ...metadata[which], ...values } },
   }));
@@ -114,7 +119,7 @@ interface ContainerPatch {
 }
 
 /** Changes a container or an init container of a DaemonSet. */
-export const withContainer = (daemonSet: string, name: string, { variables, args = [] }: ContainerPatch): Change =>
+export const withContainer = (daemonSet: string, name: string, { variables, args = [] }: ContainerPatch): ManifestChange =>
   patchObject('DaemonSet', daemonSet, workload, ({ spec }) => {
     const pod = spec.template.spec;
     const list = pod.containers.some((found) => found.name === name) ? 'containers' : 'initContainers';
@@ -138,13 +143,13 @@ export const withContainer = (daemonSet: string, name: string, { variables, args
 /** Manifests have thousands of lines, and are needed once for every node. */
 const parseCache = new WeakMap<
   FilePart,
-  { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: Pods }
+  { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: PodRequirements }
 >();
 
 const unfit = (file: string, lacks: string) => new ProblemError(problem('bundle.manifest-unfit', { file, lacks }));
 
 /** @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
-function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: Pods } {
+function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: PodRequirements } {
   const files = parts.filter((part) => part.kind === 'file').filter((part) => part.text !== undefined);
   const part = files.find(({ name }) => name === file);
   if (part?.text === undefined)
@@ -152,10 +157,11 @@ function loadManifest({ parts }: BundleManifest, file: string): { readonly objec
   const cached = parseCache.get(part);
   if (cached?.parts === parts) return cached;
   try {
-    const objects = objectsIn(part.text);
-    const pods = podsOf(objects);
+    const objects = parseKubernetesObjects(part.text);
+    const pods = findPodRequirements(objects);
     // a custom manifest also needs the images that it mentions outside of pod specs, if the bundle has them
-    const mentioned = part.source === undefined ? mentionsIn(objects, pods.images).map(({ image }) => fullName(image)) : [];
+    const mentioned =
+      part.source === undefined ? findImageMentions(objects, pods.images).map(({ image }) => normalizeImageName(image)) : [];
     const bundled = mentioned.filter((image) => parts.some(({ kind, name }) => kind === 'image' && name === image));
     const content = { objects, pods: { ...pods, images: [...new Set([...pods.images, ...bundled])] } };
     parseCache.set(part, { ...content, parts });
@@ -166,10 +172,10 @@ function loadManifest({ parts }: BundleManifest, file: string): { readonly objec
 }
 
 /** The objects of a manifest in the bundle, unchanged. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
-export const objectsOf = (bundle: BundleManifest, file: string): Objects => loadManifest(bundle, file).objects;
+export const readManifestObjects = (bundle: BundleManifest, file: string): Objects => loadManifest(bundle, file).objects;
 
 /** The manifest with its changes. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
-export function manifestFor<Where>(context: Where & Pick<Place, 'bundle'>, source: BundledManifest<Where>): string {
+export function renderManifest<Where>(context: Where & Pick<ComponentContext, 'bundle'>, source: BundledManifest<Where>): string {
   const { objects } = loadManifest(context.bundle, source.file);
   try {
     return yaml(
@@ -184,7 +190,10 @@ export function manifestFor<Where>(context: Where & Pick<Place, 'bundle'>, sourc
 }
 
 /** The workloads and images of a manifest in the bundle. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
-export function podsIn(bundle: BundleManifest, { file, pull }: Pick<BundledManifest, 'file' | 'pull'>): Pods {
+export function listManifestPods(
+  bundle: BundleManifest,
+  { file, pull }: Pick<BundledManifest, 'file' | 'pull'>,
+): PodRequirements {
   const { pods } = loadManifest(bundle, file);
   if (pull === true) return { ...pods, images: [], unknown: [] };
   const [image] = pods.unknown;
@@ -194,12 +203,12 @@ export function podsIn(bundle: BundleManifest, { file, pull }: Pick<BundledManif
 
 /** Why a manifest in the bundle cannot be used; empty if it can. */
 export function manifestFaults<Where>(
-  context: Where & Pick<Place, 'bundle'>,
+  context: Where & Pick<ComponentContext, 'bundle'>,
   source: BundledManifest<Where>,
 ): readonly Problem[] {
   try {
-    manifestFor(context, source);
-    podsIn(context.bundle, source);
+    renderManifest(context, source);
+    listManifestPods(context.bundle, source);
     return [];
   } catch (error) {
     if (error instanceof ProblemError) return error.problems;

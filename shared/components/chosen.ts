@@ -10,7 +10,7 @@ import type { NetworkPart } from './network/network.ts';
 import * as hardenings from './hardenings.ts';
 import * as networks from './networks.ts';
 import * as registries from './registries.ts';
-import { nothingToRun, type RegistryPart } from './registry/registry.ts';
+import { emptyRegistryPart, type RegistryPart } from './registry/registry.ts';
 import type { RuntimePart } from './runtime/runtime.ts';
 import * as runtimes from './runtimes.ts';
 
@@ -40,36 +40,37 @@ function createResolver<All extends Group, Part>(group: {
   };
 }
 
-export const endpointOf = createResolver<typeof endpoints, EndpointPart>(endpoints);
-export const networkOf = createResolver<typeof networks, NetworkPart>(networks);
-export const applicationOf = createResolver<typeof applications, ApplicationPart>(applications);
+export const resolveEndpoint = createResolver<typeof endpoints, EndpointPart>(endpoints);
+export const resolveNetwork = createResolver<typeof networks, NetworkPart>(networks);
+export const resolveApplication = createResolver<typeof applications, ApplicationPart>(applications);
 const chosenRegistry = createResolver<typeof registries, RegistryPart>(registries);
 const chosenRuntime = createResolver<typeof runtimes, RuntimePart>(runtimes);
-export const registryOf = (settings: RegistrySettings | undefined) => (settings ? chosenRegistry(settings) : nothingToRun);
+export const resolveRegistry = (settings: RegistrySettings | undefined) =>
+  settings ? chosenRegistry(settings) : emptyRegistryPart;
 /** The selected runtime, or the default. */
-export const runtimeOf = (settings: RuntimeSettings | undefined) => chosenRuntime(settings ?? usualRuntime);
+export const resolveRuntime = (settings: RuntimeSettings | undefined) => chosenRuntime(settings ?? defaultRuntime);
 
 export type HardeningId = keyof typeof hardenings;
 export const hardeningSchema = z.enum(Object.values(hardenings).map(({ id }) => id));
 /** The hardening level; undefined for a cluster that was deployed before levels existed. */
-export const hardeningOf = (id: HardeningId | undefined): Hardening | undefined =>
+export const resolveHardening = (id: HardeningId | undefined): Hardening | undefined =>
   id === undefined ? undefined : hardenings[id];
 /** The hardening level of a new cluster whose spec sets none. */
-export const usualHardening: HardeningId = 'standard';
+export const defaultHardening: HardeningId = 'standard';
 
 /** The names of an endpoint beside its address. */
 export function endpointNames(settings: EndpointSettings): readonly string[] {
-  const { name } = endpointOf(settings);
+  const { name } = resolveEndpoint(settings);
   return name === undefined ? [] : [name];
 }
 
 /** The images of an endpoint or pod network. */
-export const imagesOfChoice = (kind: EndpointId | NetworkId): readonly ComponentImage[] =>
+export const componentImages = (kind: EndpointId | NetworkId): readonly ComponentImage[] =>
   ({ ...endpoints, ...networks })[kind].images;
 
 /** The components of a group, the default first. An empty group is a bug. */
 function choices<C extends Component>(group: Readonly<Record<string, C>>): readonly [C, ...C[]] {
-  const [first, ...more] = Object.values(group).sort((a, b) => Number(b.usual ?? false) - Number(a.usual ?? false));
+  const [first, ...more] = Object.values(group).sort((a, b) => Number(b.isDefault ?? false) - Number(a.isDefault ?? false));
   if (!first) throw new Error('a group has a component at least');
   return [first, ...more];
 }
@@ -83,7 +84,7 @@ export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addO
   addOn ? [{ id, name, images, ...addOn }] : [],
 );
 /** The component with that name, or the default. */
-export const choiceOf = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
+export const findChoice = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];
 
 /** An endpoint's declaration of its extra hosts, with its kind. */
@@ -95,7 +96,7 @@ function hostDeclarations(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
 }
 export const declaredHosts = hostDeclarations();
 /** Undefined for an endpoint without hosts of its own. */
-export const declaredHostsOf = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
+export const findDeclaredHosts = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
 /** The endpoint that puts nothing on any host. It is used where a spec is needed and its endpoint is not known. */
 export const placeholderEndpoint: EndpointId = endpoints.external.id;
 
@@ -116,4 +117,4 @@ export const networkSchema = anyNetwork.default(anyNetwork.parse({ kind: network
 export const registrySchema = unionSchema(registryChoices);
 export const runtimeSchema = unionSchema(runtimeChoices);
 export const applicationSchema = unionSchema(applicationChoices);
-export const usualRuntime = runtimeSchema.parse({ kind: runtimeChoices[0].id });
+export const defaultRuntime = runtimeSchema.parse({ kind: runtimeChoices[0].id });

@@ -4,14 +4,14 @@ import type { InventoryHost } from '../model/inventory.ts';
 import type { JsonObject } from '../model/merge.ts';
 import type { Arch } from '../model/scalars.ts';
 import type { StepDraft } from '../plan/step-draft.ts';
-import type { StepKind, Words } from '../plan/step-kind.ts';
+import type { StepKind, LocalizedText } from '../plan/step-kind.ts';
 
 /** The texts for a setting in the wizard. Its type, its choices and its default are in the schema. */
-export interface FieldWords {
-  readonly label: Words;
-  readonly hint?: Words;
+export interface FieldLabels {
+  readonly label: LocalizedText;
+  readonly hint?: LocalizedText;
   /** The texts for its choices. */
-  readonly choices?: Readonly<Record<string, Words>>;
+  readonly choices?: Readonly<Record<string, LocalizedText>>;
   /** Whether it is among the advanced settings, which most sites leave unchanged. */
   readonly advanced?: true;
 }
@@ -23,11 +23,11 @@ export interface Component<Id extends string = string, Schema extends z.ZodObjec
   /** Its settings in the spec. */
   readonly schema: Schema;
   /** Whether it is the default. */
-  readonly usual?: true;
+  readonly isDefault?: true;
   /** Its name in the wizard. */
-  readonly name: Words;
+  readonly name: LocalizedText;
   /** The texts for its settings, by the names in the schema and in the order of the screen. */
-  readonly fields: Readonly<Record<string, FieldWords>>;
+  readonly fields: Readonly<Record<string, FieldLabels>>;
   /** The images that it runs: an endpoint's on the hosts in its `runsOn`, all others on every node. */
   readonly images: readonly ComponentImage[];
   /** The kinds of its steps. */
@@ -69,7 +69,7 @@ export interface Port {
 export interface Clients {
   /** `pods` are those on the host itself: what pods send to other hosts has the address of their node. */
   readonly who: readonly ('masters' | 'nodes' | 'pods' | 'anybody')[];
-  readonly why: Words;
+  readonly why: LocalizedText;
 }
 
 /** The part of a node that components may use. */
@@ -88,7 +88,7 @@ export interface ComponentNode {
 }
 
 /** The input of a component's planner: the nodes, the bundle, and the common settings of the cluster. */
-export interface Place<Node extends ComponentNode = ComponentNode> {
+export interface ComponentContext<Node extends ComponentNode = ComponentNode> {
   readonly nodes: readonly Node[];
   readonly masters: readonly Node[];
   /** The nodes that are not masters. */
@@ -119,4 +119,4 @@ export interface Peer extends Pick<ComponentNode, 'nodeAddress'> {
 }
 
 /** Plans the steps of a component. */
-export type Planned = <Node extends ComponentNode>(place: Place<Node>) => StepDraft<Node>[];
+export type StepPlanner = <Node extends ComponentNode>(place: ComponentContext<Node>) => StepDraft<Node>[];

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { JsonObject } from '../model/merge.ts';
-import type { Component, FieldWords } from './component.ts';
+import type { Component, FieldLabels } from './component.ts';
 
 /** A setting of a component as a form field: a text or a choice. */
 export interface Field {
@@ -10,7 +10,7 @@ export interface Field {
   readonly usual: string;
   readonly choices: readonly string[];
   /** Its texts in the wizard; absent if all components of the group have this setting. */
-  readonly words: FieldWords | undefined;
+  readonly words: FieldLabels | undefined;
 }
 
 /** The settings of a component except `kind`, in the order of its schema. */
@@ -28,20 +28,23 @@ export function readType(type: unknown): Pick<Field, 'type' | 'usual' | 'choices
 }
 
 /** The draft key of a component's setting, prefixed with its id to keep it apart from other components: `clusterPort`. */
-export const apart = ({ id }: Component, key: string): string => `${id}${key.charAt(0).toUpperCase()}${key.slice(1)}`;
+export const prefixedKey = ({ id }: Component, key: string): string => `${id}${key.charAt(0).toUpperCase()}${key.slice(1)}`;
 
 /** Reads a component's form values from their prefixed keys in a draft. */
-export const typedApart = (component: Component, draft: Readonly<Record<string, string | undefined>>): Record<string, string> =>
-  Object.fromEntries(fieldsOf(component).map(({ key }) => [key, draft[apart(component, key)] ?? '']));
+export const readPrefixedValues = (
+  component: Component,
+  draft: Readonly<Record<string, string | undefined>>,
+): Record<string, string> =>
+  Object.fromEntries(fieldsOf(component).map(({ key }) => [key, draft[prefixedKey(component, key)] ?? '']));
 
 /** Empty fields for all components of a group; choices have their defaults. */
-export const nothingTyped = (group: readonly Component[]): Record<string, string> =>
+export const emptyFormValues = (group: readonly Component[]): Record<string, string> =>
   Object.fromEntries(
     group.flatMap((component) => fieldsOf(component).map(({ key, type, usual }) => [key, type === 'choice' ? usual : ''])),
   );
 
 /** Converts form values to spec settings, without defaults. @param convert converts a typed text or number */
-export const settingsTyped = (
+export const formToSettings = (
   component: Component,
   typed: Readonly<Record<string, string>>,
   convert: {
@@ -58,7 +61,7 @@ export const settingsTyped = (
 };
 
 /** Converts spec settings to form values; defaults become empty fields. */
-export const asTyped = (
+export const settingsToForm = (
   component: Component,
   settings: Readonly<Record<string, string | number | undefined>>,
 ): Record<string, string> =>

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { leafGroups } from '../cluster/certificates/leaf-groups.ts';
-import { lengths } from '../cluster/certificates/validity.ts';
+import { validityMatches } from '../cluster/certificates/validity.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
@@ -22,7 +22,7 @@ export const foundCertificate = z.strictObject({
       signer: z.enum(['kubernetes', 'etcd', 'front-proxy', 'itself', 'unknown']),
       notBefore: z.string().describe('ISO 8601'),
       notAfter: z.string().describe('ISO 8601'),
-      length: z.enum(lengths).describe('how long it is valid, compared with `certificates.validity` in the spec'),
+      length: z.enum(validityMatches).describe('how long it is valid, compared with `certificates.validity` in the spec'),
       names: z.array(z.string()).describe('DNS names and IP addresses'),
       serial: z.string(),
       fingerprint: z.string(),
@@ -31,7 +31,7 @@ export const foundCertificate = z.strictObject({
 });
 export type FoundCertificate = z.infer<typeof foundCertificate>;
 
-export const looked = z.discriminatedUnion('type', [
+export const certificateListEvent = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('question'), question }),
   z.strictObject({
     type: z.literal('certificates'),
@@ -47,7 +47,7 @@ export const looked = z.discriminatedUnion('type', [
 /** Calls that list and renew the certificates of an existing cluster. */
 export const certificates = {
   /** Reads the certificates from every reachable node; changes nothing. */
-  'certificates.list': stream(z.strictObject({ dir: path }), looked),
+  'certificates.list': stream(z.strictObject({ dir: path }), certificateListEvent),
   /**
    * Starts a run that renews leaf certificates, one master at a time, and returns at once. By default it renews all groups on all
    * nodes. An unfinished renewal is continued with its original selection.

@@ -5,7 +5,7 @@ import { certificates } from './certificates.ts';
 import { clusters } from './clusters.ts';
 import type { Call, Stream } from './define.ts';
 import { documents } from './documents.ts';
-import { handOver } from './hand-over.ts';
+import { handOver } from './handover.ts';
 import { hosts } from './hosts.ts';
 import { bundleBuilds } from './bundle-builds.ts';
 import { notify } from './notify.ts';

@@ -22,18 +22,18 @@ export const question = z.strictObject({
 export type Question = z.infer<typeof question>;
 
 /** The progress of probing a host. */
-export const surveyed = z.discriminatedUnion('type', [
+export const surveyEvent = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('connecting'), host }),
   z.strictObject({ type: z.literal('question'), question }),
   z.strictObject({ type: z.literal('connected'), host }),
   z.strictObject({ type: z.literal('facts'), host, facts: hostFacts }),
   z.strictObject({ type: z.literal('problem'), host, problems: z.array(problem).min(1) }),
 ]);
-export type Surveyed = z.infer<typeof surveyed>;
+export type SurveyEvent = z.infer<typeof surveyEvent>;
 
 /** The latest facts about a host, and the address it was reached at. */
-export const seenHost = z.strictObject({ host, address: z.string().max(253), facts: hostFacts });
-export type SeenHost = z.infer<typeof seenHost>;
+export const probedHostSchema = z.strictObject({ host, address: z.string().max(253), facts: hostFacts });
+export type StoredHostFacts = z.infer<typeof probedHostSchema>;
 
 /** Calls that connect to hosts and probe them; they change nothing there. */
 export const hosts = {
@@ -43,9 +43,9 @@ export const hosts = {
    * the registry was tested from it. A host that fails does not stop the others. Ends when every host has facts or problems. With
    * a complete spec the hosts also run the connectivity check, and their facts are sent once more.
    */
-  'hosts.survey': stream(z.strictObject({ dir: path, spec: z.string(), hosts: z.array(host).optional() }), surveyed),
+  'hosts.survey': stream(z.strictObject({ dir: path, spec: z.string(), hosts: z.array(host).optional() }), surveyEvent),
   /** The facts of the latest survey, as stored in the workspace. Empty if there was no survey. */
-  'hosts.seen': call(z.strictObject({ dir: path }), z.array(seenHost)),
+  'hosts.seen': call(z.strictObject({ dir: path }), z.array(probedHostSchema)),
   /** Answers a question; `null` declines. */
   'questions.answer': call(z.strictObject({ id: z.string(), answers: z.array(z.string()).nullable() }), nothing),
   /** Removes the stored host key of an address, after the operator has found out why it changed. */

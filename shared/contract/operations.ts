@@ -4,7 +4,7 @@ import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
 import { finding, plannedStep } from './plans.ts';
 import { host, path } from './scalars.ts';
-import { leaveRequest } from '../operations/remove-node/request.ts';
+import { removeNodeRequest } from '../operations/remove-node/request.ts';
 import { restoreRequest } from '../operations/restore/request.ts';
 import { nodeDraft } from '../spec/draft/draft.ts';
 
@@ -42,7 +42,7 @@ export const operations = {
       dir: path,
       node: host,
       by: newHost,
-      skipBackup: leaveRequest.shape.skipBackup,
+      skipBackup: removeNodeRequest.shape.skipBackup,
     }),
     z.strictObject({ run: z.string() }),
   ),

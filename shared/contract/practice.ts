@@ -24,8 +24,8 @@ export type PracticeFault = z.infer<typeof practiceFault>;
  * A simulated fault of a host. `shows` is what an operator would see on the host itself, such as the new password or the
  * fingerprint of the new key; absent if there is nothing to see.
  */
-export const presentFault = z.strictObject({ host, fault: practiceFault, shows: z.string().optional() });
-export type PresentFault = z.infer<typeof presentFault>;
+export const activePracticeFault = z.strictObject({ host, fault: practiceFault, shows: z.string().optional() });
+export type ActivePracticeFault = z.infer<typeof activePracticeFault>;
 
 const practiceHost = z.strictObject({
   name: host,
@@ -53,7 +53,7 @@ export const practice = {
   ),
   /** Every simulated host, with the spare ones. Faults are injected by these names, which need not be those of the nodes. */
   'practice.hosts': call(z.strictObject({ dir: path }), z.array(practiceHost)),
-  'practice.faults': call(z.strictObject({ dir: path }), z.array(presentFault)),
+  'practice.faults': call(z.strictObject({ dir: path }), z.array(activePracticeFault)),
   'practice.inject': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),
   /**
    * Deletes the Keepalived and scheduler manifests on `masters`, and disables the kubelet on `host`. Unlike an injected fault,

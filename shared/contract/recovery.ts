@@ -3,7 +3,7 @@ import { problem } from '../problems/problem-schema.ts';
 import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { path } from './scalars.ts';
-import { synced } from '../cluster/synced.ts';
+import { syncResult } from '../cluster/sync-result.ts';
 
 /** Calls that recover the lost or stale workspace of an existing cluster. */
 export const recovery = {
@@ -30,7 +30,7 @@ export const recovery = {
     z.discriminatedUnion('type', [
       z.strictObject({ type: z.literal('question'), question }),
       /** The last item. */
-      z.strictObject({ type: z.literal('synced'), synced }),
+      z.strictObject({ type: z.literal('synced'), synced: syncResult }),
     ]),
   ),
 };

@@ -31,7 +31,7 @@ export const runSummary = z.strictObject({
 });
 export type RunSummary = z.infer<typeof runSummary>;
 
-export const followed = z.discriminatedUnion('type', [
+export const runFollowEvent = z.discriminatedUnion('type', [
   /**
    * Events in their order, many in one message. For output lines, progress and waiting, only the latest of each batch is sent;
    * `runs.log` has all lines.
@@ -46,7 +46,7 @@ export const followed = z.discriminatedUnion('type', [
     what: z.enum(['reach', 'await-hosts', 'survey', 'check', 'plan', 'compare', 'verify-bundle']),
   }),
 ]);
-export type Followed = z.infer<typeof followed>;
+export type RunFollowEvent = z.infer<typeof runFollowEvent>;
 
 /** Calls that start, control and follow runs. A run continues in the engine whether or not a UI is connected. */
 export const runs = {
@@ -83,7 +83,7 @@ export const runs = {
     runRef.extend({
       withEarlier: z.boolean().optional().describe('adds the steps that earlier attempts of a deployment have finished'),
     }),
-    followed,
+    runFollowEvent,
   ),
   'runs.list': call(z.strictObject({ dir: path }), z.array(runSummary)),
   /** Starts no further steps; running steps continue. */

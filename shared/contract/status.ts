@@ -9,12 +9,12 @@ import { nodeDetails, serviceLogs } from '../cluster/node-details.ts';
 
 const questionEvent = z.strictObject({ type: z.literal('question'), question });
 
-export const seenStatus = z.discriminatedUnion('type', [
+export const statusEvent = z.discriminatedUnion('type', [
   questionEvent,
   z.strictObject({ type: z.literal('status'), status: clusterStatus }),
 ]);
 
-export const scanned = z.strictObject({
+export const scanResultEvent = z.strictObject({
   type: z.literal('scan'),
   /** How many settings were compared, and how many of them are as recommended. */
   all: z.int(),
@@ -23,7 +23,7 @@ export const scanned = z.strictObject({
   listeners: z.array(scannedListener),
   unreachable: z.array(problem),
 });
-export type Scanned = z.infer<typeof scanned>;
+export type ScanResultEvent = z.infer<typeof scanResultEvent>;
 
 /** Calls that read the status of an existing cluster. */
 export const status = {
@@ -32,7 +32,7 @@ export const status = {
    * cluster share one connection per host and one poll at a time.
    * @throws `workspace.broken` before the first deployment
    */
-  'status.look': stream(z.strictObject({ dir: path }), seenStatus),
+  'status.look': stream(z.strictObject({ dir: path }), statusEvent),
   /** The conditions, system pods and events of a node, from the API server on the master `via`. */
   'status.node': stream(
     z.strictObject({ dir: path, node: host, via: host }),
@@ -44,5 +44,5 @@ export const status = {
     z.discriminatedUnion('type', [questionEvent, z.strictObject({ type: z.literal('log'), lines: z.array(z.string()) })]),
   ),
   /** Runs the CIS scan on the nodes, and stores the result for the report. Changes nothing on them. */
-  'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [questionEvent, scanned])),
+  'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [questionEvent, scanResultEvent])),
 };

@@ -32,7 +32,7 @@ export const vault = {
    */
   'vault.handOver': call(
     z.strictObject({ dir: path, to: path, passphrase: z.string().min(1) }),
-    /** `leftOut`: the names of backups that could not be opened. */
+    /** `unparsablePlaceholder`: the names of backups that could not be opened. */
     z.strictObject({ to: path, secrets: z.int(), leftOut: z.array(z.string()) }),
   ),
   /**

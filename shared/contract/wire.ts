@@ -12,10 +12,10 @@ export interface Port {
 }
 
 /** How many items of a stream may be unacknowledged. This backpressure bounds memory when the engine is faster than the UI. */
-export const itemsUnderWay = 16;
+export const maxUnacknowledgedItems = 16;
 
 /** How many requests may be open on one channel. */
-export const questionsAtOnce = 256;
+export const maxOpenRequests = 256;
 
 /** The id of a request, unique among the open requests of a channel. */
 const id = z.int().min(0);

@@ -1,12 +1,12 @@
-import { networkOf } from '../components/chosen.ts';
+import { resolveNetwork } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { addOnsOf } from '../templates/add-ons.ts';
+import { listKubeadmAddOns } from '../templates/add-ons.ts';
 import { clusterDns } from '../templates/kubeadm.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import type { ExaminedNode } from './inspection.ts';
 import type { ControlPlane } from './redundancy.ts';
-import { networkNamespace, podsOf, type Workloads } from './workloads.ts';
+import { networkNamespace, findWorkloadPods, type Workloads } from './workloads.ts';
 
 export const coreDns = 'deployment/coredns';
 
@@ -19,35 +19,35 @@ export interface AddOnEvidence {
 }
 
 /** Whether the site has replaced Barque's CNI. It may have replaced kube-proxy too, so neither is restored. */
-export function hasOtherNetwork({ spec, nodes }: Pick<AddOnEvidence, 'spec' | 'nodes'>): boolean {
-  const { configuration } = networkOf(spec.network.plugin);
+export function hasReplacedCni({ spec, nodes }: Pick<AddOnEvidence, 'spec' | 'nodes'>): boolean {
+  const { configuration } = resolveNetwork(spec.network.plugin);
   const firstCniConfig = ({ node }: ExaminedNode): string | undefined =>
     node.facts.cniConfigurations?.filter((name) => /\.(conf|conflist|json)$/.test(name)).toSorted()[0];
   return nodes.length > 0 && nodes.every((one) => ![undefined, configuration].includes(firstCniConfig(one)));
 }
 
 export function networkDaemonSet({ network }: ClusterSpec): string | undefined {
-  const { daemonSet } = networkOf(network.plugin);
+  const { daemonSet } = resolveNetwork(network.plugin);
   return daemonSet === undefined ? undefined : `daemonset/${daemonSet}`;
 }
 
 export function dnsHosts({ spec, workloads, working }: AddOnEvidence): ControlPlane['dns'] {
-  if (!addOnsOf(spec).includes(coreDns)) return 'any';
+  if (!listKubeadmAddOns(spec).includes(coreDns)) return 'any';
   return workloads === undefined
     ? 'unknown'
-    : podsOf(workloads, coreDns).flatMap((pod) => (pod.isReady && working.get(pod.node)) || []);
+    : findWorkloadPods(workloads, coreDns).flatMap((pod) => (pod.isReady && working.get(pod.node)) || []);
 }
 
 /** Findings about DNS, kube-proxy and the pod network. */
 export function addOnFindings(evidence: AddOnEvidence): Diagnosis[] {
   const { spec, workloads } = evidence;
   if (workloads === undefined) return [];
-  const daemonSets = hasOtherNetwork(evidence)
+  const daemonSets = hasReplacedCni(evidence)
     ? []
-    : [...addOnsOf(spec).filter((one) => one !== coreDns), networkDaemonSet(spec)];
+    : [...listKubeadmAddOns(spec).filter((one) => one !== coreDns), networkDaemonSet(spec)];
   return [
     ...daemonSets.flatMap((object) => (object === undefined ? [] : daemonFindings(evidence, workloads, object))),
-    ...(addOnsOf(spec).includes(coreDns) ? dnsFindings(evidence, workloads) : []),
+    ...(listKubeadmAddOns(spec).includes(coreDns) ? dnsFindings(evidence, workloads) : []),
   ];
 }
 
@@ -56,11 +56,11 @@ const missingAddOn = (object: string): Diagnosis =>
 
 /** Pods on a node that is down are not reported separately. */
 const unreadyPodFindings = ({ working }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
-  podsOf(workloads, object)
+  findWorkloadPods(workloads, object)
     .filter(({ isReady, node }) => !isReady && working.has(node))
     .map(({ namespace, name: pod, node, reason }) =>
       critical('works', problem('health.system-pod', { namespace, pod, reason }, { host: working.get(node) }), {
-        mayPass: true,
+        mayBeTransient: true,
         ...(reason.includes('Image') && { fix: { kind: 'images' } }),
       }),
     );
@@ -69,19 +69,19 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
   if (!workloads.objects.has(object)) return [missingAddOn(object)];
   const namespace = object === networkDaemonSet(evidence.spec) ? networkNamespace(evidence.spec) : 'kube-system';
   const params = { namespace, daemonSet: object.replace('daemonset/', '') };
-  const covered = new Set(podsOf(workloads, object).map(({ node }) => node));
+  const covered = new Set(findWorkloadPods(workloads, object).map(({ node }) => node));
   const withoutPod = evidence.nodes.filter(({ node: { hostname } }) => evidence.working.has(hostname) && !covered.has(hostname));
   return [
     ...unreadyPodFindings(evidence, workloads, object),
     ...withoutPod.map(({ node }) =>
-      critical('works', problem('health.daemon-absent', params, { host: node.name }), { mayPass: true }),
+      critical('works', problem('health.daemon-absent', params, { host: node.name }), { mayBeTransient: true }),
     ),
   ];
 }
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {
   const { spec, nodes, working } = evidence;
-  const unanswered = nodes.filter(({ node, seen: inspection }) => inspection.resolves === false && working.has(node.hostname));
+  const unanswered = nodes.filter(({ node, inspection }) => inspection.resolves === false && working.has(node.hostname));
   if (!workloads.objects.has(coreDns)) return [missingAddOn(coreDns)];
   if (workloads.objects.get(coreDns) === 0)
     return [critical('works', problem('health.dns-scaled-down', {}), { fix: { kind: 'scale-dns' } })];
@@ -89,7 +89,7 @@ function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[]
   const hosts = dnsHosts(evidence);
   const ready = typeof hosts === 'string' ? [] : hosts;
   const failing = unreadyPodFindings(evidence, workloads, coreDns);
-  if (ready.length === 0) return [critical('works', problem('health.dns-down', {}), { mayPass: true }), ...failing];
+  if (ready.length === 0) return [critical('works', problem('health.dns-down', {}), { mayBeTransient: true }), ...failing];
   const [host] = ready;
   const masters = spec.nodes.filter(({ roles }) => roles.includes('master'));
   const isOnMaster = masters.length >= 3 && masters.some(({ name }) => name === host);
@@ -97,11 +97,11 @@ function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[]
   return [
     ...failing,
     ...unanswered.map(({ node }) =>
-      critical('works', problem('health.dns-unanswered', { address }, { host: node.name }), { mayPass: true }),
+      critical('works', problem('health.dns-unanswered', { address }, { host: node.name }), { mayBeTransient: true }),
     ),
     ...when(new Set(ready).size === 1 && working.size > 1, () =>
       (isOnMaster ? warning : advice)('redundancy', problem('health.dns-one-node', { replicas: ready.length }, { host }), {
-        ...(podsOf(workloads, coreDns).length > ready.length && { mayPass: true }),
+        ...(findWorkloadPods(workloads, coreDns).length > ready.length && { mayBeTransient: true }),
         ...(ready.length > 1 && isOnMaster && { fix: { kind: 'spread-dns' } }),
       }),
     ),

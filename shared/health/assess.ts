@@ -1,22 +1,28 @@
 import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
-import { stateOf } from '../cluster/state.ts';
-import { type ClusterStatus, endpointHostsIn, etcdWarnings, isWorking, meaningOf } from '../cluster/status.ts';
-import { endpointOf } from '../components/chosen.ts';
+import { deriveClusterState } from '../cluster/state.ts';
+import { type ClusterStatus, endpointHostStatuses, etcdWarnings, isWorking, deriveDisplayState } from '../cluster/status.ts';
+import { resolveEndpoint } from '../components/chosen.ts';
 import type { HostView, KubeNode, Observed } from '../model/observed.ts';
-import { said } from '../model/said.ts';
+import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
 import { problem } from '../problems/problem.ts';
 import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
-import { addOnFindings, dnsHosts, hasOtherNetwork } from './add-ons.ts';
-import { componentFindings, type Components, componentsOn, etcdDamageOn } from './control-plane.ts';
-import { advice, critical, type Diagnosis, findingOf, unknown, warning, when } from './diagnosis.ts';
-import { driftOn } from './drift.ts';
+import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
+import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
+import { advice, critical, type Diagnosis, toHealthFinding, unknown, warning, when } from './diagnosis.ts';
+import { detectDrift } from './drift.ts';
 import { hostFindings } from './host.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
-import { clockFindings, endpointHostFindings, nodeObjectFindings, onHost, unreachedFinding } from './nodes.ts';
-import { type ControlPlane, lossesOf, type MasterParts, partsWithout, toleratedBy } from './redundancy.ts';
+import { clockFindings, endpointHostFindings, nodeObjectFindings, onHost, unreachableFinding } from './nodes.ts';
+import {
+  type ControlPlane,
+  assessMasterLosses,
+  type MasterParts,
+  componentsWithout,
+  countTolerableLosses,
+} from './redundancy.ts';
 import type { Workloads } from './workloads.ts';
 
 /** Everything that was just observed of a cluster whose deployment has finished. */
@@ -47,9 +53,9 @@ const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', 
 /**
  * Assesses whether the cluster works, would survive the loss of each master, and whether each host would survive a reboot. Pure.
  */
-export function assess(evidence: Evidence): Assessment {
+export function assessHealth(evidence: Evidence): Assessment {
   const { status, record } = evidence;
-  const meaning = meaningOf(status);
+  const meaning = deriveDisplayState(status);
   const diverged = findDivergedMaster(evidence);
   const isAbnormal =
     meaning === 'shut-down' || meaning === 'locked-out' || meaning === 'foreign' || (meaning === 'split' && !diverged);
@@ -73,12 +79,12 @@ export function assess(evidence: Evidence): Assessment {
       verdict: verdicts[sorted[0]?.severity ?? 'advice'],
       works: allOf([
         ...availabilityFindings.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')),
-        ...(plane ? Object.values(partsWithout(plane, [])) : []),
+        ...(plane ? Object.values(componentsWithout(plane, [])) : []),
       ]),
-      masters: plane ? lossesOf(plane) : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
-      tolerates: plane ? toleratedBy(plane) : 0,
+      masters: plane ? assessMasterLosses(plane) : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
+      tolerates: plane ? countTolerableLosses(plane) : 0,
       reboots: status.hosts.map(({ name }) => ({ host: name, comesBack: comesBack(name) })),
-      findings: sorted.map(findingOf),
+      findings: sorted.map(toHealthFinding),
     },
   };
 }
@@ -94,7 +100,7 @@ function findDivergedMaster({ cluster, status, record, observed }: Evidence): st
     etcd?.members?.length === 1 || (api?.kind === 'answers' && api.uid !== record.seen?.uid);
   const [only, ...more] = observed.hosts.filter(hasDiverged);
   const others = { ...observed, hosts: observed.hosts.map((view) => (view === only ? withoutControlPlane(view) : view)) };
-  return more.length === 0 && isWorking(stateOf(cluster, record, others)) ? only?.host : undefined;
+  return more.length === 0 && isWorking(deriveClusterState(cluster, record, others)) ? only?.host : undefined;
 }
 
 const withoutControlPlane = (view: HostView): HostView => ({ ...view, etcd: undefined, api: undefined });
@@ -115,23 +121,23 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
       !isReady && workloads.nodes.get(node)?.conditions.includes('Ready') ? [name] : [],
     ),
   );
-  const hasCustomCni = hasOtherNetwork({ spec, nodes });
+  const hasCustomCni = hasReplacedCni({ spec, nodes });
 
   const perNode = nodes.map((examinedNode) => {
-    const drift = driftOn(examinedNode, status.at).filter(
+    const drift = detectDrift(examinedNode, status.at).filter(
       ({ fix }) => !(hasCustomCni && fix?.kind === 'file' && fix.file.kind === 'cni'),
     );
     const faulty = new Set(drift.flatMap(({ fix }) => (fix?.kind === 'file' && fix.why !== 'edited' ? [fix.file.path] : [])));
     return {
       examinedNode,
       findings: [...hostFindings(examinedNode), ...drift],
-      running: componentsOn(examinedNode, faulty, (pod) => notReady.has(pod)),
+      running: assessComponents(examinedNode, faulty, (pod) => notReady.has(pod)),
     };
   });
   const components = new Map(perNode.map(({ examinedNode, running }) => [examinedNode.node.name, running]));
   const identities = new Map(record.nodes.map((identity) => [identity.hostname, identity]));
   const stopped = new Set(
-    nodes.filter(({ node, seen: inspection }) => !isActive(inspection, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
+    nodes.filter(({ node, inspection }) => !isActive(inspection, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
   );
   const working = new Map(
     [...objects.values()]
@@ -158,10 +164,10 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
         ? 'diverged'
         : findings.some((other) => other.problem.code === 'health.mount-missing')
           ? undefined
-          : etcdDamageOn(examinedNode);
+          : diagnoseEtcdDamage(examinedNode);
     const others = plane.masters.filter(({ host }) => host !== name);
     const canRebuild =
-      damage === 'learner' ? others.some(({ votes }) => votes === 'yes') : partsWithout(plane, [name]).quorum === 'yes';
+      damage === 'learner' ? others.some(({ votes }) => votes === 'yes') : componentsWithout(plane, [name]).quorum === 'yes';
     const damaged = (damage === undefined ? [] : [damage]).map((kind) =>
       critical('redundancy', problem('health.etcd-member-damaged', { how: kind, quorum: canRebuild ? 'kept' : 'lost' }), {
         outlastsReboot: true,
@@ -187,7 +193,10 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ...clockFindings(nodes),
     ...apiFindings(evidence, plane, listed !== undefined),
     ...unknownMembers.map(({ id, name, peerAddresses }) =>
-      warning('redundancy', problem('health.etcd-stranger', { id, member: said(100).parse(name || peerAddresses.join(' ')) })),
+      warning(
+        'redundancy',
+        problem('health.etcd-stranger', { id, member: hostText(100).parse(name || peerAddresses.join(' ')) }),
+      ),
     ),
     ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)('works', one)),
     ...addOnFindings(addOns),
@@ -204,12 +213,12 @@ function assessMaster(
   running: Components | undefined,
   object: KubeNode | undefined,
 ): MasterParts {
-  const { pods = [], virtualService } = endpointOf(record.spec.endpoint);
+  const { pods = [], virtualService } = resolveEndpoint(record.spec.endpoint);
   const isEmptied =
     status.state.kind === 'degraded' && status.state.away.some((one) => one.host === host && one.how === 'emptied');
   const works = (component: string): Answer =>
     running ? (running.get(component) ?? 'no') : object?.ready === false || isEmptied ? 'no' : 'unknown';
-  const inPools = endpointHostsIn(status).map(({ state, pool }): Answer =>
+  const inPools = endpointHostStatuses(status).map(({ state, pool }): Answer =>
     state === 'unknown' ? state : pool.includes(host) ? 'yes' : 'no',
   );
   const inPool = inPools.includes('yes') ? 'yes' : inPools.includes('unknown') ? 'unknown' : 'no';
@@ -241,13 +250,13 @@ function membershipFindings(
     const object = objects?.get(identity.hostname);
     const objectFindings = object ? nodeObjectFindings(object, identity, workloads) : [];
     if (!reached) {
-      const finding = unreachedFinding(reasons.get(name), object);
+      const finding = unreachableFinding(reasons.get(name), object);
       return finding.severity === 'critical' ? [finding] : [finding, ...objectFindings];
     }
     if (!answered.has(name)) return [unknown('works', problem('health.not-observed', { what: name })), ...objectFindings];
     if (!components.has(name)) return [critical('works', problem('health.host-emptied', {}), { blocksRestart: true })];
     if (objects === undefined || object !== undefined) return objectFindings;
-    return [critical('works', problem('health.node-missing', { node: identity.hostname }), { mayPass: true })];
+    return [critical('works', problem('health.node-missing', { node: identity.hostname }), { mayBeTransient: true })];
   };
   return [
     ...status.hosts.flatMap((host) => findingsForHost(host).map((found) => onHost(host.name, found))),
@@ -263,13 +272,13 @@ function apiFindings(
   isApiUp: boolean,
 ): Diagnosis[] {
   const { vip, hosts } = status;
-  const transient = { mayPass: true } as const;
+  const transient = { mayBeTransient: true } as const;
   const { address, port } = record.spec.endpoint;
   // if the API still answers at the VIP, another device has that address
   const isVipUnheld =
     vip?.holders.length === 0 &&
     hosts.every(({ reached }) => reached) &&
-    endpointHostsIn(status).every(({ state }) => state !== 'unknown');
+    endpointHostStatuses(status).every(({ state }) => state !== 'unknown');
   if (!isApiUp)
     return when(
       plane.masters.some(({ apiServer }) => apiServer === 'no'),
@@ -290,10 +299,10 @@ function apiFindings(
 function singlePointFindings({ record }: Evidence, plane: ControlPlane): Diagnosis[] {
   const { length: masters } = plane.masters;
   if (masters < 3) return [advice('redundancy', problem('health.few-masters', { masters }))];
-  const now = partsWithout(plane, []);
-  const { balancer } = endpointOf(record.spec.endpoint);
+  const now = componentsWithout(plane, []);
+  const { balancer } = resolveEndpoint(record.spec.endpoint);
   return [
-    ...lossesOf(plane).flatMap(({ host, survives, lacks: all }) => {
+    ...assessMasterLosses(plane).flatMap(({ host, survives, lacks: all }) => {
       const lacks = all.filter((part) => now[part] !== 'no');
       return when(survives === 'no' && lacks.length > 0, () =>
         warning('redundancy', problem('health.single-point', { lacks }, { host })),
@@ -307,7 +316,7 @@ function maintenanceFindings(
   { status: { scheduled, condition }, record: { spec } }: Evidence,
   nodes: readonly ExaminedNode[],
 ): Diagnosis[] {
-  const hosts = nodes.filter(({ seen: inspection }) => inspection.baseline === undefined).map(({ node }) => node.name);
+  const hosts = nodes.filter(({ inspection }) => inspection.baseline === undefined).map(({ node }) => node.name);
   const obstacles = renewalObstacles(spec.kubernetes.version, spec.hardening, spec.certificates.validity.leaves);
   const backupsUnknownOn = nodes.filter(({ node }) => scheduled?.unknown?.includes(node.name));
   return [

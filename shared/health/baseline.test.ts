@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Baseline, baselineIn, type FileState, settled, snapshotOf } from './baseline.ts';
+import { type Baseline, parseBaseline, type FileState, updateBaseline, snapshotFiles } from './baseline.ts';
 import type { TrackedFile } from './tracked.ts';
 
 const path = '/var/lib/kubelet/config.yaml';
@@ -11,7 +11,7 @@ const host = (letter?: string, size = 10) =>
 const entry = { digest: digestOf('a'), mode: 0o644, text: 'a' };
 const known: Baseline = { schema: 'barque-baseline/v1', files: { [path]: entry } };
 const afterRun = (start: ReturnType<typeof host>, end: ReturnType<typeof host>, before = known, files = tracked) =>
-  settled({ ...before, pending: snapshotOf(start) }, files, end).files[path];
+  updateBaseline({ ...before, pending: snapshotFiles(start) }, files, end).files[path];
 
 describe('the baseline after a run', () => {
   it('records the files that the run wrote', () => {
@@ -32,7 +32,7 @@ describe('the baseline after a run', () => {
   });
 
   it('adopts the existing files of a node without a baseline', () => {
-    expect(settled(undefined, tracked, host('b')).files).toEqual({
+    expect(updateBaseline(undefined, tracked, host('b')).files).toEqual({
       [path]: { digest: digestOf('b'), mode: 0o644, adopted: true },
     });
   });
@@ -41,13 +41,13 @@ describe('the baseline after a run', () => {
 describe('a stored baseline', () => {
   const stored = `{"schema":"barque-baseline/v1","files":{"${path}":{"digest":"${digestOf('a')}","mode":420,"text":"a"}}}`;
 
-  it('is parsed', () => expect(baselineIn(stored)).toEqual(known));
+  it('is parsed', () => expect(parseBaseline(stored)).toEqual(known));
 
   it('is ignored if it is truncated, has a later schema, or has a setuid mode', () => {
     for (const text of [undefined, '', stored.slice(0, -1), stored.replace('/v1', '/v2'), stored.replace('420', '2541')])
-      expect(baselineIn(text)).toBeUndefined();
+      expect(parseBaseline(text)).toBeUndefined();
     fc.assert(
-      fc.property(fc.json(), (text) => baselineIn(text) === undefined),
+      fc.property(fc.json(), (text) => parseBaseline(text) === undefined),
       { seed: 55, numRuns: 1000 },
     );
   });

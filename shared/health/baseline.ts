@@ -3,14 +3,14 @@ import { digest } from '../model/scalars.ts';
 import type { TrackedFile } from './tracked.ts';
 
 /** A larger file is compared, but no copy of it is kept. In bytes. */
-export const largestCopy = 256 * 1024;
-export const largestBaseline = 4 * 1024 * 1024;
+export const maxCopyBytes = 256 * 1024;
+export const maxBaselineBytes = 4 * 1024 * 1024;
 
 const entry = z.strictObject({
   /** This and the next three fields exist only for configuration files. */
   digest: digest.optional(),
   mode: z.int().min(0).max(0o777).optional(),
-  text: z.string().max(largestCopy).optional(),
+  text: z.string().max(maxCopyBytes).optional(),
   /** The file predates the baseline, so it may already contain manual edits. */
   adopted: z.literal(true).optional(),
 });
@@ -34,7 +34,7 @@ export interface FileState {
 export type FileStates = ReadonlyMap<string, FileState>;
 
 /** Parses a baseline; undefined if it is missing or damaged. */
-export function baselineIn(text: string | undefined): Baseline | undefined {
+export function parseBaseline(text: string | undefined): Baseline | undefined {
   try {
     return baseline.safeParse(JSON.parse(text ?? '')).data;
   } catch {
@@ -43,15 +43,15 @@ export function baselineIn(text: string | undefined): Baseline | undefined {
 }
 
 /** The files that are neither missing nor empty, as `pending` records them. */
-export const snapshotOf = (files: FileStates): Record<string, string> =>
+export const snapshotFiles = (files: FileStates): Record<string, string> =>
   Object.fromEntries([...files].flatMap(([path, state]) => (state.size > 0 ? [[path, state.digest ?? '']] : [])));
 
 /**
  * Computes the baseline after a run. A file that changed during the run was written by Barque, so its entry is replaced. Other
  * entries stay, so manual edits still count as drift. A file without an entry is adopted. New entries have no `text` yet.
  */
-export function settled(before: Baseline | undefined, tracked: readonly TrackedFile[], files: FileStates): Baseline {
-  const now = snapshotOf(files);
+export function updateBaseline(before: Baseline | undefined, tracked: readonly TrackedFile[], files: FileStates): Baseline {
+  const now = snapshotFiles(files);
   const entries = tracked.flatMap(({ path, required }): [string, BaselineEntry][] => {
     const previous = before?.files[path];
     const isWritten = before?.pending !== undefined && before.pending[path] !== now[path];

@@ -1,38 +1,38 @@
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import type { Answer } from '../cluster/health-report.ts';
 import { isServing } from '../cluster/state.ts';
-import { causesIn } from '../causes/recognise.ts';
+import { findCauses } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
 import { problem } from '../problems/problem.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning } from './diagnosis.ts';
-import { evidenceFor, isExpected } from './drift.ts';
+import { logEvidence, isExpected } from './drift.ts';
 import { etcdDatabase, type ExaminedNode, isActive, markers } from './inspection.ts';
-import { etcdSettingsPath, etcdUser } from './tracked.ts';
+import { etcdSettingsPath, etcdUnitOrPod } from './tracked.ts';
 import { manifestPath } from '../model/host-layout.ts';
 import { etcdFilesOn } from '../spec/etcd-files.ts';
 
 /** Whether each static pod of a node, and its etcd member as `etcd`, works now. */
 export type Components = ReadonlyMap<string, Answer>;
 
-export const listens = ({ node }: Pick<ExaminedNode, 'node'>, port: number): boolean =>
+export const isListeningOn = ({ node }: Pick<ExaminedNode, 'node'>, port: number): boolean =>
   node.facts.listeners.some((one) => one.protocol === 'tcp' && one.port === port);
 
 /**
  * @param faulty the node's files that are lost or expired
  * @param isNotReady whether the API shows the mirror pod with this name as not Ready
  */
-export function componentsOn(
+export function assessComponents(
   examined: ExaminedNode,
   faulty: ReadonlySet<string>,
   isNotReady: (pod: string) => boolean,
 ): Components {
-  const { spec, node, view, tracked, seen: inspection } = examined;
+  const { spec, node, view, tracked, inspection } = examined;
   const { layout } = node;
   const isAnyFaulty = (...paths: readonly string[]): boolean => paths.some((path) => faulty.has(path));
   // without client binaries or credentials Barque cannot query, and a server that listens may be healthy
   const probeResult = (works: boolean, cannotQuery: boolean, port: number): Answer =>
-    works ? 'yes' : cannotQuery && listens(examined, port) ? 'unknown' : 'no';
+    works ? 'yes' : cannotQuery && isListeningOn(examined, port) ? 'unknown' : 'no';
   const stacked = `${layout.kubernetesPki}/etcd`;
   const { ca, client } = etcdFilesOn(spec, layout);
   const etcdTools = [layout.etcdctl, ca, client.certificate, client.key, `${stacked}/ca.crt`];
@@ -60,23 +60,23 @@ export function componentsOn(
 
 /** The components of a node that do not work, except those that another finding of the node explains. */
 export function componentFindings(
-  { spec, node, seen: inspection }: ExaminedNode,
+  { spec, node, inspection }: ExaminedNode,
   components: Components,
   others: readonly Diagnosis[],
 ): Diagnosis[] {
   const isExplained = (consumer: string): boolean =>
     others.some(({ problem: { code, params } }) => {
-      if (code === 'health.etcd-member-damaged') return consumer === etcdUser(spec, node.layout);
+      if (code === 'health.etcd-member-damaged') return consumer === etcdUnitOrPod(spec, node.layout);
       return code === 'drift.file-lost'
         ? params['path'] === manifestPath(node.layout, consumer)
         : params['unit'] === consumer && code !== 'drift.unit-disabled';
     });
-  const transient = { mayPass: true } as const;
+  const transient = { mayBeTransient: true } as const;
   return [...components].flatMap(([component, works]): Diagnosis[] => {
-    const consumer = component === 'etcd' ? etcdUser(spec, node.layout) : component;
+    const consumer = component === 'etcd' ? etcdUnitOrPod(spec, node.layout) : component;
     if (works === 'yes' || isExplained(consumer)) return [];
     if (works === 'unknown') return [unknown('redundancy', problem('health.not-observed', { what: component }))];
-    const where = { evidence: evidenceFor(inspection, consumer) };
+    const where = { evidence: logEvidence(inspection, consumer) };
     if (component === 'etcd') return [critical('redundancy', problem('health.etcd-member-down', {}, where), transient)];
     const isCore = controlPlanePods.some((pod) => pod === component);
     return [
@@ -90,14 +90,14 @@ export function componentFindings(
 }
 
 /** The flags of a master's etcd member, if they were read. After an interrupted repair the manifest is at another path. */
-export const etcdSettingsOn = ({ spec, node, seen: inspection }: ExaminedNode): string | undefined =>
+export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), markers.repair]
     .map((path) => inspection.texts.get(path))
     .find((text) => text !== undefined && text !== '');
 
 /** Whether the member still uses the data directory in the spec; its data may have been moved by hand. */
 function usesRecordedDirectory(examined: ExaminedNode): boolean {
-  const text = etcdSettingsOn(examined);
+  const text = findEtcdSettings(examined);
   if (text === undefined) return true;
   const has = (key: string): boolean =>
     text.split('\n').some((line) => line.trim().endsWith(`${key}${examined.node.storage.etcd}`));
@@ -114,12 +114,12 @@ const damages: Readonly<Record<string, EtcdDamage>> = {
  * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence: it takes a missing file or a log
  * line.
  */
-export function etcdDamageOn(examined: ExaminedNode): EtcdDamage | undefined {
-  const { spec, node, view, seen: inspection } = examined;
+export function diagnoseEtcdDamage(examined: ExaminedNode): EtcdDamage | undefined {
+  const { spec, node, view, inspection } = examined;
   if (!node.master || !usesRecordedDirectory(examined)) return undefined;
   if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
-  const log = inspection.logs.get(etcdUser(spec, node.layout)) ?? [];
+  const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
-  return causesIn(sinceLastStart).flatMap(({ cause }) => damages[cause.id] ?? [])[0];
+  return findCauses(sinceLastStart).flatMap(({ cause }) => damages[cause.id] ?? [])[0];
 }

@@ -22,7 +22,7 @@ export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
   /** The fix reverts a manual change, so it is applied only on request. */
   readonly isEdit?: true;
   /** The finding may be transient, for example while a host boots. */
-  readonly mayPass?: true;
+  readonly mayBeTransient?: true;
   /** The host's kubelet would not survive a restart, and a repair does not fix that automatically. */
   readonly blocksRestart?: true;
   /** The host would not survive a reboot either, although the finding's `question` is not `reboot`. */
@@ -47,7 +47,7 @@ export const advice = diagnosis('advice');
 
 export const when = <T>(condition: boolean, value: () => T): T[] => (condition ? [value()] : []);
 
-export const findingOf = ({ question, severity, problem, fix, isEdit }: Diagnosis): HealthFinding => ({
+export const toHealthFinding = ({ question, severity, problem, fix, isEdit }: Diagnosis): HealthFinding => ({
   question,
   severity,
   ...(fix && { repair: isEdit ? 'discard-edits' : 'automatic' }),

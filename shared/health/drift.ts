@@ -1,27 +1,27 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { adviceDays } from '../cluster/advice.ts';
+import { adviceThresholdDays } from '../cluster/advice.ts';
 import { unitPath } from '../model/layout.ts';
-import { said } from '../model/said.ts';
+import { hostText } from '../model/host-text.ts';
 import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 import { diagnosticLines } from '../causes/diagnostic-lines.ts';
 import { problem } from '../problems/problem.ts';
-import { type BaselineEntry, settled } from './baseline.ts';
+import { type BaselineEntry, updateBaseline } from './baseline.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import { type ExaminedNode, type Inspection, isFailing, markers } from './inspection.ts';
-import type { Tracked, TrackedFile } from './tracked.ts';
+import type { TrackedResources, TrackedFile } from './tracked.ts';
 
-type DriftInput = Pick<ExaminedNode, 'tracked'> & { readonly seen: Pick<Inspection, 'baseline' | 'files'> };
+type DriftInput = Pick<ExaminedNode, 'tracked'> & { readonly inspection: Pick<Inspection, 'baseline' | 'files'> };
 
 /** The baseline entries that a node is compared with. Changes by a run that was killed do not count as drift. */
-export const entriesOf = ({ tracked, seen: inspection }: DriftInput): Readonly<Record<string, BaselineEntry>> =>
-  (inspection.baseline?.pending ? settled(inspection.baseline, tracked.files, inspection.files) : inspection.baseline)?.files ??
-  {};
+export const baselineEntries = ({ tracked, inspection }: DriftInput): Readonly<Record<string, BaselineEntry>> =>
+  (inspection.baseline?.pending ? updateBaseline(inspection.baseline, tracked.files, inspection.files) : inspection.baseline)
+    ?.files ?? {};
 
 export function editedFiles(examined: DriftInput): TrackedFile[] {
-  const entries = entriesOf(examined);
+  const entries = baselineEntries(examined);
   return examined.tracked.files.filter(({ path }) => {
-    const [state, digest] = [examined.seen.files.get(path), entries[path]?.digest];
+    const [state, digest] = [examined.inspection.files.get(path), entries[path]?.digest];
     return digest !== undefined && state !== undefined && state.size > 0 && state.digest !== digest;
   });
 }
@@ -32,7 +32,7 @@ const maxStrayManifests = 20;
 /** The files in the static pod directory that the kubelet reads and Barque did not write. */
 export const strayManifests = (
   layout: HostLayout,
-  { staticPods }: Tracked,
+  { staticPods }: TrackedResources,
   { manifests }: Pick<Inspection, 'manifests'>,
 ): string[] =>
   manifests
@@ -44,15 +44,15 @@ export const strayManifests = (
 /** Whether a node has, or should have, the file at this path. */
 export function isExpected(examined: DriftInput, path: string): boolean {
   const file = examined.tracked.files.find((one) => one.path === path);
-  return file !== undefined && (file.required || examined.seen.files.has(path) || path in entriesOf(examined));
+  return file !== undefined && (file.required || examined.inspection.files.has(path) || path in baselineEntries(examined));
 }
 
 /** The tail of a log, as evidence for a finding. */
-export const evidenceFor = ({ logs }: Pick<Inspection, 'logs'>, user: string): string[] =>
+export const logEvidence = ({ logs }: Pick<Inspection, 'logs'>, user: string): string[] =>
   diagnosticLines(logs.get(user) ?? [], 5);
 
 /** Compares a node's files, certificates and units with its baseline. @param now by the operator's clock, in ms since the epoch */
-export const driftOn = (examined: ExaminedNode, now: number): Diagnosis[] => [
+export const detectDrift = (examined: ExaminedNode, now: number): Diagnosis[] => [
   ...lostFileFindings(examined),
   ...editedFiles(examined).map((file) =>
     advice('upkeep', problem('drift.file-edited', { path: file.path }), {
@@ -66,8 +66,8 @@ export const driftOn = (examined: ExaminedNode, now: number): Diagnosis[] => [
 ];
 
 function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
-  const { tracked, seen: inspection } = examined;
-  const entries = entriesOf(examined);
+  const { tracked, inspection } = examined;
+  const entries = baselineEntries(examined);
   return tracked.files.flatMap((file): Diagnosis[] => {
     const { path, user = '', required, isMinor } = file;
     const size = inspection.files.get(path)?.size;
@@ -92,10 +92,10 @@ function parsePodName(text = ''): string | undefined {
   }
 }
 
-const strayManifestFindings = ({ node, tracked, seen: inspection }: ExaminedNode): Diagnosis[] =>
+const strayManifestFindings = ({ node, tracked, inspection }: ExaminedNode): Diagnosis[] =>
   strayManifests(node.layout, tracked, inspection).map((path) => {
     const name = parsePodName(inspection.texts.get(path)) ?? '';
-    const safePath = said().parse(path);
+    const safePath = hostText().parse(path);
     if (!tracked.staticPods.includes(name)) return advice('upkeep', problem('drift.manifest-foreign', { path: safePath }));
     return warning('reboot', problem('drift.manifest-copy', { path: safePath, pod: name }), {
       fix: { kind: 'manifest-copy', path, pod: name },
@@ -105,13 +105,13 @@ const strayManifestFindings = ({ node, tracked, seen: inspection }: ExaminedNode
 
 const day = 86_400_000;
 
-function certificateFindings({ tracked, seen: inspection, node }: ExaminedNode, now: number): Diagnosis[] {
+function certificateFindings({ tracked, inspection, node }: ExaminedNode, now: number): Diagnosis[] {
   // a wrong clock on either side must not make valid certificates look expired
   const at = Math.min(now, node.facts.clockMs);
   const expiring = tracked.files
     .flatMap((file) => {
       const end = inspection.certificates.get(file.path) ?? NaN;
-      const isDue = end - at < adviceDays.renew * day;
+      const isDue = end - at < adviceThresholdDays.renew * day;
       return isDue ? [{ file, end, params: { path: file.path, until: new Date(end).toISOString().slice(0, 10) } }] : [];
     })
     .toSorted((a, b) => a.end - b.end);
@@ -132,11 +132,11 @@ function certificateFindings({ tracked, seen: inspection, node }: ExaminedNode, 
 }
 
 function unitFindings(examined: ExaminedNode): Diagnosis[] {
-  const { tracked, seen: inspection } = examined;
+  const { tracked, inspection } = examined;
   return tracked.units.flatMap((unit): Diagnosis[] => {
     const status = inspection.units.get(unit);
     if (status === undefined || !isExpected(examined, unitPath(unit))) return [];
-    const [active, enabled] = [said(40).parse(status.active), said(40).parse(status.enabled)];
+    const [active, enabled] = [hostText(40).parse(status.active), hostText(40).parse(status.enabled)];
     const isTimer = unit.endsWith('.timer');
     const stopped = problem('drift.unit-stopped', { unit, state: active });
     return [
@@ -144,8 +144,8 @@ function unitFindings(examined: ExaminedNode): Diagnosis[] {
         (isTimer ? warning : critical)(isTimer ? 'upkeep' : 'works', stopped, { fix: { kind: 'start', unit } }),
       ),
       ...when(isFailing(status), () =>
-        critical('works', problem('health.unit-failing', { unit }, { evidence: evidenceFor(inspection, unit) }), {
-          mayPass: true,
+        critical('works', problem('health.unit-failing', { unit }, { evidence: logEvidence(inspection, unit) }), {
+          mayBeTransient: true,
           outlastsReboot: true,
         }),
       ),

@@ -1,16 +1,16 @@
 import { removals } from '../catalog/removals.ts';
-import { littleSpace } from '../cluster/advice.ts';
-import { mountOf } from '../cluster/facts/mount-of.ts';
-import { said } from '../model/said.ts';
+import { evictionFreeFraction } from '../cluster/advice.ts';
+import { findMount } from '../cluster/facts/find-mount.ts';
+import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
-import { assignmentOf } from '../plan/resources/sysctl-conf.ts';
+import { assignmentPattern } from '../plan/resources/sysctl-conf.ts';
 import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { laterSysctlFiles, sysctls } from '../templates/sysctl.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
-import { dataDirectories, type ExaminedNode, fstab, hostnameFile, markers, mountUnitOf } from './inspection.ts';
+import { dataDirectories, type ExaminedNode, fstab, hostnameFile, markers, mountUnitPath } from './inspection.ts';
 
-const sanitize = (text: string): string => said(100).parse(text);
+const sanitize = (text: string): string => hostText(100).parse(text);
 
 /** Findings about the operating system of a node: its name, address, disks, swap and kernel. */
 export const hostFindings = (examined: ExaminedNode): Diagnosis[] =>
@@ -18,7 +18,7 @@ export const hostFindings = (examined: ExaminedNode): Diagnosis[] =>
     check(examined),
   );
 
-function checkHostname({ node: { hostname, facts }, seen: inspection }: ExaminedNode): Diagnosis[] {
+function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode): Diagnosis[] {
   const running = facts.hostname.trim().toLowerCase();
   const [atBoot = hostname] = configLines(inspection.texts.get(hostnameFile)).map((line) => line.toLowerCase());
   const isRenamedNow = running !== hostname;
@@ -36,7 +36,7 @@ function checkHostname({ node: { hostname, facts }, seen: inspection }: Examined
   );
 }
 
-function checkAddress({ spec, node: { card, facts, nodeAddress }, seen: inspection }: ExaminedNode): Diagnosis[] {
+function checkAddress({ spec, node: { card, facts, nodeAddress }, inspection }: ExaminedNode): Diagnosis[] {
   const found = facts.cards
     .flatMap(({ addresses }) => addresses.map((one) => one.address))
     .filter((one) => !one.startsWith('127.'));
@@ -59,7 +59,7 @@ const minFreeBytes = 16 * 1024 * 1024;
 const lowSpace = 0.15;
 
 const dataMounts = ({ node }: ExaminedNode, more: readonly string[] = []) => [
-  ...new Set([...dataDirectories(node), ...more].flatMap((path) => mountOf(path, node.facts.mounts) ?? [])),
+  ...new Set([...dataDirectories(node), ...more].flatMap((path) => findMount(path, node.facts.mounts) ?? [])),
 ];
 
 const checkDisks = (examined: ExaminedNode): Diagnosis[] =>
@@ -71,7 +71,7 @@ const checkDisks = (examined: ExaminedNode): Diagnosis[] =>
         return [critical('works', problem('health.disk-read-only', { path }), { blocksRestart: true })];
       if (size === 0 || free >= lowSpace * size) return [];
       return [
-        free < littleSpace * size
+        free < evictionFreeFraction * size
           ? critical('works', low, free < minFreeBytes ? { blocksRestart: true } : {})
           : advice('works', low),
       ];
@@ -85,22 +85,22 @@ const configLines = (text = ''): string[] =>
     .filter((line) => line !== '' && !line.startsWith('#'));
 
 /** The entries of /etc/fstab that are mounted at boot. */
-const bootEntries = ({ seen: inspection }: ExaminedNode) =>
+const bootEntries = ({ inspection }: ExaminedNode) =>
   configLines(inspection.texts.get(fstab))
     .map((line) => line.split(/\s+/))
     .map(([source = '', path = '', type = '', options = '']) => ({ source, path: path.replace(/(?<=.)\/$/, ''), type, options }))
     .filter(({ options }) => !options.split(',').includes('noauto'));
 
 function checkMounts(examined: ExaminedNode): Diagnosis[] {
-  const { node, seen: inspection } = examined;
+  const { node, inspection } = examined;
   const listed = bootEntries(examined).filter(({ path }) => path.startsWith('/'));
   const absent = dataDirectories(node)
-    .flatMap((directory) => mountOf(directory, listed) ?? [])
+    .flatMap((directory) => findMount(directory, listed) ?? [])
     .filter(({ path }) => path !== '/' && !inspection.mounted.has(path));
   // in a container the runtime mounts the disks, and ZFS mounts its own
   const transient = (inspection.files.has(markers.container) ? [] : dataMounts(examined)).filter(
     ({ path, type }) =>
-      path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path) && !inspection.files.has(mountUnitOf(path)),
+      path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path) && !inspection.files.has(mountUnitPath(path)),
   );
   return [
     ...[...new Set(absent)].map(({ path }) =>
@@ -113,12 +113,14 @@ function checkMounts(examined: ExaminedNode): Diagnosis[] {
 /** What has turned swap on, or will at the next boot. */
 export function swapSources(examined: ExaminedNode): string[] {
   const lines = bootEntries(examined).filter(({ type }) => type === 'swap');
-  const sources = [...lines.map(({ source }) => `${fstab}: ${source}`), ...examined.seen.swapUnits].slice(0, 10).map(sanitize);
+  const sources = [...lines.map(({ source }) => `${fstab}: ${source}`), ...examined.inspection.swapUnits]
+    .slice(0, 10)
+    .map(sanitize);
   return [...sources, ...when(examined.node.facts.swapBytes > 0, () => '/proc/swaps')];
 }
 
 function checkSwap(examined: ExaminedNode): Diagnosis[] {
-  const { node, seen: inspection } = examined;
+  const { node, inspection } = examined;
   const sources = swapSources(examined);
   const isTolerated =
     /^failSwapOn: *false/m.test(inspection.texts.get(node.layout.kubeletConfig) ?? '') ||
@@ -135,7 +137,7 @@ function checkSwap(examined: ExaminedNode): Diagnosis[] {
   );
 }
 
-function checkKernel({ node: { facts }, seen: inspection }: ExaminedNode): Diagnosis[] {
+function checkKernel({ node: { facts }, inspection }: ExaminedNode): Diagnosis[] {
   const unavailable = (facts.missingModules ?? []).filter((one) => inspection.modulesOff.includes(one));
   const loadable = inspection.modulesOff.filter((one) => !unavailable.includes(one));
   const off = sysctls.filter(
@@ -148,7 +150,7 @@ function checkKernel({ node: { facts }, seen: inspection }: ExaminedNode): Diagn
   const overrides = laterSysctlFiles(facts).flatMap((path) => {
     const lines = configLines(inspection.texts.get(path));
     const keys = sysctls.flatMap(({ key, value }) => {
-      const assignment = new RegExp(assignmentOf(key));
+      const assignment = new RegExp(assignmentPattern(key));
       const last = lines.findLast((line) => assignment.test(line));
       return last !== undefined && last.replace(assignment, '') !== value ? [key] : [];
     });

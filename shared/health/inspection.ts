@@ -4,7 +4,7 @@ import { type HostLayout, containerBundles } from '../model/host-layout.ts';
 import { barqueFiles } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Baseline, FileStates } from './baseline.ts';
-import type { Tracked } from './tracked.ts';
+import type { TrackedResources } from './tracked.ts';
 
 export interface UnitStatus {
   readonly load: string;
@@ -48,8 +48,8 @@ export interface ExaminedNode {
   readonly spec: ClusterSpec;
   readonly node: SiteNode;
   readonly view: HostView;
-  readonly tracked: Tracked;
-  readonly seen: Inspection;
+  readonly tracked: TrackedResources;
+  readonly inspection: Inspection;
 }
 
 export const fstab = '/etc/fstab';
@@ -75,7 +75,7 @@ export const dataDirectories = ({ storage, master }: SiteNode): string[] => [
 ];
 
 /** The file of the unit that would mount a path (systemd-escape --path). */
-export const mountUnitOf = (path: string): string =>
+export const mountUnitPath = (path: string): string =>
   `${barqueFiles.units}/${path.slice(1).replaceAll('-', '\\x2d').replaceAll('/', '-')}.mount`;
 
 export const isActive = ({ units }: Pick<Inspection, 'units'>, unit: string): boolean => units.get(unit)?.active === 'active';
@@ -90,7 +90,7 @@ export const runningQuery = (layout: HostLayout): string[] => [
 ];
 
 /** Parses a node's running static pods from the output of `runningQuery`. Their containers are named after their pods. */
-export function runningIn(output: string, hostname: string): Set<string> {
+export function parseRunningStaticPods(output: string, hostname: string): Set<string> {
   const lines = [
     ...output.matchAll(/([0-9a-f]{64})\/config\.json:"io\.kubernetes\.cri\.(container|sandbox)-name":"([^"\n]*)"$/gm),
   ];
@@ -103,7 +103,7 @@ export function runningIn(output: string, hostname: string): Set<string> {
 /** Prints file sizes. It follows symlinks, and reads no content. */
 export const sizesQuery = (paths: readonly string[]): string[] => ['stat', '-L', '-c', '%s %n', ...paths];
 
-export const sizesIn = (output: string): Map<string, number> =>
+export const parseFileSizes = (output: string): Map<string, number> =>
   new Map([...output.matchAll(/^(\d{1,15}) (\/.*)$/gm)].map(([, size, path = '']) => [path, Number(size)]));
 
 /** Prints the log tail of a unit, or of a static pod's latest containers. */
@@ -128,7 +128,7 @@ export const logQuery = (consumer: string, { storage }: SiteNode): string[] =>
 const criPrefix = /^(\S{20,40}) std(?:err|out) [FP] /;
 
 /** Sorts the output of `logQuery` by time, and strips containerd's prefixes. Each container restart has its own log file. */
-export function logIn(output: string): string {
+export function parseContainerLog(output: string): string {
   const lines = output.split('\n').map((line) => ({ at: Date.parse(criPrefix.exec(line)?.[1] ?? '') || 0, line }));
   return lines
     .toSorted((a, b) => a.at - b.at)

@@ -1,4 +1,4 @@
-import { type ClusterStatus, endpointHostsIn } from '../cluster/status.ts';
+import { type ClusterStatus, endpointHostStatuses } from '../cluster/status.ts';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { KubeNode } from '../model/observed.ts';
 import { type Problem, problem } from '../problems/problem.ts';
@@ -21,9 +21,11 @@ export function nodeObjectFindings(
   const activePressures = conditions.filter((one) => pressures.includes(one));
   const expected = identity?.nodeAddress ?? address;
   return [
-    ...when(!ready, () => critical('works', problem('health.node-not-ready', { node, reason: message }), { mayPass: true })),
+    ...when(!ready, () =>
+      critical('works', problem('health.node-not-ready', { node, reason: message }), { mayBeTransient: true }),
+    ),
     ...when(address !== expected, () =>
-      critical('works', problem('health.node-address', { reported: address, expected }), { mayPass: true }),
+      critical('works', problem('health.node-address', { reported: address, expected }), { mayBeTransient: true }),
     ),
     ...when(activePressures.length > 0, () =>
       critical('works', problem('health.node-pressure', { conditions: activePressures })),
@@ -36,7 +38,7 @@ export function nodeObjectFindings(
 const loginErrorCodes = /^(root\.|secrets\.|ssh\.(login-|credential-|method-|password-|key-|agent-|secret-))/;
 
 /** Why a host could not be inspected. It counts as failed only if its node is also NotReady. */
-export function unreachedFinding(cause: Problem | undefined, object: Pick<KubeNode, 'ready'> | undefined): Diagnosis {
+export function unreachableFinding(cause: Problem | undefined, object: Pick<KubeNode, 'ready'> | undefined): Diagnosis {
   const code = cause?.code ?? '';
   if (code.startsWith('ssh.host-key')) return unknown('works', problem('health.login-refused', { reason: 'host-key' }));
   if (loginErrorCodes.test(code)) return unknown('works', problem('health.login-refused', { reason: 'login' }));
@@ -56,7 +58,7 @@ export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
   return nodes.flatMap(({ node: { name: host, facts } }) =>
     when(Math.abs(facts.skewMs - median) > maxSkewMs, () =>
       critical('works', problem('health.clock', { seconds: Math.round((facts.skewMs - median) / 1000) }, { host }), {
-        mayPass: true,
+        mayBeTransient: true,
       }),
     ),
   );
@@ -65,14 +67,14 @@ export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
 /** Findings about the endpoint hosts. */
 export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
   const { apiServers, problems } = status;
-  return endpointHostsIn(status).flatMap(({ host, state, pool }): Diagnosis[] => {
+  return endpointHostStatuses(status).flatMap(({ host, state, pool }): Diagnosis[] => {
     const cause = problems.find((one) => one.host === host);
     // most operations do not connect to them
     if (state === 'unknown')
-      return cause ? [onHost(host, { ...unreachedFinding(cause, undefined), question: 'redundancy' })] : [];
+      return cause ? [onHost(host, { ...unreachableFinding(cause, undefined), question: 'redundancy' })] : [];
     const missing = apiServers.map((one) => one.host).filter((master) => !pool.includes(master));
     return when(missing.length > 0, () =>
-      warning('redundancy', declarationOfHost(host).problems.missingBackends(host, missing), { mayPass: true }),
+      warning('redundancy', declarationOfHost(host).problems.missingBackends(host, missing), { mayBeTransient: true }),
     );
   });
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type ControlPlane, lossesOf, type MasterParts, toleratedBy } from './redundancy.ts';
+import { type ControlPlane, assessMasterLosses, type MasterParts, countTolerableLosses } from './redundancy.ts';
 
 const healthy = {
   votes: 'yes',
@@ -17,7 +17,9 @@ const buildPlane = (masters: readonly Partial<MasterParts>[], more: Partial<Cont
   ...more,
 });
 const singlePoints = (plane: ControlPlane) =>
-  lossesOf(plane).flatMap(({ host, survives, lacks }) => (survives === 'yes' ? [] : [`${host} ${survives}: ${lacks.join()}`]));
+  assessMasterLosses(plane).flatMap(({ host, survives, lacks }) =>
+    survives === 'yes' ? [] : [`${host} ${survives}: ${lacks.join()}`],
+  );
 const [noVip, noApi] = [{ takesTraffic: 'no' }, { apiServer: 'no' }] as const;
 
 it.each([
@@ -28,7 +30,7 @@ it.each([
   [5, 2],
   [9, 3],
 ])('%i healthy masters tolerate %i failures', (masters, losses) => {
-  expect(toleratedBy(buildPlane(Array(masters).fill({})))).toBe(losses);
+  expect(countTolerableLosses(buildPlane(Array(masters).fill({})))).toBe(losses);
 });
 
 it.each<[string, ControlPlane, string[]]>([
@@ -46,7 +48,7 @@ it.each<[string, ControlPlane, string[]]>([
   ['an etcd member’s state is unknown', buildPlane([{}, {}, { votes: 'unknown' }]), ['m1 unknown: quorum', 'm2 unknown: quorum']],
 ])('finds the single points of failure if %s', (_, plane, expected) => {
   expect(singlePoints(plane)).toEqual(expected);
-  expect(toleratedBy(plane)).toBe(expected.length === 0 ? 1 : 0);
+  expect(countTolerableLosses(plane)).toBe(expected.length === 0 ? 1 : 0);
 });
 
 it('never reports that the cluster survives a loss if that depends on an unknown state', () => {
@@ -55,7 +57,7 @@ it('never reports that the cluster survives a loss if that depends on an unknown
   fc.assert(
     fc.property(fc.array(master, { minLength: 1, maxLength: 5 }), (masters) => {
       const worst = JSON.parse(JSON.stringify(masters).replaceAll('unknown', 'no')) as typeof masters;
-      const survivals = (plane: ControlPlane) => lossesOf(plane).map(({ survives }) => survives === 'yes');
+      const survivals = (plane: ControlPlane) => assessMasterLosses(plane).map(({ survives }) => survives === 'yes');
       expect(survivals(buildPlane(masters))).toEqual(survivals(buildPlane(worst)));
     }),
     { seed: 55, numRuns: 1000 },

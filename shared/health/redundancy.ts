@@ -26,7 +26,10 @@ const anyOf = (answers: readonly Answer[]): Answer =>
   answers.includes('yes') ? 'yes' : answers.includes('unknown') ? 'unknown' : 'no';
 
 /** Which components would still work without these masters. */
-export function partsWithout({ masters, voters, dns }: ControlPlane, lost: readonly string[]): Record<ControlPlanePart, Answer> {
+export function componentsWithout(
+  { masters, voters, dns }: ControlPlane,
+  lost: readonly string[],
+): Record<ControlPlanePart, Answer> {
   const rest = masters.filter(({ host }) => !lost.includes(host));
   const has = (select: (master: MasterParts) => readonly Answer[]): Answer => anyOf(rest.map((master) => allOf(select(master))));
   const hasQuorum = (...answers: Answer[]): boolean => rest.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
@@ -43,9 +46,9 @@ export function partsWithout({ masters, voters, dns }: ControlPlane, lost: reado
 }
 
 /** For each master, whether the cluster would work without it. */
-export const lossesOf = (plane: ControlPlane): MasterLoss[] =>
+export const assessMasterLosses = (plane: ControlPlane): MasterLoss[] =>
   plane.masters.map(({ host }) => {
-    const parts = partsWithout(plane, [host]);
+    const parts = componentsWithout(plane, [host]);
     const survives = allOf(Object.values(parts));
     return { host, survives, lacks: survives === 'yes' ? [] : controlPlaneParts.filter((part) => parts[part] === survives) };
   });
@@ -54,11 +57,11 @@ export const lossesOf = (plane: ControlPlane): MasterLoss[] =>
 const maxLosses = 3;
 
 /** How many arbitrary masters can be lost. */
-export function toleratedBy(plane: ControlPlane): number {
+export function countTolerableLosses(plane: ControlPlane): number {
   const hosts = plane.masters.map(({ host }) => host);
   const survives = (lost: readonly string[], from: number, more: number): boolean =>
     more === 0
-      ? allOf(Object.values(partsWithout(plane, lost))) === 'yes'
+      ? allOf(Object.values(componentsWithout(plane, lost))) === 'yes'
       : hosts.slice(from).every((host, at) => survives([...lost, host], from + at + 1, more - 1));
   let count = 0;
   while (count < Math.min(maxLosses, hosts.length - 1) && survives([], 0, count + 1)) count++;

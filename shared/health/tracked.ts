@@ -1,17 +1,17 @@
-import { etcdProgram, kubernetesPrograms, registryProgram } from '../catalog/programs.ts';
-import { type Leaf, leavesOf } from '../cluster/certificates/leaves.ts';
+import { etcdBinaryName, kubernetesBinaries, registryBinaryName } from '../catalog/binaries.ts';
+import { type Leaf, listLeafCertificates } from '../cluster/certificates/leaves.ts';
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
-import { type ClusterRecord, specsIn } from '../cluster/record.ts';
+import { type ClusterRecord, listRecordedSpecs } from '../cluster/record.ts';
 import type { SiteNode } from '../cluster/site.ts';
-import { endpointOf, hardeningOf, networkOf, registryOf, runtimeOf } from '../components/chosen.ts';
-import { firewallPaths, firewallUnit } from '../components/firewall/opened.ts';
-import { holdsSecret } from '../model/content.ts';
+import { resolveEndpoint, resolveHardening, resolveNetwork, resolveRegistry, resolveRuntime } from '../components/chosen.ts';
+import { firewallPaths, firewallUnit } from '../components/firewall/resources.ts';
+import { containsSecret } from '../model/content.ts';
 import { layout, unitPath } from '../model/layout.ts';
 import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles, etcdFilesOn } from '../spec/etcd-files.ts';
 import { autoRenewal } from '../templates/auto-renewal.ts';
-import { hardenedBy, kubeletPatchFile } from '../templates/kubeadm.ts';
+import { hardeningInput, kubeletPatchFile } from '../templates/kubeadm.ts';
 import { modulesFile } from '../templates/modules.ts';
 import { noProxyDropIn } from '../templates/no-proxy.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
@@ -40,14 +40,14 @@ export interface TrackedFile {
 }
 
 /** The files, units and static pods that a node must have. */
-export interface Tracked {
+export interface TrackedResources {
   readonly files: readonly TrackedFile[];
   /** The units in start order. A unit without a unit file is not expected. */
   readonly units: readonly string[];
   readonly staticPods: readonly string[];
 }
 
-export const etcdUser = ({ etcd }: ClusterSpec, { etcdUnit }: HostLayout): string =>
+export const etcdUnitOrPod = ({ etcd }: ClusterSpec, { etcdUnit }: HostLayout): string =>
   etcd.topology === 'external' ? etcdUnit : 'etcd';
 /** The file with the flags of a master's etcd member. */
 export const etcdSettingsPath = (spec: ClusterSpec, host: HostLayout): string =>
@@ -72,9 +72,13 @@ const minor = (files: readonly TrackedFile[]): TrackedFile[] => optional(files).
  * What a node of a recorded cluster must have. After an unfinished apply, a file is required only if every attempted spec has it.
  * @param pendingSpecs specs that are being applied
  */
-export function trackedOn(record: ClusterRecord, node: SiteNode, pendingSpecs: readonly ClusterSpec[] = []): Tracked {
+export function listTrackedResources(
+  record: ClusterRecord,
+  node: SiteNode,
+  pendingSpecs: readonly ClusterSpec[] = [],
+): TrackedResources {
   const hasSkips = record.left?.some((step) => step.endsWith(`/${node.name}`)) === true;
-  const all = [...specsIn(record), ...pendingSpecs].map((spec) => trackedForSpec(spec, node, hasSkips));
+  const all = [...listRecordedSpecs(record), ...pendingSpecs].map((spec) => trackedForSpec(spec, node, hasSkips));
   const files = new Map(all.flatMap((one) => one.files).map((file) => [file.path, file]));
   const isRequired = (path: string): boolean => all.every((one) => one.files.some((file) => file.path === path && file.required));
   return {
@@ -84,15 +88,15 @@ export function trackedOn(record: ClusterRecord, node: SiteNode, pendingSpecs: r
   };
 }
 
-function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): Tracked {
-  const runtime = runtimeOf(spec.runtime).unit;
-  const endpointPods = (endpointOf(spec.endpoint).pods ?? []).filter(({ on }) => (on === 'masters') === node.master);
+function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): TrackedResources {
+  const runtime = resolveRuntime(spec.runtime).unit;
+  const endpointPods = (resolveEndpoint(spec.endpoint).pods ?? []).filter(({ on }) => (on === 'masters') === node.master);
   const endpointFiles = endpointPods.flatMap(({ name, files }) => config(name, ...files, manifestPath(layout, name)));
   const unlessSkipped = (files: TrackedFile[]): TrackedFile[] => (hasSkips ? optional(files) : files);
   const isStacked = spec.etcd.topology === 'stacked';
   const files = [
     ...nodeFiles(spec, node),
-    ...leavesOf({ spec, nodes: [node] }).flatMap((leaf) => leafFiles(spec, leaf)),
+    ...listLeafCertificates({ spec, nodes: [node] }).flatMap((leaf) => leafFiles(spec, leaf)),
     ...(node.master
       ? [...masterFiles(spec), ...endpointFiles, ...unlessSkipped(skippableFiles(spec))]
       : unlessSkipped(endpointFiles)),
@@ -109,11 +113,11 @@ function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): T
 }
 
 function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
-  const runtime = runtimeOf(spec.runtime);
-  const network = networkOf(spec.network.plugin);
+  const runtime = resolveRuntime(spec.runtime);
+  const network = resolveNetwork(spec.network.plugin);
   return [
     ...binaries(runtime.unit, ...runtime.programs),
-    ...kubernetesPrograms.flatMap((name) => binaries(name === 'kubelet' ? kubelet : undefined, name)),
+    ...kubernetesBinaries.flatMap((name) => binaries(name === 'kubelet' ? kubelet : undefined, name)),
     ...filesOfKind('program')('CNI', ...network.programs.map((name) => `${layout.cniBin}/${name.replace('cni-', '')}`)),
     ...config(runtime.unit, layout.containerdConfig, unitPath(runtime.unit)),
     ...config(kubelet, unitPath(kubelet), `${unitPath(kubelet)}.d/10-kubeadm.conf`, layout.kubeletConfig, layout.kubeletFlags),
@@ -142,11 +146,11 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
 }
 
 function masterFiles(spec: ClusterSpec): TrackedFile[] {
-  const hardened = hardeningOf(spec.hardening)?.masters(hardenedBy(spec)).resources ?? [];
+  const hardened = resolveHardening(spec.hardening)?.masters(hardeningInput(spec)).resources ?? [];
   const etcd =
     spec.etcd.topology === 'external'
       ? [
-          ...binaries(layout.etcdUnit, etcdProgram),
+          ...binaries(layout.etcdUnit, etcdBinaryName),
           ...config(layout.etcdUnit, etcdSettingsPath(spec, layout), unitPath(layout.etcdUnit)),
           ...authority(layout.etcdUnit, etcdFiles(spec).ca),
         ]
@@ -161,7 +165,7 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
     ...credential('kube-controller-manager', `${pki}/ca.key`, ...(spec.certificates.parent ? [layout.kubernetesAnchor] : [])),
     ...hardened.flatMap((one) => {
       if (one.kind !== 'file') return [];
-      const files = (holdsSecret(one.content) ? credential : config)('kube-apiserver', one.path);
+      const files = (containsSecret(one.content) ? credential : config)('kube-apiserver', one.path);
       // releases differ in the versions for which they write it
       return one.path.endsWith('/authentication.yaml') ? optional(files) : files;
     }),
@@ -180,19 +184,19 @@ function skippableFiles(spec: ClusterSpec): TrackedFile[] {
     ...credential(autoRenewal.timer, `${pki}/front-proxy-ca.key`, etcdKey),
   ];
   const registry = [
-    ...binaries(layout.registryUnit, registryProgram),
+    ...binaries(layout.registryUnit, registryBinaryName),
     ...config(layout.registryUnit, `${layout.registry}/config.yaml`, unitPath(layout.registryUnit)),
   ];
   return [
     ...(spec.backup ? timerFiles(scheduledBackups) : []),
     ...(spec.certificates.autoRenew === true ? renewal : []),
-    ...(registryOf(spec.registry).serves ? registry : []),
+    ...(resolveRegistry(spec.registry).serves ? registry : []),
   ];
 }
 
 function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
   if (leaf.on === undefined) return [];
-  const { lies: storage } = leaf.on;
+  const { storage } = leaf.on;
   const path = storage.as === 'pair' ? storage.certificate : storage.path;
   const file = { path, kind: 'credential', user: findConsumer(spec, leaf, path), required: true, leaf } as const;
   if (storage.as !== 'pair') return [{ ...file, certificate: storage.as === 'bundle' ? 'with-key' : 'kubeconfig' }];
@@ -211,5 +215,5 @@ function findConsumer(spec: ClusterSpec, { group }: Leaf, path: string): string 
   if (group === 'registry') return layout.registryUnit;
   if (path === layout.adminConf || path.includes('healthcheck-client')) return undefined;
   if (group === 'kubeconfigs') return path.replace(/^.*\/(.+)\.conf$/, 'kube-$1');
-  return group === 'etcd' && /\/(server|peer)\./.test(path) ? etcdUser(spec, layout) : 'kube-apiserver';
+  return group === 'etcd' && /\/(server|peer)\./.test(path) ? etcdUnitOrPod(spec, layout) : 'kube-apiserver';
 }

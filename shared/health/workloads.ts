@@ -1,5 +1,5 @@
-import { networkOf } from '../components/chosen.ts';
-import { said } from '../model/said.ts';
+import { resolveNetwork } from '../components/chosen.ts';
+import { hostText } from '../model/host-text.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 export interface SystemPod {
@@ -37,18 +37,19 @@ const fields = [
 ];
 const output = `jsonpath={range .items[*]}${fields.join('{"\\t"}')}{"\\n"}{end}`;
 
-export const networkNamespace = ({ network }: ClusterSpec): string => networkOf(network.plugin).namespaces[0] ?? 'kube-system';
+export const networkNamespace = ({ network }: ClusterSpec): string =>
+  resolveNetwork(network.plugin).namespaces[0] ?? 'kube-system';
 
 /** kubectl's arguments, one list for each namespace. The site's own namespaces are never listed. */
 export const workloadQueries = (spec: ClusterSpec): string[][] => [
   ['--namespace', 'kube-system', 'get', 'pods,deployments,daemonsets,services,nodes', '-o', output],
-  ...networkOf(spec.network.plugin).namespaces.map((one) => ['--namespace', one, 'get', 'pods,daemonsets', '-o', output]),
+  ...resolveNetwork(spec.network.plugin).namespaces.map((one) => ['--namespace', one, 'get', 'pods,daemonsets', '-o', output]),
 ];
 
 const isName = (text: string): boolean => /^[a-z0-9.-]{1,253}$/.test(text);
 
 /** Parses the output of `workloadQueries`. Lines of another form are ignored. */
-export function workloadsIn(answer: string): Workloads {
+export function parseSystemWorkloads(answer: string): Workloads {
   const pods: SystemPod[] = [];
   const objects = new Map<string, number | undefined>();
   const nodes = new Map<string, { conditions: string[]; message: string }>();
@@ -68,7 +69,7 @@ export function workloadsIn(answer: string): Workloads {
     if (message === undefined || !isName(name)) continue;
     const conditions: string[] = trueConditions.match(/\b[A-Za-z]{1,60}\b/g) ?? [];
     const [reason = ''] = waitReasons.match(/\b(?!PodInitializing)[A-Za-z]{1,60}\b/g) ?? [];
-    if (kind === 'Node') nodes.set(name, { conditions: conditions.slice(0, 20), message: said().parse(message) });
+    if (kind === 'Node') nodes.set(name, { conditions: conditions.slice(0, 20), message: hostText().parse(message) });
     else if (kind !== 'Pod')
       objects.set(`${kind.toLowerCase()}/${name}`, /^\d{1,6}$/.test(replicas) ? Number(replicas) : undefined);
     else if (deleted === '' && phase !== 'Succeeded' && phase !== 'Failed' && isName(namespace))
@@ -78,7 +79,7 @@ export function workloadsIn(answer: string): Workloads {
 }
 
 /** The pods of a DaemonSet or a Deployment, by the names that their controllers give them. */
-export function podsOf({ pods }: Workloads, object: string): SystemPod[] {
+export function findWorkloadPods({ pods }: Workloads, object: string): SystemPod[] {
   const [kind, name = ''] = object.split('/');
   const suffix = kind === 'deployment' ? /^[a-z0-9]{1,10}-[a-z0-9]{5}$/ : /^[a-z0-9]{5}$/;
   return pods.filter((pod) => pod.name.startsWith(`${name}-`) && suffix.test(pod.name.slice(name.length + 1)));

@@ -63,7 +63,7 @@ export const chartPart = z.strictObject({
 });
 
 /** The largest manifest that a plan can use, in characters. */
-export const largestText = 16 * 1024 * 1024;
+export const maxManifestLength = 16 * 1024 * 1024;
 
 /** Any other file to ship, such as an upstream manifest. */
 export const filePart = z.strictObject({
@@ -71,7 +71,7 @@ export const filePart = z.strictObject({
   name: partName,
   arch: z.literal('any'),
   /** The content, if the file is a Kubernetes manifest: a spec can reference it, and the planner reads it. */
-  text: z.string().max(largestText).optional(),
+  text: z.string().max(maxManifestLength).optional(),
   ...blob,
   ...origin,
 });

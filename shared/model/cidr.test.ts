@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { contains, networkAround, networksOf, overlaps, toAddress, toNumber } from './cidr.ts';
+import { contains, networkCidr, aggregateCidrs, overlaps, toAddress, toNumber } from './cidr.ts';
 
 const address = fc.nat(2 ** 32 - 1).map(toAddress);
 const network = fc.tuple(address, fc.nat(32)).map(([a, prefix]) => `${a}/${prefix}`);
@@ -27,13 +27,13 @@ describe('networks', () => {
   test('every address of a network normalises to the same CIDR, without host bits', () => {
     fc.assert(
       fc.property(smallNetwork, ({ n, prefix }) => {
-        const [first = 0, ...others] = [...listAddresses({ n, prefix })].map((one) => networkAround(toCidr({ n: one, prefix })));
+        const [first = 0, ...others] = [...listAddresses({ n, prefix })].map((one) => networkCidr(toCidr({ n: one, prefix })));
         expect(new Set(others)).toEqual(new Set(others.length > 0 ? [first] : []));
         expect(first).toBe(`10.9.8.${Math.min(...listAddresses({ n, prefix }))}/${prefix}`);
       }),
     );
-    expect(networkAround('10.90.1.2/16')).toBe('10.90.0.0/16');
-    expect(networkAround('203.0.113.9/0')).toBe('0.0.0.0/0');
+    expect(networkCidr('10.90.1.2/16')).toBe('10.90.0.0/16');
+    expect(networkCidr('203.0.113.9/0')).toBe('0.0.0.0/0');
   });
 
   test('overlaps agrees with enumerating all addresses', () => {
@@ -81,11 +81,11 @@ describe('networks', () => {
   });
 
   test('aggregates addresses into the fewest CIDRs that cover exactly them', () => {
-    expect(networksOf(['10.0.0.13', '10.0.0.11', '10.0.0.12'])).toEqual(['10.0.0.11/32', '10.0.0.12/31']);
-    expect(networksOf([])).toEqual([]);
+    expect(aggregateCidrs(['10.0.0.13', '10.0.0.11', '10.0.0.12'])).toEqual(['10.0.0.11/32', '10.0.0.12/31']);
+    expect(aggregateCidrs([])).toEqual([]);
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(255)), (all) => {
-        const networks = networksOf(all.map((n) => `10.9.8.${n}`));
+        const networks = aggregateCidrs(all.map((n) => `10.9.8.${n}`));
         const found = Array.from({ length: 256 }, (_, n) => n).filter((n) =>
           networks.some((one) => contains(one, `10.9.8.${n}`)),
         );

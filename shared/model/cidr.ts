@@ -34,13 +34,13 @@ export const toNumber = (address: string): number =>
 export const toAddress = (n: number): string => [24, 16, 8, 0].map((bits) => Math.floor(n / 2 ** bits) % 256).join('.');
 
 /** Clears the host bits of a CIDR: `10.0.0.11/24` becomes `10.0.0.0/24`. */
-export function networkAround(cidr: string): string {
+export function networkCidr(cidr: string): string {
   const [first] = range(cidr);
   return `${toAddress(first)}/${cidr.split('/')[1] ?? '32'}`;
 }
 
 /** The broadcast address of a network. */
-export const broadcastOf = (cidr: string): string => toAddress(range(cidr)[1]);
+export const broadcastAddress = (cidr: string): string => toAddress(range(cidr)[1]);
 
 /** Whether two IPv4 networks in CIDR form, or ranges, share an address; host bits are allowed. */
 export function overlaps(a: string, b: string): boolean {
@@ -57,7 +57,7 @@ export function contains(cidr: string, address: string): boolean {
 }
 
 /** The fewest CIDRs that cover exactly these addresses: `10.0.0.12/31` for 10.0.0.12 and 10.0.0.13. */
-export function networksOf(addresses: readonly string[]): string[] {
+export function aggregateCidrs(addresses: readonly string[]): string[] {
   const all = [...new Set(addresses.map(toNumber))].sort((a, b) => a - b);
   const networks: string[] = [];
   for (let index = 0; index < all.length;) {

@@ -48,11 +48,11 @@ export function document(
 }
 
 /** Whether a document contains a secret. Neither its text nor its diff may be shown then. */
-export const holdsSecret = (content: Content): boolean =>
+export const containsSecret = (content: Content): boolean =>
   typeof content !== 'string' && content.some((part) => typeof part !== 'string' && 'secret' in part);
 
 /** Formats a document for `barque plan`, with the names of deferred values in angle brackets. */
-export const shown = (content: Content): string =>
+export const formatContent = (content: Content): string =>
   typeof content === 'string'
     ? content
     : content

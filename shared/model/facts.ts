@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { neighbours } from './neighbours.ts';
+import { connectivityResult } from './connectivity.ts';
 import { arch } from './scalars.ts';
 
 const text = z.string().max(4096);
@@ -142,7 +142,7 @@ export const hostFacts = z.strictObject({
   /** The result of testing the customer's registry, if the spec has one. */
   registry: registryAnswer.optional(),
   /** The result of the connectivity check from this host; absent if it did not run. */
-  neighbours: neighbours.optional(),
+  neighbours: connectivityResult.optional(),
   /** For each queried address (the VIP): whether it is in use. */
   answering: z.array(
     z.strictObject({

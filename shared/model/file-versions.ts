@@ -29,7 +29,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
 };
 
 /** If a file's schema is newer than this release supports, returns the newest supported one (`barque-run/v2`). */
-export function knownOf(schema: string): string | undefined {
+export function supportedSchemaIfNewer(schema: string): string | undefined {
   const [, name = '', version] = /^(barque-[a-z-]{1,40})\/v(\d{1,6})$/.exec(schema) ?? [];
   const newest = Object.hasOwn(supportedVersions, name) ? supportedVersions[name] : undefined;
   return newest !== undefined && Number(version) > newest ? `${name}/v${newest}` : undefined;

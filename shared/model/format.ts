@@ -37,4 +37,4 @@ export type Format =
   | 'setting';
 
 /** Sets a schema's error message to a format name, so that the user-facing message can describe the allowed values. */
-export const as = (format: Format): { readonly error: Format } => ({ error: format });
+export const withFormat = (format: Format): { readonly error: Format } => ({ error: format });

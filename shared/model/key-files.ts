@@ -17,11 +17,11 @@ export const nodeTrustKeyFile = '/root/.ssh/barque_ed25519';
  * Whether a file on a node may contain a private key: a kubeconfig, anything in a pki directory, or the SSH key for mutual trust.
  * Such files are never backed up, so that replacing or removing one destroys the old key.
  */
-export const holdsKeys = (path: string): boolean =>
+export const mayContainKeys = (path: string): boolean =>
   path.includes('/pki/') || /^\/etc\/kubernetes\/[^/]+\.conf$/.test(path) || path === nodeTrustKeyFile;
 
 /** The paths where earlier Barque versions backed up key files on a node. */
-export const keptKeyFiles = ({ master }: { readonly master: boolean }): readonly string[] =>
+export const legacyKeyBackups = ({ master }: { readonly master: boolean }): readonly string[] =>
   [nodeTrustKeyFile, ...(master ? [layout.kubernetesPki, layout.etcdPki, ...kubeconfigs] : [])].map(
     (path) => `${layout.state}/before/kept${path}`,
   );

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-/** The schema of a `HandOverRecord`. */
-export const handOver = z.strictObject({
+/** The schema of a `HandoverRecord`. */
+export const handoverRecord = z.strictObject({
   /** ISO 8601. */
   at: z.string(),
   /** `user@machine`. */
@@ -14,10 +14,10 @@ export const handOver = z.strictObject({
   secrets: z.int().min(0),
 });
 /** Records that a copy of the cluster's keys was handed over. */
-export type HandOverRecord = z.infer<typeof handOver>;
+export type HandoverRecord = z.infer<typeof handoverRecord>;
 
 /** The schema of an `ErasureRecord`. */
-export const erasure = z.strictObject({
+export const erasureRecord = z.strictObject({
   at: z.string(),
   by: z.string(),
   /** The names of the secrets in the vault. */
@@ -26,4 +26,4 @@ export const erasure = z.strictObject({
   files: z.array(z.string()),
 });
 /** Records that the cluster's keys were erased from this workspace. */
-export type ErasureRecord = z.infer<typeof erasure>;
+export type ErasureRecord = z.infer<typeof erasureRecord>;

@@ -2,4 +2,4 @@
 export type Language = 'en' | 'zh';
 
 /** A text with its translations. */
-export type Words = Readonly<Record<Language, string>>;
+export type LocalizedText = Readonly<Record<Language, string>>;

@@ -98,4 +98,4 @@ export const unitPath = (unit: string): string => `${layout.units}/${unit}`;
 export const nodePath = `${layout.bin}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
 
 /** The prefix that comments out lines in the host's files: swap in /etc/fstab, and sysctls. */
-export const disabledLineMark = '# off for Kubernetes (Barque): ';
+export const disabledLinePrefix = '# off for Kubernetes (Barque): ';

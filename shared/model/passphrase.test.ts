@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { passphraseFault } from './passphrase.ts';
+import { validateExportPassphrase } from './passphrase.ts';
 
 test.each([
   ['', 'short'],
@@ -11,5 +11,5 @@ test.each([
   ['no-break\u00a0space', 'characters'],
   ['with a line\n', 'characters'],
 ])('validating the export passphrase %j returns %s', (passphrase, error) => {
-  expect(passphraseFault(passphrase)).toBe(error);
+  expect(validateExportPassphrase(passphrase)).toBe(error);
 });

@@ -37,7 +37,7 @@ export const pkiNames = {
 } as const;
 
 /** The names of all certificates and keys of one node. */
-export const namesOfNode = (node: string): PairNames[] =>
+export const nodePkiNames = (node: string): PairNames[] =>
   Object.values(pkiNames).flatMap((entry) => (typeof entry === 'function' ? [entry(node)] : []));
 
 /** The node that a join credential is for; undefined for any other secret. */

@@ -1,6 +1,6 @@
-import type { Language, Words } from './language.ts';
+import type { Language, LocalizedText } from './language.ts';
 
-const names: Readonly<Record<string, Words>> = {
+const names: Readonly<Record<string, LocalizedText>> = {
   api: { en: 'API reads', zh: 'API 读取' },
   'api-read-new': { en: 'API reads, new connections', zh: 'API 读取（新连接）' },
   'api-write-new': { en: 'API writes, new connections', zh: 'API 写入（新连接）' },

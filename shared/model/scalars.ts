@@ -1,21 +1,21 @@
 import ipaddr from 'ipaddr.js';
 import { z } from 'zod';
 import { toNumber } from './cidr.ts';
-import { as } from './format.ts';
+import { withFormat } from './format.ts';
 
 /** An IPv4 address in dotted form, such as 10.0.0.11. */
-export const address = z.ipv4(as('address'));
+export const address = z.ipv4(withFormat('address'));
 /** An IPv4 network whose host bits are zero, such as 10.244.0.0/16. */
 export const cidr = z
-  .cidrv4({ ...as('cidr'), abort: true })
-  .refine((c) => ipaddr.IPv4.networkAddressFromCIDR(c).toString() === c.split('/')[0], as('cidr'));
+  .cidrv4({ ...withFormat('cidr'), abort: true })
+  .refine((c) => ipaddr.IPv4.networkAddressFromCIDR(c).toString() === c.split('/')[0], withFormat('cidr'));
 /** An IPv4 range such as 10.0.0.200-10.0.0.220, or a CIDR. */
-export const addressRange = z.string(as('addressRange')).refine((text) => {
+export const addressRange = z.string(withFormat('addressRange')).refine((text) => {
   const [from = '', to, ...more] = text.split('-');
   if (to === undefined) return cidr.safeParse(text).success;
   return more.length === 0 && [from, to].every((one) => address.safeParse(one).success) && toNumber(from) <= toNumber(to);
-}, as('addressRange'));
-export const port = z.int(as('port')).min(1, as('port')).max(65535, as('port'));
+}, withFormat('addressRange'));
+export const port = z.int(withFormat('port')).min(1, withFormat('port')).max(65535, withFormat('port'));
 const label = '[a-z0-9]([a-z0-9-]*[a-z0-9])?';
 const hostnamePattern = new RegExp(`^${label}(\\.${label})*$`);
 /**
@@ -25,57 +25,65 @@ const hostnamePattern = new RegExp(`^${label}(\\.${label})*$`);
 const domainPattern = new RegExp(`^(?!.*(^|\\.)\\d+$)${label}(\\.${label})*$`);
 /** A host name according to RFC 1123 that Kubernetes accepts for a node: lower case, digits, `-` and `.`. */
 export const hostname = z
-  .string(as('hostname'))
-  .max(63, { ...as('hostname'), abort: true })
-  .regex(hostnamePattern, as('hostname'));
-const upTo63 = z.string(as('dnsName')).max(63, { ...as('dnsName'), abort: true });
-export const clusterName = upTo63.regex(hostnamePattern, as('dnsName'));
-export const dnsName = upTo63.regex(domainPattern, as('dnsName'));
-export const addressOrName = z.union([address, dnsName], as('addressOrName'));
+  .string(withFormat('hostname'))
+  .max(63, { ...withFormat('hostname'), abort: true })
+  .regex(hostnamePattern, withFormat('hostname'));
+const upTo63 = z.string(withFormat('dnsName')).max(63, { ...withFormat('dnsName'), abort: true });
+export const clusterName = upTo63.regex(hostnamePattern, withFormat('dnsName'));
+export const dnsName = upTo63.regex(domainPattern, withFormat('dnsName'));
+export const addressOrName = z.union([address, dnsName], withFormat('addressOrName'));
 /** The name of a NIC on Linux (IFNAMSIZ 16), limited to characters that need no quoting. */
-export const interfaceName = z.string(as('interface')).regex(/^[A-Za-z0-9._@-]{1,15}$/, as('interface'));
+export const interfaceName = z.string(withFormat('interface')).regex(/^[A-Za-z0-9._@-]{1,15}$/, withFormat('interface'));
 /** An absolute path without `.` or `..` segments, white space or control characters. */
-export const path = z.string(as('path')).regex(/^(\/(?!\.\.?(\/|$))[A-Za-z0-9._@%+=,-]+)+$/, as('path'));
+export const path = z.string(withFormat('path')).regex(/^(\/(?!\.\.?(\/|$))[A-Za-z0-9._@%+=,-]+)+$/, withFormat('path'));
 /** A user of a host or a registry; also DOMAIN\\name and name@domain. */
-export const user = z.string(as('user')).regex(/^[^\s:\p{C}]{1,128}$/u, as('user'));
-export const secretName = z.string(as('secretName')).regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, as('secretName'));
+export const user = z.string(withFormat('user')).regex(/^[^\s:\p{C}]{1,128}$/u, withFormat('user'));
+export const secretName = z.string(withFormat('secretName')).regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, withFormat('secretName'));
 /** One to eight PEM certificates, with nothing between them. */
 export const certificatePem = z
-  .string(as('certificate'))
-  .max(65_536, { ...as('certificate'), abort: true })
-  .regex(/^(-----BEGIN CERTIFICATE-----\r?\n[A-Za-z0-9+/=\r\n]+-----END CERTIFICATE-----\r?\n?){1,8}$/, as('certificate'));
+  .string(withFormat('certificate'))
+  .max(65_536, { ...withFormat('certificate'), abort: true })
+  .regex(
+    /^(-----BEGIN CERTIFICATE-----\r?\n[A-Za-z0-9+/=\r\n]+-----END CERTIFICATE-----\r?\n?){1,8}$/,
+    withFormat('certificate'),
+  );
 /** A Kubernetes version such as 1.34.4, without a leading `v`. */
-export const semver = z.string(as('version')).regex(/^1\.(\d{2})\.\d{1,3}$/, as('version'));
+export const semver = z.string(withFormat('version')).regex(/^1\.(\d{2})\.\d{1,3}$/, withFormat('version'));
 export const arch = z.enum(['amd64', 'arm64']);
 export type Arch = z.infer<typeof arch>;
 /** A repository, or the first part of one, in the syntax of the OCI distribution specification: `k8s`, `library/mirror`. */
 export const repositoryPath = z
-  .string(as('repositoryPath'))
-  .max(200, { ...as('repositoryPath'), abort: true })
-  .regex(/^[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*$/, as('repositoryPath'));
+  .string(withFormat('repositoryPath'))
+  .max(200, { ...withFormat('repositoryPath'), abort: true })
+  .regex(/^[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*$/, withFormat('repositoryPath'));
 /** An OS package: `chrony` for every system, `rocky9/conntrack-tools` for one. */
 export const packageChoice = z
-  .string(as('packageChoice'))
-  .regex(/^([a-z][a-z0-9.-]{0,62}\/)?[A-Za-z0-9][A-Za-z0-9._+~-]{0,127}$/, as('packageChoice'));
+  .string(withFormat('packageChoice'))
+  .regex(/^([a-z][a-z0-9.-]{0,62}\/)?[A-Za-z0-9][A-Za-z0-9._+~-]{0,127}$/, withFormat('packageChoice'));
 /** The name of a file or a chart in a bundle. */
-export const partName = z.string(as('partName')).regex(/^[A-Za-z0-9][A-Za-z0-9._+~:-]{0,254}$/, as('partName'));
+export const partName = z.string(withFormat('partName')).regex(/^[A-Za-z0-9][A-Za-z0-9._+~:-]{0,254}$/, withFormat('partName'));
 /** Whether a file is a manifest of Kubernetes objects, by its name. */
 export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
 /** The name of a namespace: a label (RFC 1123). */
-export const namespace = z.string(as('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, as('namespace'));
+export const namespace = z.string(withFormat('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, withFormat('namespace'));
 /** The name of a Helm release. */
-export const releaseName = z.string(as('releaseName')).regex(/^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$/, as('releaseName'));
+export const releaseName = z
+  .string(withFormat('releaseName'))
+  .regex(/^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$/, withFormat('releaseName'));
 /** Parses a size such as 512Mi or 8Gi into bytes. */
-export const bytesOf = (size: string): number => parseInt(size, 10) * 2 ** (size.endsWith('Gi') ? 30 : 20);
+export const parseBinarySize = (size: string): number => parseInt(size, 10) * 2 ** (size.endsWith('Gi') ? 30 : 20);
 /** The quota of etcd's database. */
 export const quota = z
-  .string(as('quota'))
-  .regex(/^[1-9]\d{0,4}[MG]i$/, { ...as('quota'), abort: true })
-  .refine((size) => bytesOf(size) >= bytesOf('64Mi') && bytesOf(size) <= bytesOf('64Gi'), as('quota'));
+  .string(withFormat('quota'))
+  .regex(/^[1-9]\d{0,4}[MG]i$/, { ...withFormat('quota'), abort: true })
+  .refine(
+    (size) => parseBinarySize(size) >= parseBinarySize('64Mi') && parseBinarySize(size) <= parseBinarySize('64Gi'),
+    withFormat('quota'),
+  );
 /** sha256:<64 hex digits>. */
 export const digest = z.string().regex(/^sha256:[0-9a-f]{64}$/);
 
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 export const json: z.ZodType<Json> = z.lazy(() =>
-  z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(json), z.record(z.string(), json)], as('setting')),
+  z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(json), z.record(z.string(), json)], withFormat('setting')),
 );

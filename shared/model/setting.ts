@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Words } from './language.ts';
+import type { LocalizedText } from './language.ts';
 
 /**
  * How a change of a setting is applied once the cluster may have data:
@@ -11,14 +11,14 @@ import type { Words } from './language.ts';
  * - `not-yet`: it could be changed, but this version does not support that;
  * - `never`: it is immutable.
  */
-export type Later = 'reconfigure' | 'deploy' | 'api' | { readonly with: string } | 'operators-own' | 'not-yet' | 'never';
+export type Mutability = 'reconfigure' | 'deploy' | 'api' | { readonly with: string } | 'operators-own' | 'not-yet' | 'never';
 
 /** The wizard's form field for a boolean, an enum, a number, a string or a list of strings. */
 export interface SettingForm {
-  readonly label: Words;
-  readonly hint?: Words;
+  readonly label: LocalizedText;
+  readonly hint?: LocalizedText;
   /** The labels of its choices; by default their values. */
-  readonly choiceLabels?: Readonly<Record<string, Words>>;
+  readonly choiceLabels?: Readonly<Record<string, LocalizedText>>;
   /** Renders a two-value enum as a checkbox, which is checked for this value. */
   readonly checked?: string;
   /** Its panel on the network screen; by default it is among the advanced settings. */
@@ -30,13 +30,13 @@ export interface SettingForm {
 /** The metadata of a spec setting, in addition to its type and default. */
 export interface Setting {
   /** Its description in docs/spec.md, as Markdown. */
-  readonly about: Words;
+  readonly about: LocalizedText;
   /** The description of a union's discriminator key, if it differs from `about`. */
-  readonly aboutKind?: Words;
+  readonly aboutKind?: LocalizedText;
   /** Its mutability. It is inherited from the parent map by default; if none is set, a change is refused. */
-  readonly later?: Later;
+  readonly later?: Mutability;
   /** The mutability of paths inside a free-form map. */
-  readonly laterInside?: Readonly<Record<string, Later>>;
+  readonly laterInside?: Readonly<Record<string, Mutability>>;
   /** Absent if the setting has a custom editor, or is entered as YAML. */
   readonly form?: SettingForm;
 }
@@ -52,12 +52,12 @@ export function setting<Schema extends z.ZodType>(schema: Schema, definition: Se
 }
 
 /** The metadata of a schema entry; undefined for a map that only groups other settings. */
-export const settingOf = (schema: z.core.$ZodType): Setting | undefined => settings.get(schema);
+export const getSetting = (schema: z.core.$ZodType): Setting | undefined => settings.get(schema);
 
 /** Strips the default and optional wrappers from a schema. */
-export const unwrapped = (schema: z.core.$ZodType): z.core.$ZodType =>
+export const unwrapSchema = (schema: z.core.$ZodType): z.core.$ZodType =>
   schema instanceof z.ZodOptional || schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault
-    ? unwrapped(schema.unwrap())
+    ? unwrapSchema(schema.unwrap())
     : schema;
 
 export interface SettingEntry extends Setting {
@@ -67,13 +67,14 @@ export interface SettingEntry extends Setting {
 }
 
 /** Lists the settings in a schema in order, including those of all union variants. It does not descend into lists. */
-export function settingsOf(schema: z.core.$ZodType, prefix = ''): SettingEntry[] {
-  const innerSchema = unwrapped(schema);
-  if (innerSchema instanceof z.ZodDiscriminatedUnion) return innerSchema.options.flatMap((option) => settingsOf(option, prefix));
+export function collectSettings(schema: z.core.$ZodType, prefix = ''): SettingEntry[] {
+  const innerSchema = unwrapSchema(schema);
+  if (innerSchema instanceof z.ZodDiscriminatedUnion)
+    return innerSchema.options.flatMap((option) => collectSettings(option, prefix));
   if (!(innerSchema instanceof z.ZodObject)) return [];
   return Object.entries<z.core.$ZodType>(innerSchema.shape).flatMap(([key, inner]) => {
     const path = `${prefix}${key}`;
-    const definition = settingOf(inner);
-    return [...(definition ? [{ ...definition, path, schema: inner }] : []), ...settingsOf(inner, `${path}.`)];
+    const definition = getSetting(inner);
+    return [...(definition ? [{ ...definition, path, schema: inner }] : []), ...collectSettings(inner, `${path}.`)];
   });
 }

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { bundleOf, factsOfAll, specOf } from '../../test/fixtures/site.ts';
-import { kubeadmTags, releaseOf } from '../catalog/releases.ts';
+import { buildTestBundle, buildAllFacts, buildTestSpec } from '../../test/fixtures/site.ts';
+import { kubeadmTags, findRelease } from '../catalog/releases.ts';
 import type { BundleManifest, BundlePart } from '../model/bundle.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
-import { diagnose, remedyOf } from './doctor.ts';
-import { inventoryOf } from './inventory.ts';
+import { findBundleProblems, suggestBuildCommand } from './doctor.ts';
+import { buildInventory } from './inventory.ts';
 
-const spec = specOf({ topology: 'stacked' });
-const release = releaseOf(spec.kubernetes.version);
+const spec = buildTestSpec({ topology: 'stacked' });
+const release = findRelease(spec.kubernetes.version);
 if (!release) throw new Error('the catalogue knows the fixture');
 const { coredns, pause, etcd } = kubeadmTags(release);
 const tags: Readonly<Record<string, string>> = { coredns, pause, etcd };
 
 /** A bundle as `bundle build` creates it: kubeadm's tags, and binaries of the right version. */
 const complete: BundleManifest = {
-  ...bundleOf(spec),
-  parts: bundleOf(spec).parts.map((part): BundlePart => {
+  ...buildTestBundle(spec),
+  parts: buildTestBundle(spec).parts.map((part): BundlePart => {
     if (part.kind === 'binary') return { ...part, version: spec.kubernetes.version };
     if (part.kind !== 'image') return part;
     const [, repository = '', last = ''] = /^(.*\/([^/:]+)):/.exec(part.name) ?? [];
@@ -23,7 +23,7 @@ const complete: BundleManifest = {
     return { ...part, name: `${repository}:${tag}` };
   }),
 };
-const hosts = inventoryOf(spec, factsOfAll(spec)).hosts;
+const hosts = buildInventory(spec, buildAllFacts(spec)).hosts;
 const without = (isRemoved: (part: BundlePart) => boolean): BundleManifest => ({
   ...complete,
   parts: complete.parts.filter((part) => !isRemoved(part)),
@@ -46,7 +46,7 @@ const debianPackage: BundlePart = {
 
 describe('checking a bundle', () => {
   it('finds nothing wrong if it is complete', () => {
-    expect(diagnose(complete, spec, hosts)).toEqual([]);
+    expect(findBundleProblems(complete, spec, hosts)).toEqual([]);
   });
 
   it.each([
@@ -77,28 +77,32 @@ describe('checking a bundle', () => {
     ],
     ['the Kubernetes version', { ...complete, kubernetes: '1.33.1' }, 'bundle.version-missing'],
   ])('reports a missing or wrong part: %s', (_, manifest: BundleManifest, code) => {
-    const problems = diagnose(manifest, spec, hosts);
+    const problems = findBundleProblems(manifest, spec, hosts);
     expect(problems.map((one) => one.code)).toEqual([code]);
   });
 
   it('checks every architecture of the hosts', () => {
     const [first, ...rest] = hosts;
     if (!first) throw new Error('no hosts');
-    const problems = diagnose(complete, spec, [{ ...first, arch: 'arm64' }, ...rest]);
+    const problems = findBundleProblems(complete, spec, [{ ...first, arch: 'arm64' }, ...rest]);
     expect(problems.length).toBe(complete.parts.length);
     expect(new Set(problems.map((one) => one.params['arch']))).toEqual(new Set(['arm64']));
   });
 
   it('names the hosts that cannot run this Kubernetes', () => {
     const old = hosts.map((host) => (host.name === 'm2' ? { ...host, kernel: '3.10.0-1160.el7' } : host));
-    expect(diagnose(complete, spec, old)).toMatchObject([{ code: 'doctor.host-limit', host: 'm2', params: { of: 'kernel' } }]);
+    expect(findBundleProblems(complete, spec, old)).toMatchObject([
+      { code: 'doctor.host-limit', host: 'm2', params: { of: 'kernel' } },
+    ]);
     const join = { nodeRegistration: { ignorePreflightErrors: ['SystemVerification'] } };
-    expect(diagnose(complete, { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, join } } }, old)).toEqual([]);
+    expect(
+      findBundleProblems(complete, { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, join } } }, old),
+    ).toEqual([]);
   });
 
   it('accepts the kernel of RHEL 8, about which kubeadm only warns', () => {
     expect(
-      diagnose(
+      findBundleProblems(
         complete,
         spec,
         hosts.map((host) => ({ ...host, kernel: '4.18.0-553.el8' })),
@@ -110,9 +114,9 @@ describe('checking a bundle', () => {
     const manifest = { ...complete, parts: [...complete.parts, debianPackage] };
     const [first, ...rest] = hosts;
     if (!first) throw new Error('no hosts');
-    const inventory = inventoryOf(spec, factsOfAll(spec));
+    const inventory = buildInventory(spec, buildAllFacts(spec));
     const mixed = { ...inventory, hosts: [{ ...first, arch: 'arm64', os: { id: 'rocky', version: '9.4' } }, ...rest] };
-    expect(remedyOf(manifest, mixed, spec).join(' ')).toBe(
+    expect(suggestBuildCommand(manifest, mixed, spec).join(' ')).toBe(
       'barque bundle build --kubernetes 1.34.4 --network flannel --arch amd64,arm64 --os debian12,rocky9 --package conntrack -o site.barque',
     );
   });
@@ -123,24 +127,28 @@ describe('checking a bundle', () => {
     const mixed = [{ ...first, os: { id: 'rocky', version: '9.4' } }, ...rest];
     const specWithPackages = { ...spec, packages: ['conntrack', 'rocky9/conntrack-tools'] };
     const bundleWithPackage = { ...complete, parts: [...complete.parts, debianPackage] };
-    expect(diagnose(bundleWithPackage, { ...spec, packages: ['debian12/conntrack'] }, mixed)).toEqual([]);
+    expect(findBundleProblems(bundleWithPackage, { ...spec, packages: ['debian12/conntrack'] }, mixed)).toEqual([]);
     expect(
-      diagnose(bundleWithPackage, specWithPackages, mixed).map(({ code, params }) => [code, params['system'], params['package']]),
+      findBundleProblems(bundleWithPackage, specWithPackages, mixed).map(({ code, params }) => [
+        code,
+        params['system'],
+        params['package'],
+      ]),
     ).toEqual([
       ['doctor.package-missing', 'rocky9', 'conntrack'],
       ['doctor.package-missing', 'rocky9', 'conntrack-tools'],
     ]);
-    const inventory = { ...inventoryOf(specWithPackages, factsOfAll(spec)), hosts: mixed };
-    expect(remedyOf(bundleWithPackage, inventory, specWithPackages).join(' ')).toContain(
+    const inventory = { ...buildInventory(specWithPackages, buildAllFacts(spec)), hosts: mixed };
+    expect(suggestBuildCommand(bundleWithPackage, inventory, specWithPackages).join(' ')).toContain(
       '--os debian12,rocky9 --package conntrack,rocky9/conntrack-tools',
     );
   });
 
   it('checks for the registry binary if the spec has a registry on the masters', () => {
     const specWithRegistry = clusterSpec.parse({ ...spec, registry: { kind: 'cluster' } });
-    expect(diagnose(complete, specWithRegistry, hosts)).toMatchObject([
+    expect(findBundleProblems(complete, specWithRegistry, hosts)).toMatchObject([
       { code: 'bundle.part-missing', params: { part: 'registry' } },
     ]);
-    expect(remedyOf(complete, inventoryOf(spec, factsOfAll(spec)), specWithRegistry)).toContain('--registry');
+    expect(suggestBuildCommand(complete, buildInventory(spec, buildAllFacts(spec)), specWithRegistry)).toContain('--registry');
   });
 });

@@ -1,50 +1,50 @@
 import { repositories } from '../catalog/repositories.ts';
-import { limitsOf, newestFor } from '../catalog/newest.ts';
-import { kubernetesPrograms } from '../catalog/programs.ts';
-import { kubeadmTags, releaseOf } from '../catalog/releases.ts';
-import { registryOf } from '../components/chosen.ts';
+import { findVersionBlockers, findNewestSupported } from '../catalog/newest.ts';
+import { kubernetesBinaries } from '../catalog/binaries.ts';
+import { kubeadmTags, findRelease } from '../catalog/releases.ts';
+import { resolveRegistry } from '../components/chosen.ts';
 import { podImages } from './images.ts';
 import { manifestProblems } from './manifests.ts';
-import { componentsOf, unmetRequirements } from './requirements.ts';
-import { wantedOf } from './wanted.ts';
+import { selectedComponents, unmetRequirements } from './requirements.ts';
+import { requiredBundleParts } from './required-parts.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Inventory, InventoryHost } from '../model/inventory.ts';
 import type { Arch } from '../model/scalars.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { findImage, requirements } from '../bundle/find.ts';
-import { archesOf, systemsOf } from './inventory.ts';
-import { forKernels, lackingPackages, rootsOf } from '../bundle/os-packages.ts';
-import { ignoresVerification, runnersOf } from '../spec/system-verification.ts';
-import { systemOf } from '../catalog/systems/all.ts';
+import { findImage, findMissingParts } from '../bundle/find.ts';
+import { distinctArches, distinctSystems } from './inventory.ts';
+import { pinKernelPackages, findMissingPackages, findRootPackages } from '../bundle/os-packages.ts';
+import { ignoresVerification, effectiveCapabilities } from '../spec/system-verification.ts';
+import { systemId } from '../catalog/systems/all.ts';
 
 /**
  * Checks whether a bundle can install a spec on these hosts, before anybody travels to the site: every image that the spec's
  * manifests and `kubeadm config images list` name, on every architecture; the versions of binaries; OS packages for each system;
  * and hosts that cannot run this Kubernetes version.
  */
-export function diagnose(manifest: BundleManifest, spec: ClusterSpec, hosts: readonly InventoryHost[]): Problem[] {
-  const hostArches = archesOf(hosts);
+export function findBundleProblems(manifest: BundleManifest, spec: ClusterSpec, hosts: readonly InventoryHost[]): Problem[] {
+  const hostArches = distinctArches(hosts);
   const arches = hostArches.length > 0 ? hostArches : [spec.arch];
   const manifestErrors = manifestProblems(manifest, spec);
-  const wanted = wantedOf(spec, manifestErrors.length === 0 ? podImages(spec, manifest) : undefined);
-  const missingParts = arches.flatMap((one) => requirements(manifest, { ...wanted, arch: one }));
+  const wanted = requiredBundleParts(spec, manifestErrors.length === 0 ? podImages(spec, manifest) : undefined);
+  const missingParts = arches.flatMap((one) => findMissingParts(manifest, { ...wanted, arch: one }));
   const version = missingParts.find(({ code }) => code === 'bundle.version-missing');
   if (version) return [version];
   return [
     ...manifestErrors,
-    ...unmetRequirements(componentsOf(spec), spec.kubernetes.version, hosts),
+    ...unmetRequirements(selectedComponents(spec), spec.kubernetes.version, hosts),
     ...missingParts,
     ...arches.flatMap((one) => checkImageTags(manifest, spec, one)),
     ...arches.flatMap((one) => checkBinaryVersions(manifest, one)),
-    ...(spec.packages.length > 0 ? lackingPackages(manifest, spec.packages, hosts) : checkSystemCoverage(manifest, hosts)),
+    ...(spec.packages.length > 0 ? findMissingPackages(manifest, spec.packages, hosts) : checkSystemCoverage(manifest, hosts)),
     ...checkHostSupport(spec, hosts),
   ];
 }
 
 /** Checks that images have the tags that kubeadm uses. Another tag would not be found, and there is no registry to pull from. */
 function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch): Problem[] {
-  const release = releaseOf(spec.kubernetes.version);
+  const release = findRelease(spec.kubernetes.version);
   const tags = release && kubeadmTags(release);
   const kubernetesTag = `v${spec.kubernetes.version}`;
   const expectedTags: readonly (readonly [string, string | undefined])[] = [
@@ -67,7 +67,7 @@ function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch)
 const checkBinaryVersions = ({ parts, kubernetes }: BundleManifest, arch: Arch): Problem[] =>
   parts
     .filter((part) => part.kind === 'binary')
-    .filter(({ name, arch: partArch }) => partArch === arch && kubernetesPrograms.some((one) => one === name))
+    .filter(({ name, arch: partArch }) => partArch === arch && kubernetesBinaries.some((one) => one === name))
     .filter(({ version }) => version.replace(/^v/, '') !== kubernetes)
     .map(({ name, version }) => problem('doctor.program-version', { program: name, held: version, wanted: kubernetes, arch }));
 
@@ -75,7 +75,7 @@ const checkBinaryVersions = ({ parts, kubernetes }: BundleManifest, arch: Arch):
 function checkSystemCoverage({ parts }: BundleManifest, hosts: readonly InventoryHost[]): Problem[] {
   const osPackages = parts.filter((part) => part.kind === 'os-package');
   if (osPackages.length === 0) return [];
-  const systems = new Map(hosts.map((host) => [`${systemOf(host)} ${host.arch}`, { system: systemOf(host), arch: host.arch }]));
+  const systems = new Map(hosts.map((host) => [`${systemId(host)} ${host.arch}`, { system: systemId(host), arch: host.arch }]));
   return [...systems.values()].flatMap(({ system, arch }) => {
     const isCovered = osPackages.some((one) => one.os === system && (one.arch === arch || one.arch === 'any'));
     const bundled = [...new Set(osPackages.map((one) => one.os))];
@@ -84,12 +84,12 @@ function checkSystemCoverage({ parts }: BundleManifest, hosts: readonly Inventor
 }
 
 function checkHostSupport(spec: ClusterSpec, hosts: readonly InventoryHost[]): Problem[] {
-  const release = releaseOf(spec.kubernetes.version);
+  const release = findRelease(spec.kubernetes.version);
   if (!release) return [];
-  const capabilities = runnersOf(spec, hosts);
-  const newest = newestFor(capabilities).version ?? '-';
+  const capabilities = effectiveCapabilities(spec, hosts);
+  const newest = findNewestSupported(capabilities).version ?? '-';
   const firstMaster = spec.nodes.find(({ roles }) => roles.includes('master'))?.name;
-  return limitsOf(release, capabilities)
+  return findVersionBlockers(release, capabilities)
     .filter(
       ({ of: requirement, host }) =>
         requirement !== 'kernel' || !ignoresVerification(spec, host === firstMaster ? 'init' : 'join'),
@@ -100,18 +100,18 @@ function checkHostSupport(spec: ClusterSpec, hosts: readonly InventoryHost[]): P
 }
 
 /** The command that builds a complete bundle; existing downloads are reused. */
-export function remedyOf(
+export function suggestBuildCommand(
   manifest: BundleManifest,
   { kubernetes, network, packages, hosts }: Inventory,
   { registry }: Pick<ClusterSpec, 'registry'>,
 ): readonly string[] {
-  const systems = systemsOf(hosts);
-  const packageNames = forKernels(packages.length > 0 ? packages : rootsOf(manifest), hosts);
-  const arches = archesOf(hosts);
+  const systems = distinctSystems(hosts);
+  const packageNames = pinKernelPackages(packages.length > 0 ? packages : findRootPackages(manifest), hosts);
+  const arches = distinctArches(hosts);
   return [
     ...['barque', 'bundle', 'build', '--kubernetes', kubernetes, '--network', network],
     ...['--arch', (arches.length > 0 ? arches : ['amd64']).join(',')],
-    ...(registryOf(registry).programs.length > 0 ? ['--registry'] : []),
+    ...(resolveRegistry(registry).programs.length > 0 ? ['--registry'] : []),
     ...(packageNames.length > 0 ? ['--os', systems.join(','), '--package', packageNames.join(',')] : []),
     ...['-o', 'site.barque'],
   ];

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
-import { flowsTo } from './flows.ts';
+import { flowsToRole } from './flows.ts';
 
 const flows = (role: 'master' | 'worker', spec: ClusterSpec) =>
-  flowsTo(role, spec, 2222).map(({ protocol, port = '', clients }) => `${protocol} ${port} from ${clients.who.join(', ')}`);
+  flowsToRole(role, spec, 2222).map(({ protocol, port = '', clients }) => `${protocol} ${port} from ${clients.who.join(', ')}`);
 
 test('masters accept API traffic from anywhere, and etcd and VRRP only from each other', () => {
-  expect(flows('worker', specOf())).toEqual(['tcp 10250 from nodes, pods', 'udp 8472 from nodes']);
-  expect(flows('master', specOf())).toEqual([
-    ...flows('worker', specOf()),
+  expect(flows('worker', buildTestSpec())).toEqual(['tcp 10250 from nodes, pods', 'udp 8472 from nodes']);
+  expect(flows('master', buildTestSpec())).toEqual([
+    ...flows('worker', buildTestSpec()),
     'tcp 6443 from anybody',
     'tcp 2379 from masters',
     'tcp 2380 from masters',
@@ -19,7 +19,7 @@ test('masters accept API traffic from anywhere, and etcd and VRRP only from each
 
 test('a registry, NTP and SSH between nodes add their own flows, and an external endpoint needs no VRRP', () => {
   const spec = clusterSpec.parse({
-    ...specOf(),
+    ...buildTestSpec(),
     endpoint: { kind: 'external', address: '10.0.0.5' },
     network: { plugin: { kind: 'flannel', backend: 'host-gw' } },
     registry: { kind: 'cluster', port: 5001 },

@@ -1,7 +1,7 @@
-import { endpointOf, networkOf } from '../components/chosen.ts';
+import { resolveEndpoint, resolveNetwork } from '../components/chosen.ts';
 import type { Clients } from '../components/component.ts';
 import type { ClusterSpec, Role } from '../spec/cluster-spec.ts';
-import { portsOf } from '../spec/ports.ts';
+import { listeningPorts } from '../spec/ports.ts';
 
 /** Traffic that a host of the cluster receives from elsewhere. */
 export type Flow = { readonly clients: Clients } & (
@@ -11,15 +11,17 @@ export type Flow = { readonly clients: Clients } & (
 );
 
 /** All traffic that hosts of a role must be able to receive. @param sshPort where the host's sshd listens */
-export function flowsTo(role: Role, spec: ClusterSpec, sshPort: number): readonly Flow[] {
+export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): readonly Flow[] {
   const { time, mutualTrust, endpoint, network } = spec;
-  const ports = portsOf(role, spec).flatMap(({ protocol, port, clients }) => (clients ? [{ protocol, port, clients }] : []));
+  const ports = listeningPorts(role, spec).flatMap(({ protocol, port, clients }) =>
+    clients ? [{ protocol, port, clients }] : [],
+  );
   return [
     ...ports,
-    ...(role === 'master' && endpointOf(endpoint).vrrp
+    ...(role === 'master' && resolveEndpoint(endpoint).vrrp
       ? [{ protocol: 'vrrp', clients: { who: ['masters'], why: vrrpReason } } as const]
       : []),
-    ...(networkOf(network.plugin).ipip === true
+    ...(resolveNetwork(network.plugin).ipip === true
       ? [{ protocol: 'ipip', clients: { who: ['nodes'], why: ipipReason } } as const]
       : []),
     // open on every master, because another one serves time when the first is removed

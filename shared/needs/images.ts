@@ -1,6 +1,6 @@
 import { repositories as r } from '../catalog/repositories.ts';
-import { applicationOf, choiceOf, endpointChoices, imagesOfChoice, networkOf } from '../components/chosen.ts';
-import { podsIn } from '../components/bundled-manifest.ts';
+import { resolveApplication, findChoice, endpointChoices, componentImages, resolveNetwork } from '../components/chosen.ts';
+import { listManifestPods } from '../components/bundled-manifest.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
@@ -15,25 +15,25 @@ export function podImages(
   bundle?: BundleManifest,
   running: readonly string[] = [],
 ): readonly string[] {
-  const { manifest } = networkOf(network.plugin);
-  const needed = manifest && bundle ? podsIn(bundle, manifest).images : repositoriesOf(network.plugin.kind);
+  const { manifest } = resolveNetwork(network.plugin);
+  const needed = manifest && bundle ? listManifestPods(bundle, manifest).images : componentRepositories(network.plugin.kind);
   const stripTag = (name: string) => name.replace(/:[^/:]+$/, '');
   const cniImages = needed.map((name) => running.find((one) => stripTag(one) === stripTag(name)) ?? name);
-  return [...new Set([...cniImages, ...(bundle ? applications.flatMap((one) => applicationOf(one).images(bundle)) : [])])];
+  return [...new Set([...cniImages, ...(bundle ? applications.flatMap((one) => resolveApplication(one).images(bundle)) : [])])];
 }
 
 /**
  * The images that a node needs, by repository or name: those of its roles, and those of pods that may be scheduled on it.
  * @param workloadImages the images of the CNI and the applications
  */
-export function imagesOf(
+export function imagesForNode(
   node: { readonly master: boolean },
   spec: ClusterSpec,
   workloadImages: readonly string[] = podImages(spec),
 ): readonly string[] {
   const { etcd, endpoint } = spec;
-  const { runsOn = 'masters' } = choiceOf(endpointChoices, endpoint.kind);
-  const endpointImages = runsOn === (node.master ? 'masters' : 'workers') ? repositoriesOf(endpoint.kind) : [];
+  const { runsOn = 'masters' } = findChoice(endpointChoices, endpoint.kind);
+  const endpointImages = runsOn === (node.master ? 'masters' : 'workers') ? componentRepositories(endpoint.kind) : [];
   const commonImages = [r.pause, r.proxy, ...workloadImages, r.coredns, r.busybox];
   if (!node.master) return [...commonImages, ...endpointImages];
   return [
@@ -46,5 +46,5 @@ export function imagesOf(
   ];
 }
 
-export const repositoriesOf = (kind: Parameters<typeof imagesOfChoice>[0]): string[] =>
-  imagesOfChoice(kind).map(({ repository }) => repository);
+export const componentRepositories = (kind: Parameters<typeof componentImages>[0]): string[] =>
+  componentImages(kind).map(({ repository }) => repository);

@@ -3,10 +3,10 @@ import { type Inventory, inventory, type InventoryHost } from '../model/inventor
 import { arch, type Arch } from '../model/scalars.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
-import { systemOf } from '../catalog/systems/all.ts';
+import { systemId } from '../catalog/systems/all.ts';
 
 /** The properties of a spec's hosts that are needed to build a bundle. */
-export const inventoryOf = (spec: ClusterSpec, facts: ReadonlyMap<string, HostFacts>): Inventory => ({
+export const buildInventory = (spec: ClusterSpec, facts: ReadonlyMap<string, HostFacts>): Inventory => ({
   schema: 'barque-inventory/v1',
   kubernetes: spec.kubernetes.version,
   network: spec.network.plugin.kind,
@@ -21,7 +21,7 @@ export const inventoryOf = (spec: ClusterSpec, facts: ReadonlyMap<string, HostFa
 });
 
 /** Serialises an inventory. */
-export const inventoryText = (value: Inventory): string => `${JSON.stringify(value, undefined, 2)}\n`;
+export const formatInventory = (value: Inventory): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
 /** Parses an inventory file. @param path the file's name, for errors @throws {ProblemError} `doctor.inventory-unusable` */
 export function parseInventory(text: string, path: string): Inventory {
@@ -39,8 +39,8 @@ export function parseInventory(text: string, path: string): Inventory {
 }
 
 /** The architectures of the hosts, as far as bundles support them. */
-export const archesOf = (hosts: readonly InventoryHost[]): Arch[] =>
+export const distinctArches = (hosts: readonly InventoryHost[]): Arch[] =>
   [...new Set(hosts.map((host) => host.arch))].flatMap((one) => arch.safeParse(one).data ?? []).sort();
 
 /** The hosts' systems, as a bundle names them: debian12, rocky9. */
-export const systemsOf = (hosts: readonly InventoryHost[]): string[] => [...new Set(hosts.map(systemOf))].sort();
+export const distinctSystems = (hosts: readonly InventoryHost[]): string[] => [...new Set(hosts.map(systemId))].sort();

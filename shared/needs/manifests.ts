@@ -1,5 +1,5 @@
-import { applicationOf, networkOf } from '../components/chosen.ts';
-import { manifestFaults, podsIn } from '../components/bundled-manifest.ts';
+import { resolveApplication, resolveNetwork } from '../components/chosen.ts';
+import { manifestFaults, listManifestPods } from '../components/bundled-manifest.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -7,16 +7,16 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 /** Checks the manifests and charts that a spec needs from the bundle. */
 export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] => [
   ...checkCniManifest(bundle, spec),
-  ...spec.applications.flatMap((one) => applicationOf(one).faults(bundle)),
+  ...spec.applications.flatMap((one) => resolveApplication(one).faults(bundle)),
 ];
 
 function checkCniManifest(bundle: BundleManifest, { endpoint, network }: ClusterSpec): readonly Problem[] {
-  const { manifest, namespaces } = networkOf(network.plugin);
+  const { manifest, namespaces } = resolveNetwork(network.plugin);
   if (manifest === undefined) return [];
   const faults = manifestFaults({ bundle, endpoint, podSubnet: network.podSubnet, nodes: [] }, manifest);
   if (faults.length > 0) return faults;
   const { file } = manifest;
-  const undeclaredNamespaces = podsIn(bundle, manifest).namespaces.filter(
+  const undeclaredNamespaces = listManifestPods(bundle, manifest).namespaces.filter(
     (name) => !['kube-system', ...namespaces].includes(name),
   );
   return undeclaredNamespaces.length === 0

@@ -1,6 +1,6 @@
 import { repositories as r } from '../catalog/repositories.ts';
 import type { ComponentImage } from '../components/component.ts';
-import { endpointChoices, imagesOfChoice, type NetworkId } from '../components/chosen.ts';
+import { endpointChoices, componentImages, type NetworkId } from '../components/chosen.ts';
 import { kubeadmTags, type Release, tags } from '../catalog/releases.ts';
 
 /** An image of the catalogue. */
@@ -19,7 +19,7 @@ const image = (repository: string, tag: string, licence = 'Apache-2.0'): Publish
 });
 
 /** Selects the images of a component that are published upstream. */
-export const publishedOf = (images: readonly ComponentImage[]): PublishedImage[] =>
+export const selectPublishedImages = (images: readonly ComponentImage[]): PublishedImage[] =>
   images.flatMap(({ repository, published }) => (published ? [image(repository, published.tag, published.licence)] : []));
 
 /**
@@ -33,7 +33,7 @@ export function publishedImages(release: Release & { readonly patch: number }, n
     image(r.pause, pause),
     image(r.coredns, coredns),
     image(r.etcd, etcd),
-    ...publishedOf([...imagesOfChoice(network), ...endpointChoices.flatMap(({ images }) => images)]),
+    ...selectPublishedImages([...componentImages(network), ...endpointChoices.flatMap(({ images }) => images)]),
     image(r.busybox, tags.busybox, 'GPL-2.0-only'),
   ];
 }

@@ -1,4 +1,4 @@
-import { older } from '../catalog/newest.ts';
+import { isOlderThan } from '../catalog/newest.ts';
 import { addOnChoices, networkChoices } from '../components/chosen.ts';
 import type { Requirements } from '../components/requirements.ts';
 import type { HostFacts } from '../model/facts.ts';
@@ -6,7 +6,7 @@ import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** A selected CNI or add-on, with its requirements. */
-export interface Chosen {
+export interface SelectedComponent {
   readonly group: 'network' | 'add-on';
   readonly id: string;
   readonly requires: Requirements;
@@ -16,26 +16,40 @@ export interface Chosen {
 export type KnownHost = Pick<HostFacts, 'kernel' | 'cpuLevel'> & { readonly name: string };
 
 /** The components with these names. Other names, such as those of a site's own applications, have no requirements. */
-export const componentsNamed = (network: string | undefined, addOns: readonly string[] = []): Chosen[] => [
-  ...networkChoices.filter(({ id }) => id === network).map(({ id, requires }): Chosen => ({ group: 'network', id, requires })),
-  ...addOnChoices.filter(({ id }) => addOns.includes(id)).map(({ id, requires }): Chosen => ({ group: 'add-on', id, requires })),
+export const findComponents = (network: string | undefined, addOns: readonly string[] = []): SelectedComponent[] => [
+  ...networkChoices
+    .filter(({ id }) => id === network)
+    .map(({ id, requires }): SelectedComponent => ({ group: 'network', id, requires })),
+  ...addOnChoices
+    .filter(({ id }) => addOns.includes(id))
+    .map(({ id, requires }): SelectedComponent => ({ group: 'add-on', id, requires })),
 ];
 
-export const componentsOf = ({ network, applications }: Pick<ClusterSpec, 'network' | 'applications'>): Chosen[] =>
-  componentsNamed(
+export const selectedComponents = ({
+  network,
+  applications,
+}: Pick<ClusterSpec, 'network' | 'applications'>): SelectedComponent[] =>
+  findComponents(
     network.plugin.kind,
     applications.map(({ kind }) => kind),
   );
 
 /** Every requirement of the components that this version of Kubernetes (`1.34` or `1.34.4`) or one of the hosts does not meet. */
-export const unmetRequirements = (components: readonly Chosen[], kubernetes: string, hosts: readonly KnownHost[]): Problem[] =>
-  components.flatMap((one) => [...unmetByVersion(one, kubernetes), ...hosts.flatMap((host) => unmetByHost(one, host))]);
+export const unmetRequirements = (
+  components: readonly SelectedComponent[],
+  kubernetes: string,
+  hosts: readonly KnownHost[],
+): Problem[] =>
+  components.flatMap((one) => [
+    ...checkVersionRequirements(one, kubernetes),
+    ...hosts.flatMap((host) => checkHostRequirements(one, host)),
+  ]);
 
-export function unmetByVersion({ group, id, requires }: Chosen, version: string): Problem[] {
+export function checkVersionRequirements({ group, id, requires }: SelectedComponent, version: string): Problem[] {
   // an invalid version is rejected where it is parsed
   if (requires.kubernetes === undefined || !/^\d+\.\d+/.test(version)) return [];
   const { min: needs, max, outside } = requires.kubernetes;
-  if (!older(version, needs) && (max === undefined || !older(max, majorMinor(version)))) return [];
+  if (!isOlderThan(version, needs) && (max === undefined || !isOlderThan(max, majorMinor(version)))) return [];
   const range = { found: version, needs, ...(max !== undefined && { max }) };
   return [
     group === 'network'
@@ -46,9 +60,12 @@ export function unmetByVersion({ group, id, requires }: Chosen, version: string)
 
 const majorMinor = (version: string): string => version.split('.', 2).join('.');
 
-export function unmetByHost({ group, id, requires }: Chosen, { name: host, kernel, cpuLevel }: KnownHost): Problem[] {
+export function checkHostRequirements(
+  { group, id, requires }: SelectedComponent,
+  { name: host, kernel, cpuLevel }: KnownHost,
+): Problem[] {
   const problems: Problem[] = [];
-  if (requires.kernel !== undefined && older(kernel, requires.kernel)) {
+  if (requires.kernel !== undefined && isOlderThan(kernel, requires.kernel)) {
     const versions = { found: kernel, needs: requires.kernel };
     problems.push(
       group === 'network'

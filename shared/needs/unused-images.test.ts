@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { specOf } from '../../test/fixtures/site.ts';
-import { practiceManifests } from '../bundle/practice/network-manifests.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { practiceManifests } from '../bundle/practice/manifests.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
 import { unusedImages } from './unused-images.ts';
 
@@ -8,7 +8,7 @@ const parts = Object.entries(practiceManifests).map(
   ([name, text]) => ({ kind: 'file', name, text, arch: 'any', digest: '', size: 0 }) as const,
 );
 const unusedWith = (kind: string) =>
-  [...unusedImages(clusterSpec.parse({ ...specOf(), network: { plugin: { kind } } }), parts)].join(' ');
+  [...unusedImages(clusterSpec.parse({ ...buildTestSpec(), network: { plugin: { kind } } }), parts)].join(' ');
 
 test.each([
   ['flannel', 'calico', 'flannel-io'],

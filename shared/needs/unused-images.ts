@@ -1,8 +1,8 @@
 import { repositoryOf } from '../bundle/find.ts';
-import { podsOf } from '../bundle/pods.ts';
-import { addOnChoices, endpointChoices, networkChoices, networkOf } from '../components/chosen.ts';
+import { findPodRequirements } from '../bundle/pods.ts';
+import { addOnChoices, endpointChoices, networkChoices, resolveNetwork } from '../components/chosen.ts';
 import type { BundlePart } from '../model/bundle.ts';
-import { objectsIn } from '../model/text/kubernetes-yaml.ts';
+import { parseKubernetesObjects } from '../model/text/kubernetes-yaml.ts';
 import { ManifestError } from '../model/text/yaml-documents.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
@@ -13,7 +13,7 @@ export function unusedImages(
 ): ReadonlySet<string> {
   const chosen = new Set<string>([endpoint.kind, network.plugin.kind, ...applications.map(({ kind }) => kind)]);
   const all = [...endpointChoices, ...networkChoices, ...addOnChoices];
-  const cniManifest = networkOf(network.plugin).manifest?.file;
+  const cniManifest = resolveNetwork(network.plugin).manifest?.file;
   const isOtherCniManifest = (name: string): boolean =>
     name !== cniManifest && networkChoices.some(({ published }) => published?.url.endsWith(`/${name}`));
   const listRepositories = (isChosen: boolean): string[] => [
@@ -29,7 +29,7 @@ export function unusedImages(
 
 function manifestRepositories(text = ''): string[] {
   try {
-    return podsOf(objectsIn(text)).images.map(repositoryOf);
+    return findPodRequirements(parseKubernetesObjects(text)).images.map(repositoryOf);
   } catch (error) {
     // an invalid manifest cannot have been applied, so none of its images is in use
     if (error instanceof ManifestError) return [];

@@ -1,5 +1,5 @@
 // What an operation declares for the UI, so that the UI never branches on an operation's name.
-import type { Language, Words } from '../model/language.ts';
+import type { Language, LocalizedText } from '../model/language.ts';
 import type { ProblemCode } from '../problems/problem.ts';
 
 /** The button for an operation, and the title and first sentence of its dialog. */
@@ -19,7 +19,7 @@ type Flag<Request> = Request extends unknown
 /** A boolean of the request that the dialog can set. The plan is previewed again when it changes. */
 export interface DialogField<Name extends string> {
   readonly name: Name;
-  readonly label: Words;
+  readonly label: LocalizedText;
   /** The problems that this field overrides. If set, the field is a button shown after one of them; otherwise a checkbox. */
   readonly overrides?: readonly ProblemCode[];
 }
@@ -40,7 +40,7 @@ export interface RunResult {
   /** The page that it links to. By default the nodes if the run names some, or else the overview. */
   readonly next?: 'overview' | 'hand-over' | 'confirm' | 'node-status' | 'backups' | 'certificates';
   /** A note on the resulting state, or on what remains to be done. */
-  readonly note?: Words;
+  readonly note?: LocalizedText;
 }
 
 /** How the UI shows the runs of an operation. */

@@ -4,12 +4,12 @@ import type { HealthCheckHost } from '../plan/resources/health-check.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { Operation } from './operation.ts';
-import { unitOf } from './planner/reconfigure/written-by-kubeadm.ts';
+import { manifestCommandUnit } from './planner/reconfigure/kubeadm-manifests.ts';
 import type { StepDraft } from './planner/step.ts';
 import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 
 /** An operation that is about to run. */
-export interface Intended extends Pick<Operation<unknown>, 'restarts'> {
+export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
   /** The resources that differ on a host, and will be applied. */
   readonly changesOn: (host: string) => readonly Resource[];
   /** Undefined for a host that is not a node, or is unreachable. */
@@ -27,7 +27,10 @@ const maxWarnings = 20;
  * Sorts health findings into blockers and warnings. An existing fault blocks an operation only if the operation would turn it
  * into an outage.
  */
-export function healthPreflight(diagnoses: readonly Diagnosis[], operation: Intended): Record<'refused' | 'warnings', Problem[]> {
+export function healthPreflight(
+  diagnoses: readonly Diagnosis[],
+  operation: PendingOperation,
+): Record<'refused' | 'warnings', Problem[]> {
   const overwrittenEdits = diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
     const layout = operation.layoutOn(host);
     if (layout === undefined || fix?.kind !== 'file' || fix.why !== 'edited') return [];
@@ -55,7 +58,7 @@ export function healthPreflight(diagnoses: readonly Diagnosis[], operation: Inte
  * nodes.
  * @param nodes with their Kubernetes node names
  */
-export function excusingNodes(
+export function ignoreDownNodesInChecks(
   diagnoses: readonly Diagnosis[],
   nodes: readonly (HealthCheckHost & { readonly layout: HostLayout })[],
   steps: readonly StepDraft[],
@@ -93,7 +96,7 @@ function writesFile(layout: HostLayout, resource: Resource, path: string): boole
   const pod = path.replace(/^.*\/|\.yaml$/g, '');
   return (
     resource.kind === 'command' &&
-    (resource.donePrints === path || (path === manifestPath(layout, pod) && resource.unit === unitOf(pod)))
+    (resource.donePrints === path || (path === manifestPath(layout, pod) && resource.unit === manifestCommandUnit(pod)))
   );
 }
 
@@ -123,7 +126,7 @@ const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean
 
 function blocksOperation(
   { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
-  { restarts, changesOn, layoutOn, isResumed }: Intended,
+  { restarts, changesOn, layoutOn, isResumed }: PendingOperation,
   isEndpointDown: boolean,
 ): boolean {
   const [changes, layout] = [changesOn(host), layoutOn(host)];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { barquePathsIn, foreignLayout } from '../../test/fixtures/foreign-layout.ts';
-import { foundWith } from '../../test/fixtures/found-cluster.ts';
-import { clusterUid, specOf } from '../../test/fixtures/site.ts';
+import { buildFoundCluster } from '../../test/fixtures/found-cluster.ts';
+import { clusterUid, buildTestSpec } from '../../test/fixtures/site.ts';
 import type { Backup } from '../cluster/backups/backup.ts';
 import { leafGroups } from '../cluster/certificates/leaves.ts';
 import type { SiteNode } from '../cluster/site.ts';
@@ -22,7 +22,7 @@ import { start } from './start/start.ts';
 const [name, requestedAt] = ['20260131-093005', '20260131-103005'];
 
 function buildCluster(topology: 'external' | 'stacked', layoutOf: (node: SiteNode) => HostLayout): FoundCluster {
-  const found = foundWith(specOf({ topology, masters: 3, workers: 2 }));
+  const found = buildFoundCluster(buildTestSpec({ topology, masters: 3, workers: 2 }));
   const nodes = found.nodes.map((node): SiteNode => {
     const layout = layoutOf(node);
     return { ...node, layout, facts: { ...node.facts, present: [...node.facts.present, layout.etcdutl] } };

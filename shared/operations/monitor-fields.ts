@@ -1,12 +1,12 @@
 import { z } from 'zod';
 
 /** Each Service is probed twice a second. */
-export const mostServices = 20;
+export const maxMonitoredServices = 20;
 export const serviceName = z.string().regex(/^[a-z0-9-]{1,63}\/[a-z0-9-]{1,63}$/);
 
 /** The request fields that select what is monitored during a run, besides the API and DNS. */
 export const monitorFields = {
   /** Each as `namespace/name`. */
-  services: z.array(serviceName).max(mostServices).optional(),
+  services: z.array(serviceName).max(maxMonitoredServices).optional(),
 };
 export type MonitorFields = z.infer<z.ZodObject<typeof monitorFields>>;

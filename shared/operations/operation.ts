@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { ClusterRecord } from '../cluster/record.ts';
 import type { ClusterState, StateKind } from '../cluster/state.ts';
 import type { BundleManifest } from '../model/bundle.ts';
-import type { Language, Words } from '../model/language.ts';
+import type { Language, LocalizedText } from '../model/language.ts';
 import type { Observed } from '../model/observed.ts';
 import type { StepDraft } from './planner/step.ts';
 import type { Problem } from '../problems/problem.ts';
@@ -37,7 +37,7 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   /** The fingerprint of the masters' encryption key for Secrets, if they have one. */
   readonly secretsKey?: string | undefined;
   /** Whether the cluster was deleted. Only hosts that were unreachable during the reset remain. */
-  readonly isEnded?: boolean;
+  readonly isDeleted?: boolean;
 }
 
 /**
@@ -67,7 +67,7 @@ export interface Intent {
   /** What is measured during the run. */
   readonly monitoring?: Monitoring;
   /** Notes that the command line prints above the steps. */
-  readonly notes?: (now: number) => readonly Words[];
+  readonly notes?: (now: number) => readonly LocalizedText[];
   /** By default a backup is required if an irreversible step is still to be done. */
   readonly backup?: BackupPolicy;
   /** Removed nodes that stay in the spec, because other hosts replace them. */
@@ -81,7 +81,7 @@ export interface Intent {
 /** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
 export interface Planner<Request, Planned extends Intent = Intent> {
   /** The nodes that the operation targets, even if they are in the spec but have not joined. They must be reachable. */
-  readonly alsoOn?: (request: Request) => readonly string[];
+  readonly targetNodes?: (request: Request) => readonly string[];
   /** Target nodes that have joined the cluster may be unreachable. */
   readonly nodesMayBeGone?: true;
   /** Hosts may be booting, so the operation waits for those that do not answer yet. */
@@ -95,7 +95,7 @@ export interface Planner<Request, Planned extends Intent = Intent> {
   /** The disk space that it needs in the workspace, in bytes. */
   readonly workspaceBytes?: (cluster: FoundCluster) => number;
   /** Whether the plan stays valid if the cluster has changed to this allowed state since planning. By default it does not. */
-  readonly mayBecome?: (state: StateKind, request: Request) => boolean;
+  readonly toleratesState?: (state: StateKind, request: Request) => boolean;
   /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
   readonly queries?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
   readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Planned;
@@ -105,14 +105,14 @@ export interface Planner<Request, Planned extends Intent = Intent> {
 export type Titles = Readonly<Record<'name' | 'running' | 'success' | 'failed', string>>;
 
 /** The result of a successful run. */
-export interface Success {
+export interface RunSuccess {
   /** The workspace's directory with the kubeconfig. */
   readonly exports: string;
   readonly hasSkips: boolean;
 }
 
 /** What the workspace shows about the effects of an earlier run. */
-export interface RunTraces {
+export interface RunEffects {
   readonly hasChangedHosts: boolean;
   /** The nodes that are in the spec and have not joined yet. */
   readonly joining: readonly string[];
@@ -149,7 +149,7 @@ export interface Operation<Request> {
   readonly stopsAtWindowEnd?: true;
   /** The request's `cluster` must be the cluster's name, typed by the user. */
   readonly confirmByName?: {
-    readonly prompt: (name: string) => Words;
+    readonly prompt: (name: string) => LocalizedText;
     readonly mismatch: (typed: string, name: string) => Problem;
   };
   /** After its success the cluster runs the versions of the request's bundle. */
@@ -159,7 +159,7 @@ export interface Operation<Request> {
   /** The UI passes it the draft's `merge` settings, which may hold corrections that cannot be applied beforehand. */
   readonly usesDraftMerge?: true;
   /** The condition that its run leaves the cluster in, unless a bundle was installed since. */
-  readonly leaves?: (request: Request, run: RunTraces) => ClusterCondition | undefined;
+  readonly resultingCondition?: (request: Request, run: RunEffects) => ClusterCondition | undefined;
   /** The name of the backup that a request creates. */
   readonly backupName?: (request: Request) => string | undefined;
   /** Its runs have a report of their own (reports/run-reports.ts). */
@@ -167,7 +167,7 @@ export interface Operation<Request> {
   /** Loads the function that formats its events for the command line. */
   readonly eventFormatter?: () => Promise<(event: RunEvent, language: Language) => string | undefined>;
   /** The command line's last line after a success; by default "Done." */
-  readonly done?: (request: Request, success: Success) => Words | undefined;
+  readonly done?: (request: Request, success: RunSuccess) => LocalizedText | undefined;
 }
 
 /** An operation whose plan follows from the observed cluster alone. It needs code in the engine only to extend a run (preparers.ts). */

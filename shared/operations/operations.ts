@@ -3,7 +3,7 @@ export { backUpOperation as 'back-up' } from './backup/definition.ts';
 export { defragOperation as defrag } from './defrag/definition.ts';
 export { applyOperation as deploy } from './apply/definition.ts';
 export { drillOperation as drill } from './drill/definition.ts';
-export { leaveOperation as leave } from './remove-node/definition.ts';
+export { removeNodeOperation as leave } from './remove-node/definition.ts';
 export { maintenanceOperation as 'node-maintenance' } from './node-maintenance/definition.ts';
 export { rebootOperation as reboot } from './reboot/definition.ts';
 export { renewOperation as renew } from './renew/definition.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import * as operations from './operations.ts';
-import { allOperations, mayDo, withoutBackup } from './requests.ts';
-import { stepKinds, wordsOf } from './step-kinds.ts';
+import { allOperations, isAllowedInState, withoutBackup } from './requests.ts';
+import { stepKinds, stepLabel } from './step-kinds.ts';
 
 test('each operation is exported under the name in its request schema', () => {
   for (const [name, { request }] of Object.entries(operations)) expect(request.shape.operation.value).toBe(name);
@@ -9,14 +9,14 @@ test('each operation is exported under the name in its request schema', () => {
 
 test('a split cluster allows only repair and restore, and a foreign cluster allows nothing', () => {
   const names = allOperations.flatMap(({ request, allowedIn }) => (allowedIn ? [request.shape.operation.value] : []));
-  expect(names.filter((name) => mayDo('split', name))).toEqual(['repair', 'restore']);
-  expect(names.filter((name) => mayDo('foreign', name))).toEqual([]);
+  expect(names.filter((name) => isAllowedInState('split', name))).toEqual(['repair', 'restore']);
+  expect(names.filter((name) => isAllowedInState('foreign', name))).toEqual([]);
 });
 
 test.each(['standing', 'degraded', 'silent'] as const)(
   'allows backup and defragmentation in the state %s, which a full etcd can cause',
   (state) => {
-    expect([mayDo(state, 'back-up'), mayDo(state, 'defrag')]).toEqual([true, true]);
+    expect([isAllowedInState(state, 'back-up'), isAllowedInState(state, 'defrag')]).toEqual([true, true]);
   },
 );
 
@@ -29,7 +29,7 @@ test("an operation's steps have unique titles that resolve to their labels", () 
   const operationSteps = allOperations.flatMap(({ steps = [] }) => steps);
   expect(operationSteps).not.toEqual([]);
   for (const kind of operationSteps) {
-    expect(wordsOf(kind.title, 'zh')).toBe(kind.words.zh);
+    expect(stepLabel(kind.title, 'zh')).toBe(kind.words.zh);
     expect(stepKinds.filter(({ title }) => title === kind.title)).toEqual([kind]);
   }
 });

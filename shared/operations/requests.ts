@@ -56,7 +56,7 @@ export interface RunName {
   readonly backup?: string | undefined;
 }
 
-export function runNameOf(request: AnyRequest): RunName {
+export function buildRunName(request: AnyRequest): RunName {
   const variant = variantOf(request);
   const backup = operationOf(request).backupName?.(request);
   const nodes = ('nodes' in request && request.nodes) || [];
@@ -83,7 +83,8 @@ export function titlesOf(operation: RunOperation, language: Language, variant = 
 }
 
 /** Whether an operation may start in this state of the cluster. */
-export const mayDo = (state: StateKind, operation: RunOperation): boolean => byName[operation].allowedIn?.includes(state) ?? true;
+export const isAllowedInState = (state: StateKind, operation: RunOperation): boolean =>
+  byName[operation].allowedIn?.includes(state) ?? true;
 
 /** Sets `skipBackup` on a request, if its operation supports that. */
 export const withoutBackup = <R extends { readonly operation: RunOperation }>(request: R): R =>

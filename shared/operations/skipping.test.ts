@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { specOf, planFor } from '../../test/fixtures/site.ts';
-import { type Skip, skipsIn } from './run/skipping.ts';
+import { buildTestSpec, buildTestPlan } from '../../test/fixtures/site.ts';
+import { type Skip, resolveSkips } from './run/skipping.ts';
 import { skipCost, stepKinds } from './step-kinds.ts';
 
-const spec = { ...specOf(), registry: { kind: 'cluster' as const, port: 5000 } };
-const { steps } = planFor(spec);
+const spec = { ...buildTestSpec(), registry: { kind: 'cluster' as const, port: 5000 } };
+const { steps } = buildTestPlan(spec);
 const skipDecision = (step: string): Skip => ({ step, by: 'ops@laptop', at: 7 });
-const skippedIds = (...ids: string[]) => [...skipsIn(steps, ids.map(skipDecision)).keys()];
+const skippedIds = (...ids: string[]) => [...resolveSkips(steps, ids.map(skipDecision)).keys()];
 
 test('only the listed kinds of steps may be skipped', () => {
   expect(new Set(stepKinds.filter(({ without: cost }) => cost).map(({ title }) => title))).toEqual(
@@ -45,7 +45,7 @@ test('skipCost describes skippable steps, and is undefined for required or unkno
 
 describe('the skipped steps of a plan', () => {
   test('are those that the operator chose, and record who chose them', () => {
-    expect(skipsIn(steps, [skipDecision('helm/m2')])).toEqual(new Map([['helm/m2', skipDecision('helm/m2')]]));
+    expect(resolveSkips(steps, [skipDecision('helm/m2')])).toEqual(new Map([['helm/m2', skipDecision('helm/m2')]]));
     expect(skippedIds('nodes-ready/m1', 'helm/m1')).toEqual(expect.arrayContaining(['nodes-ready/m1', 'helm/m1']));
   });
 

@@ -5,7 +5,7 @@ import type { Language } from '../model/language.ts';
 import * as backup from '../plan/steps/backup.ts';
 import * as core from '../plan/steps/core.ts';
 import * as etcd from '../plan/steps/etcd.ts';
-import * as leaving from '../plan/steps/leaving.ts';
+import * as leaving from '../plan/steps/node-lifecycle.ts';
 import * as healthChecks from '../plan/steps/health-checks.ts';
 import * as renewal from '../plan/steps/renewal.ts';
 import * as settings from '../plan/steps/settings.ts';
@@ -28,10 +28,10 @@ export const stepKinds: readonly StepKind[] = [
 const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));
 
 /** The localised label of a step, by its title. Titles from other versions of Barque are shown unchanged. */
-export const wordsOf = (title: string, language: Language): string => byTitle.get(title)?.words[language] ?? title;
+export const stepLabel = (title: string, language: Language): string => byTitle.get(title)?.words[language] ?? title;
 
 /** How long a step with this title usually takes, in ms; undefined if it was never measured. */
-export const usualMsOf = (title: string): number | undefined => byTitle.get(title)?.usualMs;
+export const typicalStepMs = (title: string): number | undefined => byTitle.get(title)?.usualMs;
 
 /** The consequences of skipping a step, by its title; undefined if it must not be skipped or the title is unknown. */
 export const skipCost = (title: string, language: Language): string | undefined => byTitle.get(title)?.without?.[language];

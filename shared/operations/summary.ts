@@ -1,6 +1,6 @@
 import type { Language } from '../model/language.ts';
 import type { Step } from '../plan/plan.ts';
-import { wordsOf } from './step-kinds.ts';
+import { stepLabel } from './step-kinds.ts';
 
 const texts = {
   en: {
@@ -28,7 +28,7 @@ export function changeSummary(changes: readonly Step[], language: Language): str
 export function changeList(changes: readonly Step[], language: Language): string[] {
   const { step, nothing } = texts[language];
   const lines = changes.map(({ id, title, risk }) =>
-    step(wordsOf(title, language), id.slice(title.length + 1), risk === 'irreversible'),
+    step(stepLabel(title, language), id.slice(title.length + 1), risk === 'irreversible'),
   );
   return lines.length === 0 ? [nothing] : lines;
 }

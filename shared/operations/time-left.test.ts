@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { RunEvent, StepSummary } from './run/event.ts';
 import { reduce } from './run/reduce.ts';
 import { initialRunState, type RunState } from './run/state.ts';
-import { timeLeft, usualTime } from './time-left.ts';
-import { usualMsOf } from './step-kinds.ts';
+import { estimateTimeLeft, estimateDuration } from './time-left.ts';
+import { typicalStepMs } from './step-kinds.ts';
 
 const step = (phase: StepSummary['phase'], title: string, host: string): StepSummary => ({
   id: `${title}/${host}`,
@@ -18,17 +18,17 @@ const stepEvents = (id: string, from: number, to: number): RunEvent[] => [
   { at: from, type: 'step-started', step: id },
   { at: to, type: 'step-finished', step: id, outcome: 'changed', problems: [] },
 ];
-const typicalMs = (...titles: string[]): number => titles.reduce((sum, title) => sum + (usualMsOf(title) ?? 0), 0);
+const typicalMs = (...titles: string[]): number => titles.reduce((sum, title) => sum + (typicalStepMs(title) ?? 0), 0);
 
 it('has no estimate before the first step has finished, or after the last one', () => {
-  expect(timeLeft(stateAfter(), 1000)).toBeUndefined();
+  expect(estimateTimeLeft(stateAfter(), 1000)).toBeUndefined();
   const all = steps.flatMap(({ id }) => stepEvents(id, 0, 1000));
-  expect(timeLeft(stateAfter(...all), 1000)).toBeUndefined();
+  expect(estimateTimeLeft(stateAfter(...all), 1000)).toBeUndefined();
 });
 
 it('estimates the typical time of the remaining phases if steps run at the typical pace', () => {
   const duration = typicalMs('images');
-  expect(timeLeft(stateAfter(...stepEvents('images/m1', 0, duration)), duration)).toBeCloseTo(typicalMs('init', 'join'));
+  expect(estimateTimeLeft(stateAfter(...stepEvents('images/m1', 0, duration)), duration)).toBeCloseTo(typicalMs('init', 'join'));
 });
 
 it('scales the estimate by the speed of simulated hosts', () => {
@@ -36,11 +36,12 @@ it('scales the estimate by the speed of simulated hosts', () => {
     reduce,
     initialRunState,
   );
-  expect(timeLeft(fast, 0)).toBeCloseTo(typicalMs('init', 'join') / 10);
+  expect(estimateTimeLeft(fast, 0)).toBeCloseTo(typicalMs('init', 'join') / 10);
 });
 
 it('moves the estimate towards the observed pace without overshooting it', () => {
-  const estimate = (factor: number) => timeLeft(stateAfter(...stepEvents('images/m1', 0, typicalMs('images') * factor)), 0) ?? 0;
+  const estimate = (factor: number) =>
+    estimateTimeLeft(stateAfter(...stepEvents('images/m1', 0, typicalMs('images') * factor)), 0) ?? 0;
   expect(estimate(4)).toBeGreaterThan(estimate(1));
   expect(estimate(4)).toBeLessThan(estimate(1) * 4);
   expect(estimate(0.1)).toBeLessThan(estimate(1));
@@ -52,8 +53,8 @@ it('keeps the estimate bounded if a step takes far longer than usual', () => {
     { at: 20_000, type: 'step-started', step: 'init/m1' },
   ];
   const state = stateAfter(...events);
-  const early = timeLeft(state, 21_000) ?? 0;
-  const late = timeLeft(state, 600_000) ?? 0;
+  const early = estimateTimeLeft(state, 21_000) ?? 0;
+  const late = estimateTimeLeft(state, 600_000) ?? 0;
   expect(late).toBeLessThan(early);
   expect(late).toBeGreaterThan(typicalMs('join'));
 });
@@ -64,13 +65,13 @@ it('accounts for the limit on parallel transfers', () => {
     reduce,
     initialRunState,
   );
-  expect(timeLeft(state, 0)).toBeCloseTo((39 / 4) * typicalMs('images'));
+  expect(estimateTimeLeft(state, 0)).toBeCloseTo((39 / 4) * typicalMs('images'));
 });
 
 it("estimates a plan's duration from typical step times, with hosts working in parallel", () => {
   const [images, init, join] = steps;
   if (images === undefined || init === undefined || join === undefined) throw new Error('three steps');
-  expect(usualTime(steps)).toBe(typicalMs('images') + typicalMs('init') + typicalMs('join'));
-  expect(usualTime([join, { ...join, host: 'w2' }, { ...join, host: 'w3' }])).toBe(typicalMs('join'));
-  expect(usualTime([])).toBe(0);
+  expect(estimateDuration(steps)).toBe(typicalMs('images') + typicalMs('init') + typicalMs('join'));
+  expect(estimateDuration([join, { ...join, host: 'w2' }, { ...join, host: 'w3' }])).toBe(typicalMs('join'));
+  expect(estimateDuration([])).toBe(0);
 });

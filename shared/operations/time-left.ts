@@ -1,7 +1,7 @@
 import type { Phase } from '../plan/phases.ts';
 import { elapsed } from './run/selectors.ts';
 import type { RunState, StepState } from './run/state.ts';
-import { usualMsOf } from './step-kinds.ts';
+import { typicalStepMs } from './step-kinds.ts';
 
 /** The assumed duration of a step that was never measured. */
 const defaultStepMs = 5_000;
@@ -12,10 +12,10 @@ const parallelism = { sending: 4, others: 64, host: 3 };
 const priorWeightMs = 20_000;
 const maxSlowdown = 20;
 
-const typicalMs = ({ title }: Pick<StepState, 'title'>): number => usualMsOf(title) ?? defaultStepMs;
+const typicalMs = ({ title }: Pick<StepState, 'title'>): number => typicalStepMs(title) ?? defaultStepMs;
 
 /** Estimates the duration of steps from their typical durations, in ms. */
-export const usualTime = (steps: readonly Pick<StepState, 'title' | 'phase' | 'host'>[]): number =>
+export const estimateDuration = (steps: readonly Pick<StepState, 'title' | 'phase' | 'host'>[]): number =>
   totalDuration(steps.map((step) => ({ phase: step.phase, host: step.host, ms: typicalMs(step) })));
 
 interface Work {
@@ -46,7 +46,7 @@ function totalDuration(items: readonly Work[]): number {
  * Estimates the remaining time of a run, in ms: the typical duration of the remaining work, at the observed pace. Undefined if no
  * work remains, or if no step has finished yet.
  */
-export function timeLeft(state: RunState, now: number): number | undefined {
+export function estimateTimeLeft(state: RunState, now: number): number | undefined {
   const pending: Work[] = [];
   let expectedMs = 0;
   let actualMs = 0;

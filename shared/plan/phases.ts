@@ -1,12 +1,12 @@
-import type { Words } from '../model/language.ts';
+import type { LocalizedText } from '../model/language.ts';
 
-interface PhaseLabel extends Words {
+interface PhaseLabel extends LocalizedText {
   /** The column heading in a run's progress matrix, short enough for all phases to fit. */
-  readonly heads: Readonly<Record<keyof Words, readonly [narrow: string, wide: string]>>;
+  readonly heads: Readonly<Record<keyof LocalizedText, readonly [narrow: string, wide: string]>>;
 }
 
 /** The phases of all runs: first those of a deployment, in the order of a manual installation. */
-export const phaseWords = {
+export const phaseLabels = {
   trust: { en: 'trust', zh: '信任', heads: { en: ['Trust', 'Trust'], zh: ['信任', '信任'] } },
   check: { en: 'checks', zh: '检查', heads: { en: ['Check', 'Checks'], zh: ['检查', '检查'] } },
   prepare: { en: 'prepare', zh: '准备', heads: { en: ['Prep', 'Prepare'], zh: ['准备', '准备'] } },
@@ -28,5 +28,5 @@ export const phaseWords = {
   drill: { en: 'failover drill', zh: '故障切换测试', heads: { en: ['Drill', 'Failover drill'], zh: ['切换', '故障切换测试'] } },
 } as const satisfies Readonly<Record<string, PhaseLabel>>;
 
-export type Phase = keyof typeof phaseWords;
-export const phases = Object.keys(phaseWords) as readonly Phase[];
+export type Phase = keyof typeof phaseLabels;
+export const phases = Object.keys(phaseLabels) as readonly Phase[];

@@ -22,7 +22,7 @@ export interface StepDraft<Node extends Named = Named> {
   readonly skippable?: boolean;
   readonly resources: readonly Resource[];
   /** The part of the step that depends on which other nodes are in the cluster. */
-  readonly names?: Naming;
+  readonly names?: MembershipResources;
 }
 
 /**
@@ -30,7 +30,7 @@ export interface StepDraft<Node extends Named = Named> {
  * `masters`, or a secret, which can change at any time (`always`). When that changes, existing nodes receive only these
  * resources.
  */
-export interface Naming {
+export interface MembershipResources {
   readonly whom: 'nodes' | 'masters' | 'always';
   readonly resources: readonly Resource[];
   /** Whether a joining node runs this step only after all existing nodes have been updated to include it. */

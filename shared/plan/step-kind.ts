@@ -1,15 +1,15 @@
-import type { Words } from '../model/language.ts';
+import type { LocalizedText } from '../model/language.ts';
 
-export type { Words };
+export type { LocalizedText };
 
 /** A kind of step: its labels and typical duration, independent of host and resources. */
 export interface StepKind {
   /** Its name in plans and journals. Later versions of Barque read it too, so it must not change. */
   readonly title: string;
-  readonly words: Words;
+  readonly words: LocalizedText;
   /**
    * The typical duration in ms: the median of six lab deployments of three masters and a worker (all nodes on one machine with
-   * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `timeLeft` estimates
+   * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `estimateTimeLeft` estimates
    * during a run.
    */
   readonly usualMs?: number;
@@ -17,11 +17,11 @@ export interface StepKind {
    * The consequences of skipping the step. Absent if it cannot be skipped: the cluster would not work, data could be lost, or a
    * secret would stay on a host.
    */
-  readonly without?: Words;
+  readonly without?: LocalizedText;
 }
 
 /** The consequences of skipping a test. */
-export const notVerified = (en: string, zh: string): Words => ({
+export const notVerified = (en: string, zh: string): LocalizedText => ({
   en: `It was not verified that ${en}. The report says so.`,
   zh: `未验证${zh}，报告中会注明。`,
 });

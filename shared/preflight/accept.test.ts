@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { siteWith } from '../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../test/fixtures/findings.ts';
 import { acceptedFor, unacceptedBlockers } from './accept.ts';
 import { runChecks } from './run.ts';
 
 const fullDisk = [{ path: '/', type: 'ext4', sizeBytes: 1e11, freeBytes: 1e9 }];
-const findings = runChecks(siteWith({ facts: { m1: { mounts: fullDisk }, m2: { mounts: fullDisk, systemd: false } } }));
+const findings = runChecks(buildTestSite({ facts: { m1: { mounts: fullDisk }, m2: { mounts: fullDisk, systemd: false } } }));
 const accept = (code: string, host?: string) => ({
   check: code === 'check.space' ? 'disks' : 'system',
   code,
@@ -35,6 +35,6 @@ test('a blocker that would certainly make the run fail cannot be accepted', () =
 });
 
 test('taking over another cluster cannot be accepted', () => {
-  const taken = runChecks(siteWith({ facts: { m1: { cluster: 'f'.repeat(32) } } }));
+  const taken = runChecks(buildTestSite({ facts: { m1: { cluster: 'f'.repeat(32) } } }));
   expect(taken.map(({ acceptable }) => acceptable)).toEqual([false]);
 });

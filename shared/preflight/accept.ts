@@ -12,9 +12,9 @@ const isAbout = (acceptance: Acceptance, { check, problem }: Finding): boolean =
   acceptance.check === check && acceptance.code === problem.code && acceptance.host === problem.host;
 
 /** Returns the acceptance that covers a finding, unless the finding cannot be accepted. */
-export const acceptanceOf = (finding: Finding, accepted: readonly Acceptance[]): Acceptance | undefined =>
+export const findAcceptance = (finding: Finding, accepted: readonly Acceptance[]): Acceptance | undefined =>
   finding.acceptable ? accepted.find((acceptance) => isAbout(acceptance, finding)) : undefined;
 
 /** The blockers that are not accepted. */
 export const unacceptedBlockers = (findings: readonly Finding[], accepted: readonly Acceptance[]): readonly Finding[] =>
-  findings.filter((finding) => finding.severity === 'blocker' && acceptanceOf(finding, accepted) === undefined);
+  findings.filter((finding) => finding.severity === 'blocker' && findAcceptance(finding, accepted) === undefined);

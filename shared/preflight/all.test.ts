@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { siteWith } from '../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../test/fixtures/findings.ts';
 import { problemSamples } from '../problems/samples.ts';
 import { clusterUid } from '../../test/fixtures/site.ts';
-import { releases, newestOf } from '../catalog/releases.ts';
+import { releases, latestPatchVersion } from '../catalog/releases.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { checkProblems } from './problems/all.ts';
 import { checks } from './all.ts';
@@ -30,7 +30,7 @@ const recordingList = (all: boolean, queried: Set<string>): string[] =>
 
 const anySite = fc.record({
   all: fc.boolean(),
-  version: fc.constantFrom(...releases.map(newestOf)),
+  version: fc.constantFrom(...releases.map(latestPatchVersion)),
   time: fc.constantFrom<ClusterSpec['time'][]>(
     { source: 'host' },
     { source: 'first-master' },
@@ -44,7 +44,7 @@ test.each(checks.map((check) => [check.id, check] as const))('%s queries only wh
     fc.property(anySite, ({ all, version, time, cluster }) => {
       const [paths, programs] = [new Set<string>(), new Set<string>()];
       const host = { cluster, present: recordingList(all, paths), programs: recordingList(all, programs) };
-      run(siteWith({ spec: { kubernetes: { version }, time }, facts: { m1: host, m2: host, m3: host, w1: host } }));
+      run(buildTestSite({ spec: { kubernetes: { version }, time }, facts: { m1: host, m2: host, m3: host, w1: host } }));
       expect(needs?.paths ?? []).toEqual(expect.arrayContaining([...paths]));
       expect(needs?.programs ?? []).toEqual(expect.arrayContaining([...programs]));
     }),

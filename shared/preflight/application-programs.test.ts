@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { found } from '../../test/fixtures/findings.ts';
+import { runCheckSummary } from '../../test/fixtures/findings.ts';
 import { applicationSchema } from '../components/chosen.ts';
 import { applicationPrograms } from './application-programs.ts';
 
@@ -8,10 +8,12 @@ const withPrograms = { programs: [...(applicationPrograms.needs?.programs ?? [])
 const facts = { m1: withPrograms, m2: withPrograms, m3: withPrograms };
 
 test('a host that cannot mount NFS is reported, but only where the spec has volumes on NFS', () => {
-  expect(found(applicationPrograms, { facts, spec: { applications } })).toEqual(['blocker w1 check.application-program']);
-  expect(found(applicationPrograms, { facts })).toEqual([]);
+  expect(runCheckSummary(applicationPrograms, { facts, spec: { applications } })).toEqual([
+    'blocker w1 check.application-program',
+  ]);
+  expect(runCheckSummary(applicationPrograms, { facts })).toEqual([]);
 });
 
 test('a missing binary is not reported if the requested OS packages contain it', () => {
-  expect(found(applicationPrograms, { facts, spec: { applications, packages: ['nfs-common'] } })).toEqual([]);
+  expect(runCheckSummary(applicationPrograms, { facts, spec: { applications, packages: ['nfs-common'] } })).toEqual([]);
 });

@@ -1,7 +1,7 @@
-import { packagesFor } from '../bundle/os-packages.ts';
-import { applicationOf } from '../components/chosen.ts';
+import { packagesForSystem } from '../bundle/os-packages.ts';
+import { resolveApplication } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
-import { systemOf } from '../catalog/systems/all.ts';
+import { systemId } from '../catalog/systems/all.ts';
 import { blocker, type HostCheck } from './check.ts';
 
 /** Every binary that an add-on needs is on the hosts, or in the requested OS packages. */
@@ -9,17 +9,17 @@ export const applicationPrograms: HostCheck = {
   id: 'application-programs',
   name: { en: 'Programs that add-ons require', zh: '附加组件必需的程序' },
   needs: { programs: ['mount.nfs'] },
-  appliesTo: ({ spec }) => spec.applications.some((one) => applicationOf(one).hostPrograms !== undefined),
+  appliesTo: ({ spec }) => spec.applications.some((one) => resolveApplication(one).hostPrograms !== undefined),
   run: ({ spec, nodes }) => {
     const required = spec.applications.flatMap((one) =>
-      Object.entries(applicationOf(one).hostPrograms ?? {}).map(([program, packages]) => ({
+      Object.entries(resolveApplication(one).hostPrograms ?? {}).map(([program, packages]) => ({
         program,
         packages,
         application: one.kind,
       })),
     );
     return nodes.flatMap(({ name: host, facts }) => {
-      const requested = new Set(packagesFor(spec.packages, systemOf(facts)));
+      const requested = new Set(packagesForSystem(spec.packages, systemId(facts)));
       return required
         .filter(({ program, packages }) => !facts.programs.includes(program) && !packages.some((name) => requested.has(name)))
         .map((missing) => blocker(problem('check.application-program', missing, { host })));

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../test/fixtures/site.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
-import { siteOf } from '../cluster/site.ts';
+import { assembleSite } from '../cluster/site.ts';
 import { auditSpace } from './audit-log.ts';
 
 const mounts = (freeBytes: number) => ({ mounts: [{ path: '/var', type: 'ext4', sizeBytes: 1e11, freeBytes }] });
 const found = (hardening: string, deployedHardening?: 'standard' | 'strict') => {
-  const spec = clusterSpec.parse({ ...specOf(), hardening });
-  const facts = factsOfAll(spec, { m1: mounts(19e9), m2: mounts(21e9), w1: mounts(1) });
-  const record = deployedHardening && recordFor({ ...spec, hardening: deployedHardening });
+  const spec = clusterSpec.parse({ ...buildTestSpec(), hardening });
+  const facts = buildAllFacts(spec, { m1: mounts(19e9), m2: mounts(21e9), w1: mounts(1) });
+  const record = deployedHardening && buildTestRecord({ ...spec, hardening: deployedHardening });
   return auditSpace
-    .run(siteOf(spec, clusterUid, facts, bundleOf(spec), { record }))
+    .run(assembleSite(spec, clusterUid, facts, buildTestBundle(spec), { record }))
     .map(({ problem: { host, params } }) => [host, params]);
 };
 

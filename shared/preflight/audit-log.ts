@@ -1,5 +1,5 @@
 import { auditLog } from '../components/hardening/strict/definition.ts';
-import { mountOf } from '../cluster/facts/mount-of.ts';
+import { findMount } from '../cluster/facts/find-mount.ts';
 import { problem } from '../problems/problem.ts';
 import { type Check, warning } from './check.ts';
 
@@ -11,11 +11,11 @@ export const auditSpace: Check = {
   id: 'audit-log',
   name: { en: 'Room for the audit log', zh: '审计日志的磁盘空间' },
   appliesTo: ({ spec }) => spec.hardening === 'strict',
-  run: ({ spec, masters, formerly: [applied] }) =>
+  run: ({ spec, masters, previousSpecs: [applied] }) =>
     spec.hardening !== 'strict'
       ? []
       : masters.flatMap(({ name, identity, facts }) => {
-          const mount = mountOf(auditLog.directory, facts.mounts);
+          const mount = findMount(auditLog.directory, facts.mounts);
           const hasLog = identity !== undefined && applied?.hardening === 'strict';
           if (hasLog || mount === undefined || mount.freeBytes >= needed * gb) return [];
           const free = Math.floor(mount.freeBytes / gb);

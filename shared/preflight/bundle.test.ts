@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { type Change, found, params, siteWith } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { type SiteOverrides, runCheckSummary, runCheckParams, buildTestSite } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { networkSchema } from '../components/chosen.ts';
 import { bundle } from './bundle.ts';
 
 test('a bundle for another Kubernetes version is one finding, not one per missing part', () => {
-  expect(found(bundle, { bundle: (b) => ({ ...b, kubernetes: '1.35.4', parts: [] }) })).toEqual([
+  expect(runCheckSummary(bundle, { bundle: (b) => ({ ...b, kubernetes: '1.35.4', parts: [] }) })).toEqual([
     'blocker - bundle.version-missing',
   ]);
 });
 
 test('reports each part that is missing or only there for another architecture', () => {
-  const change: Change = {
+  const change: SiteOverrides = {
     bundle: (b) => ({
       ...b,
       parts: b.parts
@@ -19,40 +19,40 @@ test('reports each part that is missing or only there for another architecture',
         .map((part) => (part.kind === 'image' && part.name.includes('coredns') ? { ...part, arch: 'arm64' as const } : part)),
     }),
   };
-  expect(found(bundle, change)).toEqual(['blocker - bundle.part-missing', 'blocker - bundle.part-missing']);
-  expect(params(bundle, change).map((p) => p['part'])).toEqual(['kubelet', 'registry.k8s.io/coredns/coredns']);
+  expect(runCheckSummary(bundle, change)).toEqual(['blocker - bundle.part-missing', 'blocker - bundle.part-missing']);
+  expect(runCheckParams(bundle, change).map((p) => p['part'])).toEqual(['kubelet', 'registry.k8s.io/coredns/coredns']);
 });
 
 test('stacked etcd needs the image, external etcd the binary', () => {
-  const without = (name: RegExp): Change => ({
+  const without = (name: RegExp): SiteOverrides => ({
     bundle: (b) => ({ ...b, parts: b.parts.filter((part) => !name.test(part.name)) }),
   });
-  expect(found(bundle, { topology: 'stacked', ...without(/^registry.k8s.io\/etcd:/) })).toHaveLength(1);
-  expect(found(bundle, { topology: 'external', ...without(/^registry.k8s.io\/etcd:/) })).toEqual([]);
-  expect(found(bundle, { topology: 'external', ...without(/^etcd$/) })).toHaveLength(1);
+  expect(runCheckSummary(bundle, { topology: 'stacked', ...without(/^registry.k8s.io\/etcd:/) })).toHaveLength(1);
+  expect(runCheckSummary(bundle, { topology: 'external', ...without(/^registry.k8s.io\/etcd:/) })).toEqual([]);
+  expect(runCheckSummary(bundle, { topology: 'external', ...without(/^etcd$/) })).toHaveLength(1);
 });
 
 describe('a CNI whose manifest is in the bundle', () => {
-  const withNetwork = (settings: object, ...rest: readonly Pick<Change, 'bundle'>[]): Change => {
-    const { network } = specOf();
+  const withNetwork = (settings: object, ...rest: readonly Pick<SiteOverrides, 'bundle'>[]): SiteOverrides => {
+    const { network } = buildTestSpec();
     return { spec: { network: { ...network, plugin: networkSchema.parse(settings) } }, ...rest[0] };
   };
-  const without = (name: RegExp): Pick<Change, 'bundle'> => ({
+  const without = (name: RegExp): Pick<SiteOverrides, 'bundle'> => ({
     bundle: (b) => ({ ...b, parts: b.parts.filter((part) => !name.test(part.name)) }),
   });
 
   test('needs the manifest and the images that it names', () => {
-    expect(found(bundle, withNetwork({ kind: 'calico' }))).toEqual([]);
-    expect(found(bundle, withNetwork({ kind: 'calico' }, without(/calico-vxlan/)))).toEqual([
+    expect(runCheckSummary(bundle, withNetwork({ kind: 'calico' }))).toEqual([]);
+    expect(runCheckSummary(bundle, withNetwork({ kind: 'calico' }, without(/calico-vxlan/)))).toEqual([
       'blocker - bundle.manifest-lacking',
     ]);
     const withoutImage = withNetwork({ kind: 'calico' }, without(/calico\/node/));
-    expect(found(bundle, withoutImage)).toEqual(['blocker - bundle.part-missing']);
-    expect(params(bundle, withoutImage)[0]?.['part']).toMatch(/^quay.io\/calico\/node:v/);
+    expect(runCheckSummary(bundle, withoutImage)).toEqual(['blocker - bundle.part-missing']);
+    expect(runCheckParams(bundle, withoutImage)[0]?.['part']).toMatch(/^quay.io\/calico\/node:v/);
   });
 
   test('must have its pods in the namespace that the spec names', () => {
-    const withNamespace = (namespace: string): Change =>
+    const withNamespace = (namespace: string): SiteOverrides =>
       withNetwork(
         { kind: 'manifest', file: 'canal.yaml', configuration: '10-canal.conflist', namespace },
         {
@@ -64,14 +64,14 @@ describe('a CNI whose manifest is in the bundle', () => {
           }),
         },
       );
-    expect(found(bundle, withNamespace('net'))).toEqual([]);
-    expect(found(bundle, withNamespace('kube-system'))).toEqual(['blocker - check.network-namespace']);
+    expect(runCheckSummary(bundle, withNamespace('net'))).toEqual([]);
+    expect(runCheckSummary(bundle, withNamespace('kube-system'))).toEqual(['blocker - check.network-namespace']);
   });
 });
 
 test('a joining node needs the running version of the CNI images, but not third-party images', () => {
   const flannel = 'ghcr.io/flannel-io/flannel:v0.1';
-  const findings = bundle.run({ ...siteWith(), running: ['harbor.corp/net/multus:v4', flannel] });
+  const findings = bundle.run({ ...buildTestSite(), running: ['harbor.corp/net/multus:v4', flannel] });
   expect(findings.map(({ problem }) => problem.params['part'])).toEqual([flannel]);
 });
 
@@ -86,7 +86,7 @@ test('a changed add-on needs the images of its new manifest, not those that are 
     digest: `sha256:${'0'.repeat(64)}`,
     size: 1,
   } as const;
-  const site = siteWith({ bundle: (manifest) => ({ ...manifest, parts: [...manifest.parts, chart] }) });
+  const site = buildTestSite({ bundle: (manifest) => ({ ...manifest, parts: [...manifest.parts, chart] }) });
   const findings = bundle.run({
     ...site,
     spec: { ...site.spec, applications: [{ ...page, images: [image] }] },

@@ -1,8 +1,8 @@
-import { requirements } from '../bundle/find.ts';
-import { lackingPackages, requestedOf } from '../bundle/os-packages.ts';
+import { findMissingParts } from '../bundle/find.ts';
+import { findMissingPackages, requestedPackageNames } from '../bundle/os-packages.ts';
 import { podImages } from '../needs/images.ts';
 import { manifestProblems } from '../needs/manifests.ts';
-import { wantedOf } from '../needs/wanted.ts';
+import { requiredBundleParts } from '../needs/required-parts.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { type Check, refusal } from './check.ts';
 import { modulesFromPackage } from './modules.ts';
@@ -17,22 +17,22 @@ export const bundle: Check = {
   name: { en: 'Bundle', zh: '离线包' },
   run: ({ spec, bundle: manifest, nodes, running }) => {
     const faults = manifestProblems(manifest, spec);
-    const wanted = wantedOf(spec, faults.length === 0 ? podImages(spec, manifest, running) : undefined);
+    const wanted = requiredBundleParts(spec, faults.length === 0 ? podImages(spec, manifest, running) : undefined);
     const bundledArches = [...new Set(manifest.parts.filter((part) => part.kind === 'binary').map(({ arch }) => arch))];
     // a host of another architecture gets one finding, not one per part
     const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));
     const arches = [...new Set(nodes.filter((node) => !isUnsupported(node)).map(archOf))];
-    const missing = arches.flatMap((arch) => requirements(manifest, { ...wanted, arch }));
+    const missing = arches.flatMap((arch) => findMissingParts(manifest, { ...wanted, arch }));
     return [
       ...faults,
-      ...(manifest.kubernetes === wanted.kubernetes ? missing : requirements(manifest, wanted)),
+      ...(manifest.kubernetes === wanted.kubernetes ? missing : findMissingParts(manifest, wanted)),
       ...nodes
         .filter(isUnsupported)
         .map(({ name: host, facts }) =>
           problem('check.arch', { found: facts.arch, expected: bundledArches.join(', ') }, { host }),
         ),
       ...(arches.length > 1 && spec.registry?.kind === 'cluster' ? [problem('check.registry-arch', { arches })] : []),
-      ...lackingPackages(
+      ...findMissingPackages(
         manifest,
         spec.packages,
         nodes.map(({ facts }) => facts),
@@ -46,6 +46,6 @@ export const bundle: Check = {
 const findMissingModulePackages = (manifest: BundleManifest, spec: ClusterSpec, nodes: readonly SiteNode[]): Problem[] =>
   nodes.flatMap(({ name: host, facts }) => {
     const needed = modulesFromPackage(spec, facts);
-    if (needed === undefined || requestedOf(manifest, spec.packages, facts).includes(needed)) return [];
-    return lackingPackages(manifest, [needed], [facts]).map((missing) => ({ ...missing, host }));
+    if (needed === undefined || requestedPackageNames(manifest, spec.packages, facts).includes(needed)) return [];
+    return findMissingPackages(manifest, [needed], [facts]).map((missing) => ({ ...missing, host }));
   });

@@ -1,14 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { params } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { runCheckParams } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { certificates } from './certificates.ts';
 
 const found = (authorities: number, leaves: number) =>
-  params(certificates, { spec: { certificates: { ...specOf().certificates, validity: { authorities, leaves } } } });
+  runCheckParams(certificates, {
+    spec: { certificates: { ...buildTestSpec().certificates, validity: { authorities, leaves } } },
+  });
 
 describe('certificate validity', () => {
   test('the defaults cause no finding', () => {
-    expect(params(certificates)).toEqual([]);
+    expect(runCheckParams(certificates)).toEqual([]);
   });
 
   test.each([

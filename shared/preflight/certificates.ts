@@ -1,5 +1,5 @@
 import { problem } from '../problems/problem.ts';
-import { termOf } from '../cluster/certificates/validity.ts';
+import { findValidityPreset } from '../cluster/certificates/validity.ts';
 import type { ValidityFault } from './problems/security.ts';
 import { type Check, warning } from './check.ts';
 
@@ -19,7 +19,7 @@ export const certificates: Check = {
   id: 'certificates',
   name: { en: 'Certificates', zh: '证书' },
   run: ({ spec: { certificates: settings } }) => {
-    if (termOf(settings.validity) !== undefined) return [];
+    if (findValidityPreset(settings.validity) !== undefined) return [];
     const { authorities, leaves } = settings.validity;
     const warn = (key: 'authorities' | 'leaves', days: number, fault: ValidityFault) =>
       warning(problem('pki.validity', { path: `certificates.validity.${key}`, days, fault }));

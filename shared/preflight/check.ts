@@ -1,7 +1,7 @@
 import type { Draft } from '../spec/draft/draft.ts';
-import type { Needs } from '../cluster/facts/query.ts';
+import type { FactsNeeds } from '../cluster/facts/query.ts';
 import type { HostFacts } from '../model/facts.ts';
-import type { Words } from '../model/language.ts';
+import type { LocalizedText } from '../model/language.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { Site, SiteNode, SurveyedSite } from '../cluster/site.ts';
@@ -41,9 +41,9 @@ export interface AutoFix {
 export interface Check<Known extends SurveyedSite = Site> {
   readonly id: string;
   /** The label on the checks screen. */
-  readonly name: Words;
+  readonly name: LocalizedText;
   /** The paths, binaries and addresses to probe for; the results are `present`, `programs` and `answering` in the facts. */
-  readonly needs?: Needs;
+  readonly needs?: FactsNeeds;
   /** Whether the check applies to this site (default: yes). Reports must not list a check that does not apply as passed. */
   readonly appliesTo?: (site: Known) => boolean;
   readonly run: (site: Known) => readonly Omit<Finding, 'check'>[];
@@ -52,7 +52,7 @@ export interface Check<Known extends SurveyedSite = Site> {
   /** Changes to the draft that resolve the problems. Decisions that only a person can make are not among them. */
   readonly fix?: (problems: readonly Problem[], draft: Draft, facts: ReadonlyMap<string, HostFacts>) => readonly DraftFix[];
   /** The correction that the deployment makes on a node before anything depends on it. It is not reported as a finding. */
-  readonly byItself?: (node: SiteNode, spec: Pick<ClusterSpec, 'time' | 'firewall'>) => AutoFix | undefined;
+  readonly autoFix?: (node: SiteNode, spec: Pick<ClusterSpec, 'time' | 'firewall'>) => AutoFix | undefined;
 }
 
 /** A check that needs no bundle: it can run as soon as the hosts were probed. */

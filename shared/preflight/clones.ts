@@ -2,7 +2,7 @@ import { problem } from '../problems/problem.ts';
 import { blocker, type HostCheck } from './check.ts';
 import { duplicatesBy } from './duplicates.ts';
 import type { SurveyedSite } from '../cluster/site.ts';
-import { revisionOf } from '../model/text/revision.ts';
+import { hashRevision } from '../model/text/revision.ts';
 
 /**
  * Cloned machines have the same machine-id and everything that is derived from it (kubeadm requires a "unique product_uuid and
@@ -36,7 +36,7 @@ export function newMachineIds({ spec, cluster, nodes }: SurveyedSite): ReadonlyM
   return new Map(
     renewed.map(({ name, nodeAddress, facts }) => [
       name,
-      [1, 2].map((half) => revisionOf([half, name, nodeAddress, facts.machineId, cluster].join(' '))).join(''),
+      [1, 2].map((half) => hashRevision([half, name, nodeAddress, facts.machineId, cluster].join(' '))).join(''),
     ]),
   );
 }

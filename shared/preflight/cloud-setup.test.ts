@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { params } from '../../test/fixtures/findings.ts';
+import { runCheckParams } from '../../test/fixtures/findings.ts';
 import { cloudSetup } from './cloud-setup.ts';
 
 test('reports the nm-cloud-setup unit that is enabled', () => {
   const present = ['/etc/systemd/system/timers.target.wants/nm-cloud-setup.timer'];
-  expect(params(cloudSetup, { facts: { w1: { present } } })).toEqual([{ units: ['nm-cloud-setup.timer'] }]);
+  expect(runCheckParams(cloudSetup, { facts: { w1: { present } } })).toEqual([{ units: ['nm-cloud-setup.timer'] }]);
 });

@@ -1,6 +1,6 @@
-import { whyNotTried } from '../model/neighbours.ts';
+import { notTriedReasons } from '../model/connectivity.ts';
 import { problem } from '../problems/problem.ts';
-import { type Gap, gapsOf } from './connectivity/check.ts';
+import { type Gap, findGaps } from './connectivity/check.ts';
 import { blocker, type Check, warning } from './check.ts';
 
 const maxPairs = 50;
@@ -29,11 +29,11 @@ export const connections: Check = {
   id: 'connections',
   name: { en: 'Connections between nodes', zh: '节点之间的连接' },
   run: (site) => {
-    const gaps = gapsOf(site);
+    const gaps = findGaps(site);
     const failed = gaps.filter(({ outcome }) => outcome === 'failed');
     return [
       ...listFlows(failed).map((flow) => failureFinding(flow, formatPairs(failed.filter((gap) => gap.flow === flow)))),
-      ...whyNotTried.flatMap((reason) => {
+      ...notTriedReasons.flatMap((reason) => {
         const untested = gaps.filter(({ outcome }) => outcome === reason);
         // every node of a healthy cluster listens, so only the matrix shows this reason
         if (untested.length === 0 || reason === 'listens') return [];

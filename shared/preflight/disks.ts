@@ -1,8 +1,8 @@
-import { mountOf } from '../cluster/facts/mount-of.ts';
+import { findMount } from '../cluster/facts/find-mount.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { layout } from '../model/layout.ts';
 import { problem } from '../problems/problem.ts';
-import { quotaOf } from '../spec/etcd-quota.ts';
+import { effectiveEtcdQuota } from '../spec/etcd-quota.ts';
 import { blocker, type HostCheck, refusal, warning } from './check.ts';
 
 const gb = 1e9;
@@ -28,18 +28,18 @@ export const disks: HostCheck = {
     nodes
       .filter(({ facts }) => facts.cluster !== cluster)
       .flatMap(({ name: host, master, storage, facts: { mounts } }) => {
-        const images = mountOf(storage.containerd, mounts);
-        const etcd = master ? mountOf(storage.etcd, mounts) : undefined;
+        const images = findMount(storage.containerd, mounts);
+        const etcd = master ? findMount(storage.etcd, mounts) : undefined;
         const paths: Partial<Record<Part, string>> = {
           containerd: storage.containerd,
           ...(master && { etcd: storage.etcd }),
           ...{ kubelet: storage.kubelet, state: layout.state, programs: layout.bin },
         };
-        const quota = quotaOf(spec) ?? 0;
+        const quota = effectiveEtcdQuota(spec) ?? 0;
         const hasDefaultEviction = spec.merge.kubeadm.kubelet['evictionHard'] === undefined;
         const tooSmall = (['containerd', 'etcd', 'kubelet', 'state', 'programs'] as const).flatMap((part) => {
           const path = paths[part];
-          const mount = path === undefined ? undefined : mountOf(path, mounts);
+          const mount = path === undefined ? undefined : findMount(path, mounts);
           if (path === undefined || mount === undefined) return [];
           const bytes = minBytes[part] + (hasDefaultEviction ? evictionThresholds[part] * mount.sizeBytes : 0);
           return mount.freeBytes < bytes ? [{ mount, path, bytes }] : [];
@@ -95,7 +95,7 @@ function unusableMounts(
   const mountedWith = (option: 'noexec' | 'ro', paths: readonly string[]) =>
     paths
       .flatMap((path) => {
-        const mount = mountOf(path, mounts);
+        const mount = findMount(path, mounts);
         return mount?.options?.includes(option) ? [{ path, mount: mount.path, option }] : [];
       })
       .filter(({ mount }, index, all) => all.findIndex((one) => one.mount === mount) === index);

@@ -1,10 +1,10 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
-import { kubernetesPrograms, runtimePrograms } from '../catalog/programs.ts';
+import { kubernetesBinaries, runtimeBinaries } from '../catalog/binaries.ts';
 import { layout } from '../model/layout.ts';
 
-const binaries = [...runtimePrograms, ...kubernetesPrograms].map((name) => `${layout.bin}/${name}`);
+const binaries = [...runtimeBinaries, ...kubernetesBinaries].map((name) => `${layout.bin}/${name}`);
 
 /** Detects settings and binaries that configuration management or a security agent has reverted while the node stays Ready. */
 export const drift: HostCheck = {

@@ -1,6 +1,6 @@
-import { endpointOf } from '../components/chosen.ts';
+import { resolveEndpoint } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
-import { broadcastOf, contains, networkAround } from '../model/cidr.ts';
+import { broadcastAddress, contains, networkCidr } from '../model/cidr.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { blocker, type Finding, type HostCheck, refusal } from './check.ts';
 
@@ -11,11 +11,11 @@ import { blocker, type Finding, type HostCheck, refusal } from './check.ts';
 export const endpoint: HostCheck = {
   id: 'endpoint',
   name: { en: 'Endpoint', zh: 'API 地址' },
-  needs: { addresses: (settings) => [endpointOf(settings).virtualAddress ?? []].flat() },
-  appliesTo: ({ spec }) => endpointOf(spec.endpoint).virtualAddress !== undefined,
+  needs: { addresses: (settings) => [resolveEndpoint(settings).vip ?? []].flat() },
+  appliesTo: ({ spec }) => resolveEndpoint(spec.endpoint).vip !== undefined,
   run: ({ spec, cluster, nodes, masters }) => {
-    const { virtualAddress } = endpointOf(spec.endpoint);
-    return virtualAddress === undefined ? [] : vipFindings(virtualAddress, cluster, nodes, masters);
+    const { vip } = resolveEndpoint(spec.endpoint);
+    return vip === undefined ? [] : vipFindings(vip, cluster, nodes, masters);
   },
 };
 
@@ -45,7 +45,7 @@ export function vipFindings(
             refusal(problem('check.vip-taken', { address: vip, mac: entry.mac ?? '?' }, { host: node.name })),
           );
   const outside = candidates.flatMap(({ name: host, card, nodeAddress, prefix }) => {
-    const network = networkAround(`${nodeAddress}/${prefix}`);
+    const network = networkCidr(`${nodeAddress}/${prefix}`);
     if (card === undefined || contains(network, vip)) return [];
     return [blocker(problem('check.vip-outside', { address: vip, network, card: card.name }, { host }))];
   });
@@ -57,13 +57,13 @@ export function vipFindings(
  * Refuses the network, broadcast and gateway addresses. A gateway that is off or does not answer cannot be detected otherwise.
  */
 function checkReserved({ name: host, card, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
-  const network = networkAround(`${nodeAddress}/${prefix}`);
+  const network = networkCidr(`${nodeAddress}/${prefix}`);
   const specialAddress =
     card === undefined || prefix > 30
       ? undefined
       : network.startsWith(`${vip}/`)
         ? 'network'
-        : broadcastOf(network) === vip
+        : broadcastAddress(network) === vip
           ? 'broadcast'
           : undefined;
   const reason = specialAddress ?? (facts.defaultRoute?.gateway === vip ? 'gateway' : undefined);

@@ -1,4 +1,4 @@
-import { textOf, withValue } from '../spec/draft/form-values.ts';
+import { formFieldText, withValue } from '../spec/draft/form-values.ts';
 import { problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { formField } from '../spec/form-fields.ts';
@@ -27,10 +27,10 @@ export const firewall: HostCheck = {
           .map(({ name, facts }) => warning(problem('check.firewall', { services: facts.firewalls }, { host: name }))),
   fix: (_, current) => {
     const field = formField('firewall');
-    const from = textOf(current, field) || field.usual;
+    const from = formFieldText(current, field) || field.usual;
     return [{ what: 'firewall', from, to: 'manage', change: (draft) => withValue(draft, field, 'manage') }];
   },
-  byItself: ({ name: host, facts: { firewalls } }, spec) =>
+  autoFix: ({ name: host, facts: { firewalls } }, spec) =>
     spec.firewall === 'manage' && firewalls.length > 0
       ? { what: 'firewall', host, found: firewalls.join(', '), to: 'manage' }
       : undefined,

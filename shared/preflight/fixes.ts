@@ -6,7 +6,7 @@ import { checks } from './all.ts';
 import type { DraftFix, Finding, AutoFix } from './check.ts';
 
 /** The changes to the settings that resolve findings, without duplicates. */
-export const fixesOf = (findings: readonly Finding[], draft: Draft, facts: ReadonlyMap<string, HostFacts>): DraftFix[] =>
+export const suggestFixes = (findings: readonly Finding[], draft: Draft, facts: ReadonlyMap<string, HostFacts>): DraftFix[] =>
   checks.flatMap(({ id, fix }) => {
     const problems = findings.filter(({ check }) => check === id).map(({ problem }) => problem);
     return problems.length === 0 ? [] : (fix?.(problems, draft, facts) ?? []);
@@ -17,9 +17,9 @@ export const applyFixes = (draft: Draft, fixes: readonly DraftFix[]): Draft =>
   fixes.reduce((current, { change }) => change(current), draft);
 
 /** The corrections that the deployment will make automatically on the probed hosts. */
-export const autoFixesOf = (spec: Pick<ClusterSpec, 'time' | 'firewall'>, nodes: readonly SiteNode[]): AutoFix[] =>
-  nodes.flatMap((node) => checks.flatMap(({ byItself }) => byItself?.(node, spec) ?? []));
+export const listAutoFixes = (spec: Pick<ClusterSpec, 'time' | 'firewall'>, nodes: readonly SiteNode[]): AutoFix[] =>
+  nodes.flatMap((node) => checks.flatMap(({ autoFix }) => autoFix?.(node, spec) ?? []));
 
 /** Commands that resolve a finding on its host. The operator reviews them and runs them as root. */
-export const commandsFor = ({ check, problem }: Finding): readonly string[] =>
+export const remedyCommands = ({ check, problem }: Finding): readonly string[] =>
   checks.find(({ id }) => id === check)?.remedy?.(problem) ?? [];

@@ -5,7 +5,7 @@ import { hostsTemplates } from '../templates/hosts.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { type DraftFix, type HostCheck, refusal } from './check.ts';
 import { duplicatesBy } from './duplicates.ts';
-import { takenBy } from './taken-names.ts';
+import { findNameConflict } from './taken-names.ts';
 
 /**
  * Kubernetes identifies nodes by host name: each must be valid and unique (kubeadm requires a "unique hostname"), and none may be
@@ -36,7 +36,7 @@ export const hostnames: HostCheck = {
       ...nodes
         .filter((node) => node.identity === undefined && isValidHostname(node.hostname) && !duplicateNodes.has(node))
         .flatMap((node) => {
-          const by = takenBy(site, node);
+          const by = findNameConflict(site, node);
           return by === undefined
             ? []
             : [refusal(problem('check.hostname-taken', { hostname: node.hostname, by }, { host: node.name }))];
@@ -44,7 +44,7 @@ export const hostnames: HostCheck = {
     ];
   },
   fix: (problems, draft, facts) => problems.flatMap((one) => renameToNodeName(one, draft, facts)),
-  byItself: ({ name: host, hostname: to, facts: { hostname: found } }) =>
+  autoFix: ({ name: host, hostname: to, facts: { hostname: found } }) =>
     to === found.toLowerCase() ? undefined : { what: 'hostname', host, found, to },
 };
 

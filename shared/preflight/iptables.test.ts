@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { found } from '../../test/fixtures/findings.ts';
+import { runCheckSummary } from '../../test/fixtures/findings.ts';
 import { iptables } from './iptables.ts';
 
 test.each([
@@ -8,5 +8,5 @@ test.each([
   ['1.8.2', 'nft', 0, ['warning w1 check.iptables-old']],
   ['1.8.9', 'nft', 1, ['warning w1 check.iptables-mixed']],
 ] as const)('checks iptables %s (%s) with %i DROP rules in the other back end', (version, backEnd, hiddenDrops, expected) => {
-  expect(found(iptables, { facts: { w1: { iptables: { version, backEnd, hiddenDrops } } } })).toEqual(expected);
+  expect(runCheckSummary(iptables, { facts: { w1: { iptables: { version, backEnd, hiddenDrops } } } })).toEqual(expected);
 });

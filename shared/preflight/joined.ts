@@ -10,5 +10,5 @@ export const isJoined = ({ cluster, present }: Pick<HostFacts, 'cluster' | 'pres
   cluster === clusterUid && present.includes(kubeletConf);
 
 /** Whether the spec ignores SystemVerification in the kubeadm command that this node will run. */
-export const isUnverified = ({ spec, cluster, masters }: SurveyedSite, node: SiteNode): boolean =>
+export const skipsSystemVerification = ({ spec, cluster, masters }: SurveyedSite, node: SiteNode): boolean =>
   ignoresVerification(spec, node === masters[0] && !masters.some(({ facts }) => isJoined(facts, cluster)) ? 'init' : 'join');

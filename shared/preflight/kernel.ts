@@ -1,11 +1,11 @@
 import { mayDetachMounts } from '../templates/sysctl.ts';
-import { newestFor, older } from '../catalog/newest.ts';
-import { releaseOf } from '../catalog/releases.ts';
+import { findNewestSupported, isOlderThan } from '../catalog/newest.ts';
+import { findRelease } from '../catalog/releases.ts';
 import { problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
-import { runnersOf } from '../spec/system-verification.ts';
+import { effectiveCapabilities } from '../spec/system-verification.ts';
 import { blocker, type HostCheck, refusal, warning } from './check.ts';
-import { isJoined, isUnverified, kubeletConf } from './joined.ts';
+import { isJoined, skipsSystemVerification, kubeletConf } from './joined.ts';
 
 /**
  * The kernel's version and configuration, by the rules of kubeadm's SystemVerification. Some versions of kubeadm only warn, and so
@@ -18,13 +18,13 @@ export const kernel: HostCheck = {
   run: (site) => {
     const { spec, cluster, nodes } = site;
     const { version: kubernetes } = spec.kubernetes;
-    const rule = releaseOf(kubernetes)?.kernel;
+    const rule = findRelease(kubernetes)?.kernel;
     const hosts = nodes.map(({ name, facts }) => ({ name, kernel: facts.kernel, cgroup: facts.cgroup }));
-    const newest = newestFor(runnersOf(spec, hosts)).version ?? '-';
+    const newest = findNewestSupported(effectiveCapabilities(spec, hosts)).version ?? '-';
     const checkVersion = (node: SiteNode) => {
       const found = node.facts.kernel;
-      if (rule === undefined || !older(found, rule.least)) return [];
-      const below = isUnverified(site, node) ? 'warned' : rule.below;
+      if (rule === undefined || !isOlderThan(found, rule.least)) return [];
+      const below = skipsSystemVerification(site, node) ? 'warned' : rule.below;
       const kernelProblem = problem('check.kernel', { found, needs: rule.least, kubernetes, newest, below }, { host: node.name });
       return [below === 'refused' ? refusal(kernelProblem) : warning(kernelProblem)];
     };
@@ -32,7 +32,7 @@ export const kernel: HostCheck = {
       const { kernel, missingKernelOptions: missing = [] } = node.facts;
       if (missing.length === 0) return [];
       const kernelProblem = problem('check.kernel-options', { kernel, missing }, { host: node.name });
-      return [isUnverified(site, node) ? warning(kernelProblem) : blocker(kernelProblem)];
+      return [skipsSystemVerification(site, node) ? warning(kernelProblem) : blocker(kernelProblem)];
     };
     return nodes
       .filter(({ facts }) => !isJoined(facts, cluster))

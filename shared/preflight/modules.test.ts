@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type Change, found, params, siteWith } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
-import { forKernels } from '../bundle/os-packages.ts';
+import { type SiteOverrides, runCheckSummary, runCheckParams, buildTestSite } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { pinKernelPackages } from '../bundle/os-packages.ts';
 import type { OsPackagePart } from '../model/bundle.ts';
 import { planSite } from '../operations/planner/plan.ts';
 import { bundle } from './bundle.ts';
@@ -9,14 +9,14 @@ import { modules } from './modules.ts';
 
 test('a kernel without a module that the cluster needs is refused', () => {
   const facts = { m1: { missingModules: ['ipip', 'vxlan'] }, w1: { missingModules: ['ipip'] } };
-  expect(found(modules, { facts })).toEqual(['blocker m1 check.modules']);
+  expect(runCheckSummary(modules, { facts })).toEqual(['blocker m1 check.modules']);
   const packages = ['kernel-modules-extra-6.1.0', 'linux-modules-extra-6.1.0'];
-  expect(params(modules, { facts })).toEqual([{ missing: ['vxlan'], kernel: '6.1.0', packages }]);
+  expect(runCheckParams(modules, { facts })).toEqual([{ missing: ['vxlan'], kernel: '6.1.0', packages }]);
 });
 
 test("names the distribution's package with the missing module", () => {
   const os = { id: 'rocky', version: '10.0', name: 'Rocky Linux 10.0 (Red Quartz)' };
-  expect(params(modules, { facts: { m1: { os, missingModules: ['br_netfilter'] } } })).toEqual([
+  expect(runCheckParams(modules, { facts: { m1: { os, missingModules: ['br_netfilter'] } } })).toEqual([
     {
       missing: ['br_netfilter'],
       kernel: '6.1.0',
@@ -27,9 +27,9 @@ test("names the distribution's package with the missing module", () => {
 });
 
 test('the host-gw backend does not need the vxlan module', () => {
-  const { network } = specOf();
+  const { network } = buildTestSpec();
   const spec = { network: { ...network, plugin: { kind: 'flannel', backend: 'host-gw' } as const } };
-  expect(found(modules, { spec, facts: { m1: { missingModules: ['vxlan'] } } })).toEqual([]);
+  expect(runCheckSummary(modules, { spec, facts: { m1: { missingModules: ['vxlan'] } } })).toEqual([]);
 });
 
 describe('modules from the bundle', () => {
@@ -40,7 +40,7 @@ describe('modules from the bundle', () => {
     ...{ kind: 'os-package', name, version, arch: 'amd64', os: 'rocky10', file: `${name}.rpm`, needs },
     ...{ digest: `sha256:${(version === older ? '1' : '2').repeat(64)}`, size: 1 },
   });
-  const site = (...versions: string[]): Change => ({
+  const site = (...versions: string[]): SiteOverrides => ({
     spec: { packages: ['rocky10/kernel-modules-extra'] },
     facts: { m1: host(older), w1: host(newer) },
     bundle: (manifest) => ({
@@ -53,7 +53,7 @@ describe('modules from the bundle', () => {
   });
 
   test('are bundled for each probed kernel', () => {
-    expect(forKernels(['chrony', 'kernel-modules-extra'], [older, newer, older].map(host))).toEqual([
+    expect(pinKernelPackages(['chrony', 'kernel-modules-extra'], [older, newer, older].map(host))).toEqual([
       'chrony',
       `rocky10/kernel-modules-extra-${older}.x86_64`,
       `rocky10/kernel-modules-extra-${newer}.x86_64`,
@@ -61,17 +61,17 @@ describe('modules from the bundle', () => {
   });
 
   test("are accepted only for the host's kernel", () => {
-    expect([...found(modules, site(older, newer)), ...found(bundle, site(older, newer))]).toEqual([]);
-    expect(found(bundle, site(newer))).toEqual(['blocker m1 doctor.package-missing']);
-    expect(params(bundle, site(newer))).toMatchObject([{ package: `kernel-modules-extra-${older}.x86_64` }]);
+    expect([...runCheckSummary(modules, site(older, newer)), ...runCheckSummary(bundle, site(older, newer))]).toEqual([]);
+    expect(runCheckSummary(bundle, site(newer))).toEqual(['blocker m1 doctor.package-missing']);
+    expect(runCheckParams(bundle, site(newer))).toMatchObject([{ package: `kernel-modules-extra-${older}.x86_64` }]);
   });
 
   test('may be for another kernel if no module is missing on the host', () => {
-    expect(found(bundle, { ...site(newer), facts: { m1: { ...host(older), missingModules: [] } } })).toEqual([]);
+    expect(runCheckSummary(bundle, { ...site(newer), facts: { m1: { ...host(older), missingModules: [] } } })).toEqual([]);
   });
 
   test("are installed in the host's version, before modules are loaded", () => {
-    const resources = planSite(siteWith(site(older, newer)))
+    const resources = planSite(buildTestSite(site(older, newer)))
       .steps.filter((step) => step.host === 'm1')
       .flatMap((step) => step.resources)
       .filter(({ kind }) => ['packages', 'module', 'sysctl'].includes(kind));

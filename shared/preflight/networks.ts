@@ -1,6 +1,6 @@
 import { networkChoices } from '../components/chosen.ts';
 import type { Nic } from '../model/facts.ts';
-import { networkAround, overlaps } from '../model/cidr.ts';
+import { networkCidr, overlaps } from '../model/cidr.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { blocker, type DraftFix, type HostCheck } from './check.ts';
 
@@ -24,7 +24,7 @@ export const networkOverlaps = (
         .map((which) =>
           problem(
             'check.network-overlap',
-            { which, network: network[which], card: nic.name, address: networkAround(`${address}/${prefix}`) },
+            { which, network: network[which], card: nic.name, address: networkCidr(`${address}/${prefix}`) },
             { host },
           ),
         ),
@@ -32,7 +32,7 @@ export const networkOverlaps = (
   );
 
 /** Network interfaces that the cluster itself creates: those of the pod network, kube-proxy and pods. */
-const clusterNicPrefixes = ['kube-ipvs', 'veth', ...networkChoices.flatMap(({ cards }) => cards)];
+const clusterNicPrefixes = ['kube-ipvs', 'veth', ...networkChoices.flatMap(({ nicPrefixes }) => nicPrefixes)];
 
 /** The pod and service networks must not overlap a network that a node is on: either pods or nodes would be unreachable. */
 export const networks: HostCheck = {

@@ -1,4 +1,4 @@
-import { endpointOf } from '../components/chosen.ts';
+import { resolveEndpoint } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import { type Check, warning } from './check.ts';
 
@@ -8,7 +8,7 @@ export const newMasters: Check = {
   name: { en: 'Masters that join', zh: '新加入的 master' },
   appliesTo: ({ scope, masters }) => scope.kind === 'follow' && masters.some(({ name }) => scope.joining.has(name)),
   run: ({ spec, scope, masters }) => {
-    const { balancer } = endpointOf(spec.endpoint);
+    const { balancer } = resolveEndpoint(spec.endpoint);
     const joining = masters.filter(({ name }) => scope.kind === 'follow' && scope.joining.has(name));
     if (joining.length === 0) return [];
     return [

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { found } from '../../test/fixtures/findings.ts';
+import { runCheckSummary } from '../../test/fixtures/findings.ts';
 import { pageSize } from './page-size.ts';
 
 test('a page size above 4 KiB is a warning, on workers only', () => {
   const facts = { m1: { pageBytes: 65_536 }, w1: { pageBytes: 65_536 }, w2: { pageBytes: 4096 } };
-  expect(found(pageSize, { workers: 2, facts })).toEqual(['warning w1 check.page-size']);
+  expect(runCheckSummary(pageSize, { workers: 2, facts })).toEqual(['warning w1 check.page-size']);
 });

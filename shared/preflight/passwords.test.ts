@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { params } from '../../test/fixtures/findings.ts';
+import { runCheckParams } from '../../test/fixtures/findings.ts';
 import { passwords } from './passwords.ts';
 
 test('reports each user whose password expires within two weeks', () => {
@@ -7,5 +7,5 @@ test('reports each user whose password expires within two weeks', () => {
     { user: 'ops', days: 13 },
     { user: 'root', days: 14 },
   ];
-  expect(params(passwords, { facts: { w1: { expiring } } })).toEqual([{ user: 'ops', days: 13, leastDays: 14 }]);
+  expect(runCheckParams(passwords, { facts: { w1: { expiring } } })).toEqual([{ user: 'ops', days: 13, leastDays: 14 }]);
 });

@@ -1,4 +1,4 @@
-import { networkOf } from '../components/chosen.ts';
+import { resolveNetwork } from '../components/chosen.ts';
 import type { ProblemParams } from '../problems/define.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type HostCheck } from './check.ts';
@@ -10,7 +10,7 @@ export const podNetwork: HostCheck = {
   name: { en: 'Earlier pod networks', zh: '以前的 Pod 网络' },
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
-    const { configuration, traces } = networkOf(spec.network.plugin);
+    const { configuration, traces } = resolveNetwork(spec.network.plugin);
     const bridges = traces.flatMap(({ what, of: names }) => (what === 'cards' ? names : []));
     return nodes
       .filter(({ facts }) => !isJoined(facts, cluster))

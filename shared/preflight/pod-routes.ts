@@ -1,11 +1,11 @@
-import { networkOf } from '../components/chosen.ts';
-import { contains, networkAround } from '../model/cidr.ts';
+import { resolveNetwork } from '../components/chosen.ts';
+import { contains, networkCidr } from '../model/cidr.ts';
 import { problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { type HostCheck, refusal, warning } from './check.ts';
 
 type NodeAddress = Pick<SiteNode, 'nodeAddress' | 'prefix'>;
-const nodeSubnet = ({ nodeAddress, prefix }: NodeAddress): string => networkAround(`${nodeAddress}/${prefix}`);
+const nodeSubnet = ({ nodeAddress, prefix }: NodeAddress): string => networkCidr(`${nodeAddress}/${prefix}`);
 /** Whether `to` is in the subnet of `from`, which then reaches it without a router. */
 const isOnLink = (from: NodeAddress, to: NodeAddress): boolean => contains(nodeSubnet(from), to.nodeAddress);
 
@@ -13,9 +13,9 @@ const isOnLink = (from: NodeAddress, to: NodeAddress): boolean => contains(nodeS
 export const podRoutes: HostCheck = {
   id: 'pod-routes',
   name: { en: 'Routes between pods', zh: 'Pod 之间的路由' },
-  appliesTo: ({ spec }) => networkOf(spec.network.plugin).routed !== undefined,
+  appliesTo: ({ spec }) => resolveNetwork(spec.network.plugin).routed !== undefined,
   run: ({ spec, nodes }) => {
-    const { routed } = networkOf(spec.network.plugin);
+    const { routed } = resolveNetwork(spec.network.plugin);
     if (routed === undefined) return [];
     // an existing cluster without new nodes is not checked again
     if (nodes.every(({ identity }) => identity !== undefined)) return [];

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../test/fixtures/site.ts';
-import { beyondBaselineIn } from '../cluster/pod-security.ts';
-import { siteOf } from '../cluster/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../test/fixtures/site.ts';
+import { parseBaselineViolations } from '../cluster/pod-security.ts';
+import { assembleSite } from '../cluster/site.ts';
 import { podSecurity } from './pod-security.ts';
 
-const spec = specOf();
-const site = siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+const spec = buildTestSpec();
+const site = assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec));
 const found = (errors: string, status = 0) =>
-  podSecurity.run({ ...site, beyondBaseline: beyondBaselineIn({ status, errors }) }).map(({ problem }) => problem.params);
+  podSecurity.run({ ...site, beyondBaseline: parseBaselineViolations({ status, errors }) }).map(({ problem }) => problem.params);
 const warning = (name: string) =>
   `Warning: existing pods in namespace "${name}" violate the new PodSecurity enforce level "baseline:latest"\n`;
 

@@ -1,4 +1,4 @@
-import { networkOf } from '../components/chosen.ts';
+import { resolveNetwork } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type Check } from './check.ts';
 
@@ -11,7 +11,7 @@ export const podSecurity: Check = {
   appliesTo: ({ beyondBaseline }) => beyondBaseline !== undefined,
   run: ({ spec, beyondBaseline = [] }) => {
     if (beyondBaseline === 'unknown') return [blocker(problem('check.pod-security', { namespaces: [] }))];
-    const exempt = ['kube-system', ...networkOf(spec.network.plugin).namespaces];
+    const exempt = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
     const namespaces = beyondBaseline.filter((name) => !exempt.includes(name));
     return namespaces.length === 0 ? [] : [blocker(problem('check.pod-security', { namespaces }))];
   },

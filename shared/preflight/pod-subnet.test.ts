@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { type Change, siteWith } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { type SiteOverrides, buildTestSite } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { runChecks } from './run.ts';
 
 const spec = clusterSpec.parse({
-  ...specOf(),
+  ...buildTestSpec(),
   network: { podSubnet: '172.30.0.0/16', plugin: { kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' } },
 });
 
-function findings(text: string, change: Change = {}): string[] {
+function findings(text: string, change: SiteOverrides = {}): string[] {
   const part = { kind: 'file', name: 'own.yaml', arch: 'any', digest: 'sha256:0', size: 1, text } as const;
-  return runChecks(siteWith({ spec, bundle: (manifest) => ({ ...manifest, parts: [...manifest.parts, part] }), ...change }))
+  return runChecks(buildTestSite({ spec, bundle: (manifest) => ({ ...manifest, parts: [...manifest.parts, part] }), ...change }))
     .filter(({ problem }) => problem.code === 'check.manifest-pod-subnet')
     .map(({ severity, acceptable }) => (acceptable ? severity : 'refusal'));
 }
@@ -49,5 +49,5 @@ test.each([settings('{'), settings('null'), flannel('{{ pods }}'), 'a: ['])(
 );
 
 test('the manifest is not checked for an existing cluster, which does not get it again', () => {
-  expect(findings(flannel('10.244.0.0/16'), { known: { record: recordFor(spec) } })).toEqual([]);
+  expect(findings(flannel('10.244.0.0/16'), { known: { record: buildTestRecord(spec) } })).toEqual([]);
 });

@@ -1,11 +1,11 @@
-import { manifestFaults, objectsOf } from '../components/bundled-manifest.ts';
-import { podRangesIn } from '../components/network/manifest/pod-ranges.ts';
-import { broadcastOf, contains, networkAround, overlaps } from '../model/cidr.ts';
+import { manifestFaults, readManifestObjects } from '../components/bundled-manifest.ts';
+import { findPodRanges } from '../components/network/manifest/pod-ranges.ts';
+import { broadcastAddress, contains, networkCidr, overlaps } from '../model/cidr.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type Check, refusal, warning } from './check.ts';
 
 const covers = (outer: string, inner: string): boolean =>
-  contains(outer, networkAround(inner).replace(/\/\d+$/, '')) && contains(outer, broadcastOf(inner));
+  contains(outer, networkCidr(inner).replace(/\/\d+$/, '')) && contains(outer, broadcastAddress(inner));
 
 /** The operator's own manifest is applied as it is, so it must name the spec's pod subnet itself. */
 export const podSubnet: Check = {
@@ -19,7 +19,7 @@ export const podSubnet: Check = {
     const { file } = plugin;
     // the bundle check reports these
     if (manifestFaults({ bundle }, { file, changes: () => [] }).length > 0) return [];
-    return podRangesIn(objectsOf(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
+    return findPodRanges(readManifestObjects(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
       const mismatch = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });
       if (use === 'pool') return covers(subnet, cidr) ? [] : [blocker(mismatch)];
       // flanneld exits on a node whose range is outside its network

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { found, params } from '../../test/fixtures/findings.ts';
+import { runCheckSummary, runCheckParams } from '../../test/fixtures/findings.ts';
 import { clusterUid } from '../../test/fixtures/site.ts';
 import { ports } from './ports.ts';
 
@@ -9,28 +9,32 @@ const listens = (port: number, protocol: 'tcp' | 'udp' = 'tcp', address = '127.0
 
 describe('ports', () => {
   test('a port in use is reported with the component that needs it', () => {
-    expect(found(ports, { facts: { w1: listens(10250) } })).toEqual(['blocker w1 check.port-taken']);
-    expect(params(ports, { facts: { w1: listens(10250) } })).toEqual([{ port: 10250, protocol: 'tcp', component: 'kubelet' }]);
+    expect(runCheckSummary(ports, { facts: { w1: listens(10250) } })).toEqual(['blocker w1 check.port-taken']);
+    expect(runCheckParams(ports, { facts: { w1: listens(10250) } })).toEqual([
+      { port: 10250, protocol: 'tcp', component: 'kubelet' },
+    ]);
   });
 
   test("a master's ports may be in use on a worker", () => {
-    expect(found(ports, { facts: { m1: listens(2379), w1: listens(2379) } })).toEqual(['blocker m1 check.port-taken']);
+    expect(runCheckSummary(ports, { facts: { m1: listens(2379), w1: listens(2379) } })).toEqual(['blocker m1 check.port-taken']);
   });
 
   test('TCP and UDP are distinguished', () => {
-    expect(found(ports, { facts: { w1: listens(8472, 'tcp') } })).toEqual([]);
-    expect(found(ports, { facts: { w1: listens(8472, 'udp', '0.0.0.0') } })).toEqual(['blocker w1 check.port-taken']);
+    expect(runCheckSummary(ports, { facts: { w1: listens(8472, 'tcp') } })).toEqual([]);
+    expect(runCheckSummary(ports, { facts: { w1: listens(8472, 'udp', '0.0.0.0') } })).toEqual(['blocker w1 check.port-taken']);
   });
 
   test("the API port follows the endpoint's", () => {
     const endpoint = { kind: 'keepalived', address: '10.0.0.5', port: 8443, virtualRouterId: 51, balancer: 'none' } as const;
-    expect(found(ports, { spec: { endpoint }, facts: { m1: listens(6443), m2: listens(8443) } })).toEqual([
+    expect(runCheckSummary(ports, { spec: { endpoint }, facts: { m1: listens(6443), m2: listens(8443) } })).toEqual([
       'blocker m2 check.port-taken',
     ]);
   });
 
   test('components of this cluster may listen on its nodes', () => {
-    expect(found(ports, { facts: { m1: { cluster: clusterUid, ...listens(6443) } } })).toEqual([]);
-    expect(found(ports, { facts: { m1: { cluster: 'other', ...listens(6443) } } })).toEqual(['blocker m1 check.port-taken']);
+    expect(runCheckSummary(ports, { facts: { m1: { cluster: clusterUid, ...listens(6443) } } })).toEqual([]);
+    expect(runCheckSummary(ports, { facts: { m1: { cluster: 'other', ...listens(6443) } } })).toEqual([
+      'blocker m1 check.port-taken',
+    ]);
   });
 });

@@ -1,4 +1,4 @@
-import { portsOf } from '../spec/ports.ts';
+import { listeningPorts } from '../spec/ports.ts';
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, refusal } from './check.ts';
 
@@ -7,7 +7,7 @@ export const ports: HostCheck = {
   id: 'ports',
   name: { en: 'Ports', zh: '端口' },
   run: ({ spec, cluster, nodes }) => {
-    const [masterPorts, workerPorts] = [portsOf('master', spec), portsOf('worker', spec)];
+    const [masterPorts, workerPorts] = [listeningPorts('master', spec), listeningPorts('worker', spec)];
     return nodes
       .filter((node) => node.facts.cluster !== cluster)
       .flatMap((node) =>

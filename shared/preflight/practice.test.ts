@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../test/fixtures/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../test/fixtures/site.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import { isPracticeBundle, practiceKernel, practiceVersion } from '../bundle/practice/practice.ts';
-import { siteOf } from '../cluster/site.ts';
+import { assembleSite } from '../cluster/site.ts';
 import { practice } from './practice.ts';
 
-const spec = specOf({ masters: 1, workers: 1 });
-const real = bundleOf(spec);
+const spec = buildTestSpec({ masters: 1, workers: 1 });
+const real = buildTestBundle(spec);
 const forPractice: BundleManifest = {
   ...real,
   parts: real.parts.map((part) => (part.kind === 'binary' ? { ...part, version: `1.0${practiceVersion}` } : part)),
@@ -14,7 +14,7 @@ const forPractice: BundleManifest = {
 const found = (bundle: BundleManifest, kernel: { readonly [host: string]: string }) => {
   const change = Object.fromEntries(Object.entries(kernel).map(([host, release]) => [host, { kernel: release }]));
   return practice
-    .run(siteOf(spec, clusterUid, factsOfAll(spec, change), bundle))
+    .run(assembleSite(spec, clusterUid, buildAllFacts(spec, change), bundle))
     .map(({ severity, acceptable, problem: p }) => [severity, acceptable, p.host, p.params]);
 };
 

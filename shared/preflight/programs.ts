@@ -1,6 +1,6 @@
-import { packagesFor } from '../bundle/os-packages.ts';
-import { systemOf } from '../catalog/systems/all.ts';
-import { kubeadmPrograms, packagesWith, programsOfKubeadm } from '../catalog/kubeadm-programs.ts';
+import { packagesForSystem } from '../bundle/os-packages.ts';
+import { systemId } from '../catalog/systems/all.ts';
+import { allKubeadmBinaries, packagesProviding, requiredKubeadmBinaries } from '../catalog/kubeadm-binaries.ts';
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, refusal } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
@@ -12,15 +12,15 @@ import { isJoined, kubeletConf } from './joined.ts';
 export const programs: HostCheck = {
   id: 'programs',
   name: { en: 'Programs that kubeadm requires', zh: 'kubeadm 必需的程序' },
-  needs: { paths: [kubeletConf], programs: kubeadmPrograms },
+  needs: { paths: [kubeletConf], programs: allKubeadmBinaries },
   run: ({ spec, cluster, nodes }) =>
     nodes
       .filter(({ facts }) => facts.programs.length > 0 && !isJoined(facts, cluster))
       .flatMap(({ name: host, facts }) => {
-        const requested = new Set(packagesFor(spec.packages, systemOf(facts)));
-        return programsOfKubeadm(spec.kubernetes.version)
+        const requested = new Set(packagesForSystem(spec.packages, systemId(facts)));
+        return requiredKubeadmBinaries(spec.kubernetes.version)
           .filter((program) => !facts.programs.includes(program))
-          .map((program) => ({ program, packages: packagesWith[program] ?? [] }))
+          .map((program) => ({ program, packages: packagesProviding[program] ?? [] }))
           .filter(({ packages }) => !packages.some((name) => requested.has(name)))
           .map(({ program, packages }) =>
             refusal(problem('check.program', { program, packages, kubernetes: spec.kubernetes.version }, { host })),

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
-import { found } from '../../test/fixtures/findings.ts';
+import { runCheckSummary } from '../../test/fixtures/findings.ts';
 import { clusterUid } from '../../test/fixtures/site.ts';
 import { proven } from './proven.ts';
 
 test('an untested operating system is a warning, until the host is part of the cluster', () => {
   const os = { id: 'kylin', version: 'V10', name: 'Kylin Linux Advanced Server V10 (Lance)' };
-  expect(found(proven, { facts: { m1: { os }, m2: { os, cluster: clusterUid } } })).toEqual(['warning m1 check.unproven']);
+  expect(runCheckSummary(proven, { facts: { m1: { os }, m2: { os, cluster: clusterUid } } })).toEqual([
+    'warning m1 check.unproven',
+  ]);
 });

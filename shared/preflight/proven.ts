@@ -1,5 +1,5 @@
 import { problem } from '../problems/problem.ts';
-import { systemOf, systems } from '../catalog/systems/all.ts';
+import { systemId, systems } from '../catalog/systems/all.ts';
 import { type HostCheck, warning } from './check.ts';
 
 /** Warns of an operating system on which Barque has not been tested. */
@@ -8,6 +8,6 @@ export const proven: HostCheck = {
   name: { en: 'Operating system', zh: '操作系统' },
   run: ({ cluster, nodes }) =>
     nodes
-      .filter(({ facts }) => facts.cluster !== cluster && systems[systemOf(facts)]?.proven !== true)
+      .filter(({ facts }) => facts.cluster !== cluster && systems[systemId(facts)]?.proven !== true)
       .map(({ name, facts }) => warning(problem('check.unproven', { os: facts.os.name }, { host: name }))),
 };

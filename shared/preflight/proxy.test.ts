@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { found, params, siteWith } from '../../test/fixtures/findings.ts';
+import { runCheckSummary, runCheckParams, buildTestSite } from '../../test/fixtures/findings.ts';
 import { clusterUid } from '../../test/fixtures/site.ts';
-import { shown } from '../model/content.ts';
+import { formatContent } from '../model/content.ts';
 import { planSite } from '../operations/planner/plan.ts';
 import { proxy } from './proxy.ts';
 
@@ -10,8 +10,8 @@ const loginProxy = { source: 'login', variable: 'all_proxy', address: '' } as co
 
 test('a proxy on a new host is a warning that says where it is set', () => {
   const facts = { m1: { proxies: [systemdProxy, loginProxy] }, m2: { proxies: [] } };
-  expect(found(proxy, { facts })).toEqual(['warning m1 check.proxy']);
-  expect(params(proxy, { facts })).toMatchObject([{ systemd: ['HTTPS_PROXY=proxy.example:3128'], login: ['all_proxy'] }]);
+  expect(runCheckSummary(proxy, { facts })).toEqual(['warning m1 check.proxy']);
+  expect(runCheckParams(proxy, { facts })).toMatchObject([{ systemd: ['HTTPS_PROXY=proxy.example:3128'], login: ['all_proxy'] }]);
 });
 
 test("an existing node is reported only if its services inherit systemd's proxy", () => {
@@ -21,15 +21,15 @@ test("an existing node is reported only if its services inherit systemd's proxy"
     m2: { ...joined(), proxies: [loginProxy] },
     m3: { ...joined('/etc/systemd/system/kubelet.service.d/00-barque-no-proxy.conf'), proxies: [systemdProxy] },
   };
-  expect(found(proxy, { facts })).toEqual(['warning m1 check.proxy-inherited']);
+  expect(runCheckSummary(proxy, { facts })).toEqual(['warning m1 check.proxy-inherited']);
 });
 
 test('the kubelet, containerd and etcd get empty proxy variables from a drop-in that triggers no restart', () => {
-  const resources = planSite(siteWith({ topology: 'external' }))
+  const resources = planSite(buildTestSite({ topology: 'external' }))
     .steps.filter(({ host }) => host === 'm1')
     .flatMap((step) => step.resources);
   const paths = resources.flatMap((one) =>
-    one.kind === 'file' && /^Environment=.*\bHTTPS_PROXY= /m.test(shown(one.content)) ? [one.path] : [],
+    one.kind === 'file' && /^Environment=.*\bHTTPS_PROXY= /m.test(formatContent(one.content)) ? [one.path] : [],
   );
   for (const unit of ['kubelet', 'barque-containerd', 'barque-etcd'])
     expect(paths).toContain(`/etc/systemd/system/${unit}.service.d/00-barque-no-proxy.conf`);

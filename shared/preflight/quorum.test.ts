@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { found, params } from '../../test/fixtures/findings.ts';
+import { runCheckSummary, runCheckParams } from '../../test/fixtures/findings.ts';
 import { quorum } from './quorum.ts';
 
 test.each([
@@ -8,10 +8,10 @@ test.each([
   [4, 1],
   [6, 2],
 ])('%i masters cause a warning: they survive the loss of %i', (masters, survives) => {
-  expect(found(quorum, { masters })).toEqual(['warning - check.quorum']);
-  expect(params(quorum, { masters })).toEqual([{ members: masters, survives }]);
+  expect(runCheckSummary(quorum, { masters })).toEqual(['warning - check.quorum']);
+  expect(runCheckParams(quorum, { masters })).toEqual([{ members: masters, survives }]);
 });
 
 test.each([3, 5, 7])('%i masters cause no finding', (masters) => {
-  expect(found(quorum, { masters })).toEqual([]);
+  expect(runCheckSummary(quorum, { masters })).toEqual([]);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { followOf } from '../../test/fixtures/scope.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../test/fixtures/site.ts';
-import type { Followed } from '../cluster/changeable.ts';
+import { buildFollowScope } from '../../test/fixtures/scope.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../test/fixtures/site.ts';
+import type { MutableSetting } from '../cluster/mutability.ts';
 import type { Scope } from '../cluster/changes.ts';
 import { registryAnswer, type RegistryAnswer } from '../model/facts.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
-import { siteOf } from '../cluster/site.ts';
+import { assembleSite } from '../cluster/site.ts';
 import { registry } from './registry.ts';
 
 const found = (
@@ -13,9 +13,9 @@ const found = (
   settings: object | undefined = { kind: 'external', address: 'harbor.corp', project: 'k8s' },
   scope?: Scope,
 ) => {
-  const spec = clusterSpec.parse({ ...specOf(), registry: settings });
-  const facts = factsOfAll(spec, { m2: { registry: answer } });
-  return registry.run(siteOf(spec, clusterUid, facts, bundleOf(spec), scope && { scope }));
+  const spec = clusterSpec.parse({ ...buildTestSpec(), registry: settings });
+  const facts = buildAllFacts(spec, { m2: { registry: answer } });
+  return registry.run(assembleSite(spec, clusterUid, facts, buildTestBundle(spec), scope && { scope }));
 };
 const answerWith = (outcome: RegistryAnswer['outcome']): RegistryAnswer => ({ outcome, detail: 'HTTP 404' });
 
@@ -46,8 +46,8 @@ describe('an external registry', () => {
   });
 
   test('that fails is only a warning for an existing cluster, unless its settings change', () => {
-    const severities = (outcome: RegistryAnswer['outcome'], ...settings: Followed[]) =>
-      found(answerWith(outcome), undefined, followOf({ settings: new Set(settings) })).map(({ severity }) => severity);
+    const severities = (outcome: RegistryAnswer['outcome'], ...settings: MutableSetting[]) =>
+      found(answerWith(outcome), undefined, buildFollowScope({ settings: new Set(settings) })).map(({ severity }) => severity);
     expect(severities('unreachable')).toEqual(['warning']);
     expect(severities('unreachable', 'registry')).toEqual(['blocker']);
     expect(severities('no-secret')).toEqual(['blocker']);

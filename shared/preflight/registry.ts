@@ -1,6 +1,6 @@
 import type { RegistryAnswer } from '../model/facts.ts';
 import { problem } from '../problems/problem.ts';
-import { authority } from '../components/registry/external/definition.ts';
+import { registryHost } from '../components/registry/external/definition.ts';
 import { blocker, type Check, refusal, warning } from './check.ts';
 
 /** Nodes get their images from the bundle, so most of these can be accepted. But a configured registry is expected to work. */
@@ -30,7 +30,7 @@ export const registry: Check = {
     return nodes.flatMap(({ name: host, facts }) => {
       const { outcome, detail } = facts.registry ?? { outcome: 'served', detail: '' };
       if (outcome === 'served') return [];
-      const params = { outcome, registry: authority(settings), project: settings.project };
+      const params = { outcome, registry: registryHost(settings), project: settings.project };
       const evidence = detail === '' ? undefined : [detail];
       const toFinding = isUnchanged && outcome !== 'no-secret' ? warning : severity[outcome];
       return [toFinding(problem('check.registry', params, { host, evidence }))];

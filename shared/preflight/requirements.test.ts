@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { type Change, siteWith } from '../../test/fixtures/findings.ts';
-import { bundleOf, specOf } from '../../test/fixtures/site.ts';
-import { diagnose } from '../needs/doctor.ts';
-import { type Chosen, unmetRequirements } from '../needs/requirements.ts';
+import { buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { type SiteOverrides, buildTestSite } from '../../test/fixtures/findings.ts';
+import { buildTestBundle, buildTestSpec } from '../../test/fixtures/site.ts';
+import { findBundleProblems } from '../needs/doctor.ts';
+import { type SelectedComponent, unmetRequirements } from '../needs/requirements.ts';
 import { type ClusterSpec, clusterSpec } from '../spec/cluster-spec.ts';
 import { runChecks } from './run.ts';
 
 const specWith = (version: string, kind: string, ...addOns: string[]): ClusterSpec =>
   clusterSpec.parse({
-    ...specOf(),
+    ...buildTestSpec(),
     kubernetes: { version },
     network: { plugin: { kind } },
     applications: addOns.map((one) => ({ kind: one })),
   });
 
-const findings = (spec: ClusterSpec, change: Change = {}): string[] =>
-  runChecks(siteWith({ spec, ...change }))
+const findings = (spec: ClusterSpec, change: SiteOverrides = {}): string[] =>
+  runChecks(buildTestSite({ spec, ...change }))
     .filter(({ check }) => check === 'requirements')
     .map(({ acceptable, problem }) => `${acceptable ? 'acceptable' : 'refused'} ${problem.host ?? '-'} ${problem.code}`);
 
@@ -50,7 +50,7 @@ test('on Kubernetes 1.30 the gateway is refused, and Metrics Server needs to be 
 describe('an existing cluster', () => {
   test('keeps its add-ons; only a new one is checked', () => {
     const spec = specWith('1.30.14', 'flannel', 'metrics-server');
-    const known = { record: recordFor(spec) };
+    const known = { record: buildTestRecord(spec) };
     expect(findings(spec, { known })).toEqual([]);
     expect(findings(specWith('1.30.14', 'flannel', 'metrics-server', 'gateway'), { known })).toEqual([
       'refused - check.application-version',
@@ -59,7 +59,7 @@ describe('an existing cluster', () => {
 
   test('keeps its nodes; only one that joins is checked', () => {
     const spec = specWith('1.34.4', 'calico');
-    const record = recordFor({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') });
+    const record = buildTestRecord({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') });
     expect(findings(spec, { known: { record }, facts: { m1: { cpuLevel: 1 }, w1: { cpuLevel: 1 } } })).toEqual([
       'refused w1 check.component-cpu',
     ]);
@@ -69,14 +69,14 @@ describe('an existing cluster', () => {
 test('`barque doctor` reports the same findings without connecting to hosts', () => {
   const spec = specWith('1.30.14', 'canal');
   const host = { name: 'm1', arch: 'amd64', os: { id: 'centos', version: '7' }, kernel: '3.10.0', cgroup: 'v1' } as const;
-  expect(diagnose(bundleOf(spec), spec, [host]).map(({ code }) => code)).toEqual(
+  expect(findBundleProblems(buildTestBundle(spec), spec, [host]).map(({ code }) => code)).toEqual(
     expect.arrayContaining(['check.network-version', 'check.network-kernel']),
   );
 });
 
 test('a version range includes all patches of both ends, and an add-on can require a kernel version', () => {
   const requires = { kubernetes: { min: '1.31', max: '1.33', outside: 'fails' }, kernel: '5.4' } as const;
-  const addOn: Chosen = { group: 'add-on', id: 'some', requires };
+  const addOn: SelectedComponent = { group: 'add-on', id: 'some', requires };
   const versions = ['1.30.14', '1.31', '1.31.0', '1.33.13', '1.34.0'];
   expect(versions.filter((version) => unmetRequirements([addOn], version, []).length > 0)).toEqual(['1.30.14', '1.34.0']);
   expect(unmetRequirements([addOn], '1.32.0', [{ name: 'w1', kernel: '4.19.90' }])).toMatchObject([

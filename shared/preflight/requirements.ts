@@ -1,4 +1,4 @@
-import { componentsOf, unmetByHost, unmetByVersion } from '../needs/requirements.ts';
+import { selectedComponents, checkHostRequirements, checkVersionRequirements } from '../needs/requirements.ts';
 import { blocker, type HostCheck, refusal } from './check.ts';
 
 /** The pod network and the add-ons run on this Kubernetes and on every host. What a cluster already runs is not checked again. */
@@ -6,15 +6,15 @@ export const requirements: HostCheck = {
   id: 'requirements',
   name: { en: 'Requirements of the pod network and add-ons', zh: 'Pod 网络与附加组件的运行要求' },
   run: ({ spec, nodes, deployed }) => {
-    const running = deployed === undefined ? [] : componentsOf(deployed);
-    return componentsOf(spec).flatMap((component) => {
+    const running = deployed === undefined ? [] : selectedComponents(deployed);
+    return selectedComponents(spec).flatMap((component) => {
       const isNew = !running.some(({ group, id }) => group === component.group && id === component.id);
       const severity = component.requires.kubernetes?.outside === 'unsupported' ? blocker : refusal;
       return [
-        ...(isNew ? unmetByVersion(component, spec.kubernetes.version).map((unmet) => severity(unmet)) : []),
+        ...(isNew ? checkVersionRequirements(component, spec.kubernetes.version).map((unmet) => severity(unmet)) : []),
         ...nodes
           .filter(({ identity }) => isNew || identity === undefined)
-          .flatMap(({ name, facts }) => unmetByHost(component, { ...facts, name }))
+          .flatMap(({ name, facts }) => checkHostRequirements(component, { ...facts, name }))
           .map(refusal),
       ];
     });

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { siteWith } from '../../test/fixtures/findings.ts';
-import { resolverOf } from '../templates/resolver.ts';
-import { autoFixesOf } from './fixes.ts';
+import { buildTestSite } from '../../test/fixtures/findings.ts';
+import { podResolvConf } from '../templates/resolver.ts';
+import { listAutoFixes } from './fixes.ts';
 
 const resolver = (...servers: string[]) => ({ resolver: { path: '/etc/resolv.conf' as const, servers } });
 
 test('pods on a host without nameservers get a resolv.conf that names one', () => {
-  const { spec, nodes, first } = siteWith({ facts: { m1: resolver(), m2: resolver('10.0.0.2') } });
-  expect(autoFixesOf(spec, nodes)).toEqual([
+  const { spec, nodes, first } = buildTestSite({ facts: { m1: resolver(), m2: resolver('10.0.0.2') } });
+  expect(listAutoFixes(spec, nodes)).toEqual([
     { what: 'resolver', host: 'm1', found: '/etc/resolv.conf', to: '/etc/barque/resolv.conf' },
   ]);
-  expect(resolverOf(first)).toEqual({ path: '/etc/barque/resolv.conf', own: 'nameserver 10.0.0.11\n' });
+  expect(podResolvConf(first)).toEqual({ path: '/etc/barque/resolv.conf', own: 'nameserver 10.0.0.11\n' });
 });
 
 test('a loopback nameserver is left out, because pods cannot reach it', () => {
@@ -20,10 +20,10 @@ test('a loopback nameserver is left out, because pods cannot reach it', () => {
     loopback: true,
     search: ['corp.example'],
   } as const;
-  const { first } = siteWith({
+  const { first } = buildTestSite({
     facts: { m1: { resolver: { ...facts, servers: [...facts.servers], search: [...facts.search] } } },
   });
-  expect(resolverOf(first)).toEqual({
+  expect(podResolvConf(first)).toEqual({
     path: '/etc/barque/resolv.conf',
     own: 'search corp.example\nnameserver 10.0.0.2\nnameserver 10.0.0.3\n',
   });
@@ -31,6 +31,6 @@ test('a loopback nameserver is left out, because pods cannot reach it', () => {
 
 test('a host with usable nameservers keeps its resolv.conf', () => {
   const path = '/run/systemd/resolve/resolv.conf';
-  const { first } = siteWith({ facts: { m1: { resolver: { path, servers: ['10.0.0.2'] } } } });
-  expect(resolverOf(first)).toEqual({ path });
+  const { first } = buildTestSite({ facts: { m1: { resolver: { path, servers: ['10.0.0.2'] } } } });
+  expect(podResolvConf(first)).toEqual({ path });
 });

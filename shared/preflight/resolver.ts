@@ -1,4 +1,4 @@
-import { resolverOf, suitsPods } from '../templates/resolver.ts';
+import { podResolvConf, hasUsableNameservers } from '../templates/resolver.ts';
 import type { HostCheck } from './check.ts';
 
 /**
@@ -9,8 +9,8 @@ export const resolver: HostCheck = {
   id: 'resolver',
   name: { en: 'Nameservers', zh: 'DNS 服务器' },
   run: () => [],
-  byItself: (node) =>
-    suitsPods(node.facts)
+  autoFix: (node) =>
+    hasUsableNameservers(node.facts)
       ? undefined
-      : { what: 'resolver', host: node.name, found: node.facts.resolver?.path ?? '', to: resolverOf(node).path },
+      : { what: 'resolver', host: node.name, found: node.facts.resolver?.path ?? '', to: podResolvConf(node).path },
 };

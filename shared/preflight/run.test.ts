@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { siteWith } from '../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../test/fixtures/findings.ts';
 import { runChecks } from './run.ts';
 
 test('a correct site has no findings, with either topology, and with three machines in both roles', () => {
-  expect(runChecks(siteWith())).toEqual([]);
-  expect(runChecks(siteWith({ topology: 'stacked', masters: 5, workers: 40 }))).toEqual([]);
+  expect(runChecks(buildTestSite())).toEqual([]);
+  expect(runChecks(buildTestSite({ topology: 'stacked', masters: 5, workers: 40 }))).toEqual([]);
   expect(
-    runChecks(siteWith({ workers: 0, nodes: { m1: { roles: ['master', 'worker'] }, m2: { roles: ['master', 'worker'] } } })),
+    runChecks(buildTestSite({ workers: 0, nodes: { m1: { roles: ['master', 'worker'] }, m2: { roles: ['master', 'worker'] } } })),
   ).toEqual([]);
 });
 
 test('every check runs, and blockers come before warnings', () => {
   const findings = runChecks(
-    siteWith({ facts: { m1: { selinux: 'enforcing', skewMs: 5000 }, w1: { arch: 'loongarch64', hostname: 'm2' } } }),
+    buildTestSite({ facts: { m1: { selinux: 'enforcing', skewMs: 5000 }, w1: { arch: 'loongarch64', hostname: 'm2' } } }),
   );
   expect(findings.map((f) => `${f.severity} ${f.check}`)).toEqual([
     'blocker hostnames',

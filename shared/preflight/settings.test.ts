@@ -1,24 +1,26 @@
 import { expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { type Change, found } from '../../test/fixtures/findings.ts';
-import { followOf } from '../../test/fixtures/scope.ts';
-import { type FixtureOptions, specOf } from '../../test/fixtures/site.ts';
-import type { Followed } from '../cluster/changeable.ts';
+import { buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { type SiteOverrides, runCheckSummary } from '../../test/fixtures/findings.ts';
+import { buildFollowScope } from '../../test/fixtures/scope.ts';
+import { type FixtureOptions, buildTestSpec } from '../../test/fixtures/site.ts';
+import type { MutableSetting } from '../cluster/mutability.ts';
 import { settings } from './settings.ts';
 
-const changed = (options: FixtureOptions, ...names: Followed[]): Change => ({
+const changed = (options: FixtureOptions, ...names: MutableSetting[]): SiteOverrides => ({
   ...options,
-  known: { record: recordFor(specOf(options)), scope: followOf({ settings: new Set(names) }) },
+  known: { record: buildTestRecord(buildTestSpec(options)), scope: buildFollowScope({ settings: new Set(names) }) },
 });
 
 test("warns of API downtime when the only master's API server restarts", () => {
-  expect(found(settings, changed({ masters: 1 }, 'network.nodePorts'))).toEqual(['warning - check.only-master-restarts']);
-  expect(found(settings, changed({ masters: 1 }, 'labels', 'merge.kubeadm.cluster.scheduler'))).toEqual([]);
-  expect(found(settings, changed({ masters: 3 }, 'network.nodePorts'))).toEqual([]);
+  expect(runCheckSummary(settings, changed({ masters: 1 }, 'network.nodePorts'))).toEqual([
+    'warning - check.only-master-restarts',
+  ]);
+  expect(runCheckSummary(settings, changed({ masters: 1 }, 'labels', 'merge.kubeadm.cluster.scheduler'))).toEqual([]);
+  expect(runCheckSummary(settings, changed({ masters: 3 }, 'network.nodePorts'))).toEqual([]);
 });
 
 test('warns that a new CNI backend interrupts pod traffic, and that a new validity needs a renewal', () => {
-  expect(found(settings, changed({}, 'network.plugin.backend', 'certificates.validity.leaves'))).toEqual([
+  expect(runCheckSummary(settings, changed({}, 'network.plugin.backend', 'certificates.validity.leaves'))).toEqual([
     'warning - check.pods-apart',
     'warning - check.validity-later',
   ]);

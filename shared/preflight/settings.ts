@@ -1,11 +1,11 @@
-import type { Followed } from '../cluster/changeable.ts';
-import { networkOf } from '../components/chosen.ts';
+import type { MutableSetting } from '../cluster/mutability.ts';
+import { resolveNetwork } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import type { Site } from '../cluster/site.ts';
 import { type Check, refusal, warning } from './check.ts';
 
 /** Settings that restart the API servers. */
-const apiServerSettings: readonly Followed[] = [
+const apiServerSettings: readonly MutableSetting[] = [
   'network.nodePorts',
   'apiServer.extraSans',
   'etcd.extraSans',
@@ -20,7 +20,7 @@ export const settings: Check = {
   appliesTo: ({ scope }) => scope.kind === 'follow',
   run: (site) => {
     const { spec, scope, masters } = site;
-    const changed = scope.kind === 'follow' ? scope.settings : new Set<Followed>();
+    const changed = scope.kind === 'follow' ? scope.settings : new Set<MutableSetting>();
     const { leaves } = spec.certificates.validity;
     return [
       ...(masters.length === 1 && apiServerSettings.some((setting) => changed.has(setting))
@@ -34,10 +34,10 @@ export const settings: Check = {
 };
 
 /** The CNI deletes its VXLAN device before it creates the new one, so a port in use would disconnect the node's pods. */
-function checkVxlanPort({ spec, nodes, formerly }: Site): ReturnType<Check['run']> {
-  const { vxlanPort: port } = networkOf(spec.network.plugin);
+function checkVxlanPort({ spec, nodes, previousSpecs }: Site): ReturnType<Check['run']> {
+  const { vxlanPort: port } = resolveNetwork(spec.network.plugin);
   if (port === undefined) return [];
-  const isOwn = formerly.some(({ network }) => networkOf(network.plugin).vxlanPort === port);
+  const isOwn = previousSpecs.some(({ network }) => resolveNetwork(network.plugin).vxlanPort === port);
   const taken = { port, protocol: 'udp', component: spec.network.plugin.kind };
   return [
     warning(problem('check.vxlan-port-changes', { port })),

@@ -1,9 +1,9 @@
-import type { Words } from '../model/language.ts';
+import type { LocalizedText } from '../model/language.ts';
 import type { Problem } from '../problems/problem.ts';
 import { blocker, type Finding } from './check.ts';
 
 /** The bundle signature check. Only the engine can run it, because the trusted keys are in a file. */
-export const signatureCheck: { readonly id: string; readonly name: Words } = {
+export const signatureCheck: { readonly id: string; readonly name: LocalizedText } = {
   id: 'bundle-signature',
   name: { en: 'Signature of the bundle', zh: '离线包签名' },
 };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { found, params } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
-import { documentOf } from '../spec/draft/document.ts';
+import { runCheckSummary, runCheckParams } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { draftToDocument } from '../spec/draft/document.ts';
 import { emptyDraft } from '../spec/draft/draft.ts';
 import { problem } from '../problems/problem.ts';
 import type { HostFacts } from '../model/facts.ts';
@@ -14,26 +14,29 @@ describe('system and hardware', () => {
     ['enforcing SELinux', { selinux: 'enforcing' }, 'warning m1 check.selinux'],
   ];
   test.each(faults)('reports %s', (_, facts, expected) => {
-    expect(found(system, { facts: { m1: facts } })).toEqual([expected]);
+    expect(runCheckSummary(system, { facts: { m1: facts } })).toEqual([expected]);
   });
 
   test("a master needs two processors and 1700 MiB, by kubeadm's rule; a worker may have less", () => {
     const small = { cpus: 1, memoryBytes: 1700 * 2 ** 20 - 1 };
-    expect(found(system, { facts: { m1: small, w1: small } })).toEqual(['blocker m1 check.cpus', 'blocker m1 check.memory']);
-    expect(params(system, { facts: { m1: small } })[1]).toEqual({ foundMb: 1699, expectedMb: 1700 });
-    expect(found(system, { facts: { m1: { cpus: 2, memoryBytes: 1700 * 2 ** 20 } } })).toEqual([]);
+    expect(runCheckSummary(system, { facts: { m1: small, w1: small } })).toEqual([
+      'blocker m1 check.cpus',
+      'blocker m1 check.memory',
+    ]);
+    expect(runCheckParams(system, { facts: { m1: small } })[1]).toEqual({ foundMb: 1699, expectedMb: 1700 });
+    expect(runCheckSummary(system, { facts: { m1: { cpus: 2, memoryBytes: 1700 * 2 ** 20 } } })).toEqual([]);
   });
 
   test("cgroup v1 is refused from 1.35 on, unless the spec allows it in the kubelet's settings", () => {
     const facts = { w1: { cgroup: 'hybrid' } } as const;
     const kubernetes = { version: '1.35.4' };
-    const { merge } = specOf();
+    const { merge } = buildTestSpec();
     const kubelet = { failCgroupV1: false };
-    expect(found(system, { facts })).toEqual([]);
-    expect(found(system, { facts, spec: { kubernetes } })).toEqual(['blocker w1 check.cgroup-v1']);
-    expect(found(system, { facts, spec: { kubernetes, merge: { ...merge, kubeadm: { ...merge.kubeadm, kubelet } } } })).toEqual(
-      [],
-    );
+    expect(runCheckSummary(system, { facts })).toEqual([]);
+    expect(runCheckSummary(system, { facts, spec: { kubernetes } })).toEqual(['blocker w1 check.cgroup-v1']);
+    expect(
+      runCheckSummary(system, { facts, spec: { kubernetes, merge: { ...merge, kubeadm: { ...merge.kubeadm, kubelet } } } }),
+    ).toEqual([]);
   });
 });
 
@@ -47,8 +50,8 @@ describe('the fix for cgroup v1', () => {
   test.each(['', '# nothing yet', 'hardening: strict # by request', '{ hardening: strict }'])(
     'sets failCgroupV1 and keeps the extra YAML "%s"',
     (more) => {
-      expect(documentOf(fixed(more)).document).toEqual({
-        ...documentOf({ ...emptyDraft('prod'), more }).document,
+      expect(draftToDocument(fixed(more)).document).toEqual({
+        ...draftToDocument({ ...emptyDraft('prod'), more }).document,
         merge: { kubeadm: { kubelet: { failCgroupV1: false } } },
       });
     },
@@ -56,7 +59,7 @@ describe('the fix for cgroup v1', () => {
 
   test('keeps the other settings of the kubelet, and comment lines', () => {
     const draft = fixed('merge:\n  kubeadm:\n    # by request\n    kubelet: { maxPods: 200, clusterDNS: null }\n');
-    expect(documentOf(draft).document['merge']).toEqual({
+    expect(draftToDocument(draft).document['merge']).toEqual({
       kubeadm: { kubelet: { maxPods: 200, clusterDNS: null, failCgroupV1: false } },
     });
     expect(draft.more).toContain('# by request');
@@ -71,6 +74,6 @@ test('missing cgroup controllers are a blocker, by the rules of the cgroup versi
     m3: { cgroup: 'hybrid' as const, cgroupControllers: [...four, 'cpuacct', 'devices'] },
   };
   const change = { facts, spec: { kubernetes: { version: '1.34.4' } } };
-  expect(found(system, change)).toEqual(['blocker m2 check.cgroup-controllers', 'blocker m3 check.cgroup-controllers']);
-  expect(params(system, change).map(({ missing }) => missing)).toEqual([['cpu', 'memory'], ['freezer']]);
+  expect(runCheckSummary(system, change)).toEqual(['blocker m2 check.cgroup-controllers', 'blocker m3 check.cgroup-controllers']);
+  expect(runCheckParams(system, change).map(({ missing }) => missing)).toEqual([['cpu', 'memory'], ['freezer']]);
 });

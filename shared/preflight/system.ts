@@ -1,9 +1,9 @@
 import { problem } from '../problems/problem.ts';
-import { withSettings } from '../spec/draft/with-settings.ts';
+import { withExtraSettings } from '../spec/draft/extra-settings.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { refusesCgroup } from '../spec/system-verification.ts';
 import { blocker, type HostCheck, refusal, warning } from './check.ts';
-import { isJoined, isUnverified, kubeletConf } from './joined.ts';
+import { isJoined, skipsSystemVerification, kubeletConf } from './joined.ts';
 import { arch } from '../model/scalars.ts';
 
 const mib = 1024 ** 2;
@@ -49,14 +49,14 @@ export const system: HostCheck = {
           { missing, cgroup: facts.cgroup === 'v2' ? 'v2' : 'v1' },
           context,
         );
-        findings.push(isUnverified(site, node) ? blocker(controllersProblem) : refusal(controllersProblem));
+        findings.push(skipsSystemVerification(site, node) ? blocker(controllersProblem) : refusal(controllersProblem));
       }
       return findings;
     });
   },
   fix: (problems) =>
     problems.some(({ code }) => code === 'check.cgroup-v1')
-      ? [{ what: 'cgroupV1', from: 'refused', to: 'allowed', change: (draft) => withSettings(draft, cgroupV1Allowed) }]
+      ? [{ what: 'cgroupV1', from: 'refused', to: 'allowed', change: (draft) => withExtraSettings(draft, cgroupV1Allowed) }]
       : [],
 };
 

@@ -14,7 +14,7 @@ const registries = new Set(Object.values(repositories).map((repository) => repos
  * into every node's /etc/hosts and into certificates, so a host must not be able to pick a name and receive traffic for something
  * else. A name that the operator gave the node explicitly may be used elsewhere in the spec.
  */
-export function takenBy(site: SurveyedSite, node: SiteNode): string | undefined {
+export function findNameConflict(site: SurveyedSite, node: SiteNode): string | undefined {
   const name = node.hostname;
   const { dnsDomain } = site.spec.network;
   if (loopbackName.test(name)) return 'localhost';
@@ -32,12 +32,15 @@ export function takenBy(site: SurveyedSite, node: SiteNode): string | undefined 
 type UsedName = readonly [path: string, name: string];
 
 /** The other nodes that may have a node's host name, including unreachable ones. Names in a spec are unique and in lower case. */
-const otherNodeNames = ({ spec, away }: SurveyedSite, { name: nodeName, hostname: nodeHostname }: SiteNode): UsedName[] => [
+const otherNodeNames = (
+  { spec, unreachable }: SurveyedSite,
+  { name: nodeName, hostname: nodeHostname }: SiteNode,
+): UsedName[] => [
   ...(nodeHostname === nodeName ? [] : spec.nodes.filter(({ name }) => name === nodeHostname)).map(({ name }): UsedName => [
     `nodes.${name}`,
     name,
   ]),
-  ...away.map(({ name, hostname }): UsedName => [`nodes.${name}`, hostname]),
+  ...unreachable.map(({ name, hostname }): UsedName => [`nodes.${name}`, hostname]),
 ];
 
 /** The names that the spec uses for anything but nodes. A master's host name may also be an extra SAN. */

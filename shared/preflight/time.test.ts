@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { found, params } from '../../test/fixtures/findings.ts';
+import { runCheckSummary, runCheckParams } from '../../test/fixtures/findings.ts';
 import type { BundleManifest, BundlePart } from '../model/bundle.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { time } from './time.ts';
@@ -9,12 +9,12 @@ const chronyd = '/usr/sbin/chronyd';
 const onAllHosts = (present: string[]) => Object.fromEntries(['m1', 'm2', 'm3', 'w1'].map((name) => [name, { present }]));
 
 test('no time daemon is required if the spec sets no time source', () => {
-  expect(found(time)).toEqual([]);
+  expect(runCheckSummary(time)).toEqual([]);
 });
 
 test('with NTP servers every host needs a client', () => {
   const spec: Partial<ClusterSpec> = { time: { source: 'servers', servers: ['10.0.0.1'] } };
-  expect(found(time, { spec, facts: { ...onAllHosts([timesyncd]), w1: { present: [chronyd] } } })).toEqual([
+  expect(runCheckSummary(time, { spec, facts: { ...onAllHosts([timesyncd]), w1: { present: [chronyd] } } })).toEqual([
     'blocker w1 check.time-program',
   ]);
 });
@@ -27,20 +27,22 @@ test('an OS package that the spec requests and the bundle has can provide the ti
   };
   const withChrony = (bundle: BundleManifest) => ({ ...bundle, parts: [...bundle.parts, chrony] });
   const facts = { ...onAllHosts([timesyncd]), m1: { present: [] } };
-  expect(found(time, { spec, facts, bundle: withChrony })).toEqual([]);
-  expect(found(time, { spec, facts })).toEqual(['blocker m1 check.time-program']);
+  expect(runCheckSummary(time, { spec, facts, bundle: withChrony })).toEqual([]);
+  expect(runCheckSummary(time, { spec, facts })).toEqual(['blocker m1 check.time-program']);
   // dpkg would remove timesyncd to install chrony
-  expect(found(time, { spec, facts: onAllHosts([timesyncd]), bundle: withChrony })).toEqual(['blocker m1 check.time-program']);
+  expect(runCheckSummary(time, { spec, facts: onAllHosts([timesyncd]), bundle: withChrony })).toEqual([
+    'blocker m1 check.time-program',
+  ]);
 });
 
 test('the first master as time source needs chronyd, the other hosts an NTP client', () => {
   const spec = { time: { source: 'first-master' } } as const;
-  expect(found(time, { spec, facts: { ...onAllHosts([timesyncd]), m1: { present: [chronyd] } } })).toEqual([]);
-  expect(params(time, { spec, facts: onAllHosts([timesyncd]) })).toEqual([{ program: chronyd, source: 'first-master' }]);
+  expect(runCheckSummary(time, { spec, facts: { ...onAllHosts([timesyncd]), m1: { present: [chronyd] } } })).toEqual([]);
+  expect(runCheckParams(time, { spec, facts: onAllHosts([timesyncd]) })).toEqual([{ program: chronyd, source: 'first-master' }]);
 });
 
 test('chronyd counts as an NTP client, but its leftover configuration alone does not', () => {
   const config = '/etc/chrony/chrony.conf';
   const facts = { ...onAllHosts([chronyd, config]), w1: { present: [config] } };
-  expect(found(time, { spec: { time: { source: 'first-master' } }, facts })).toEqual(['blocker w1 check.time-program']);
+  expect(runCheckSummary(time, { spec: { time: { source: 'first-master' } }, facts })).toEqual(['blocker w1 check.time-program']);
 });

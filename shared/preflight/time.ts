@@ -1,6 +1,6 @@
 import { problem } from '../problems/problem.ts';
-import { chosenPackages } from '../bundle/os-packages.ts';
-import { chronyd, chronyOf, timePaths, timesyncd } from '../components/preparation/time/definition.ts';
+import { selectOsPackages } from '../bundle/os-packages.ts';
+import { chronyd, detectChrony, timePaths, timesyncd } from '../components/preparation/time/definition.ts';
 import { type Check, refusal } from './check.ts';
 
 /** The packages that contain the time daemons, by their names on Debian and Red Hat. */
@@ -22,10 +22,10 @@ export const time: Check = {
         // a configured chronyd is an NTP client too
         .filter(
           ({ node, program }) =>
-            program !== timesyncd || !node.facts.present.includes(chronyd) || chronyOf(node.facts) === undefined,
+            program !== timesyncd || !node.facts.present.includes(chronyd) || detectChrony(node.facts) === undefined,
         )
         .filter(({ node, program }) => {
-          const requested = chosenPackages(bundle, spec.packages, node.facts);
+          const requested = selectOsPackages(bundle, spec.packages, node.facts);
           // Debian has only one of the two on a host, and no package is removed for another
           const replaces =
             program === chronyd && /^(debian|ubuntu)$/.test(node.facts.os.id) && node.facts.present.includes(timesyncd);
@@ -37,7 +37,7 @@ export const time: Check = {
   fix: (_, { time: { source } }) => [
     { what: 'time', from: source, to: 'host', change: (draft) => ({ ...draft, time: { ...draft.time, source: 'host' } }) },
   ],
-  byItself: ({ name: host, facts: { skewMs } }, { time: { source } }) =>
+  autoFix: ({ name: host, facts: { skewMs } }, { time: { source } }) =>
     source !== 'host' && Math.abs(skewMs) >= 1000
       ? { what: 'time', host, found: `${(skewMs / 1000).toFixed(1)} s`, to: source }
       : undefined,

@@ -1,50 +1,50 @@
 import { describe, expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { card, type Change, found, siteWith } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../test/fixtures/cluster.ts';
+import { buildNic, type SiteOverrides, runCheckSummary, buildTestSite } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { networkSchema } from '../components/chosen.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { planSite } from '../operations/planner/plan.ts';
 import { vxlan } from './vxlan.ts';
 
-const address = specOf().nodes.find(({ name }) => name === 'w1')?.address ?? '';
-const nic = (driver: string, name = 'ens192') => ({ ...card(name, address), driver });
+const address = buildTestSpec().nodes.find(({ name }) => name === 'w1')?.address ?? '';
+const nic = (driver: string, name = 'ens192') => ({ ...buildNic(name, address), driver });
 const spare = (driver: string) => ({ ...nic(driver, 'ens224'), addresses: [] });
 const withEthtool = { present: ['/sbin/ethtool'] };
-const site = (w1: Partial<HostFacts>, plugin: object = { kind: 'flannel' }): Change => ({
+const site = (w1: Partial<HostFacts>, plugin: object = { kind: 'flannel' }): SiteOverrides => ({
   facts: { w1: { cards: [nic('vmxnet3')], ...w1 } },
-  spec: { network: { ...specOf().network, plugin: networkSchema.parse(plugin) } },
+  spec: { network: { ...buildTestSpec().network, plugin: networkSchema.parse(plugin) } },
 });
 
 describe('NSX', () => {
   const customCni = { kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' };
   test.each([{ kind: 'flannel' }, { kind: 'canal' }, { ...customCni, ports: 'udp/8472' }])('is a warning with %o', (plugin) => {
-    expect(found(vxlan, site(withEthtool, plugin))).toEqual(['warning - check.vxlan-nsx']);
+    expect(runCheckSummary(vxlan, site(withEthtool, plugin))).toEqual(['warning - check.vxlan-nsx']);
   });
 
   test.each([{ kind: 'flannel', port: 4790 }, { kind: 'flannel', backend: 'host-gw' }, { kind: 'calico' }, customCni])(
     'does not matter with %o',
     (plugin) => {
-      expect(found(vxlan, site(withEthtool, plugin))).toEqual([]);
+      expect(runCheckSummary(vxlan, site(withEthtool, plugin))).toEqual([]);
     },
   );
 
   test('is a warning for a VMware MAC address too, but not on other hypervisors', () => {
-    expect(found(vxlan, site({ cards: [{ ...nic('e1000e'), mac: '00:50:56:8a:01:02' }] }))).toEqual([
+    expect(runCheckSummary(vxlan, site({ cards: [{ ...nic('e1000e'), mac: '00:50:56:8a:01:02' }] }))).toEqual([
       'warning - check.vxlan-nsx',
     ]);
-    expect(found(vxlan, site({ cards: [nic('virtio_net')] }))).toEqual([]);
+    expect(runCheckSummary(vxlan, site({ cards: [nic('virtio_net')] }))).toEqual([]);
   });
 });
 
 test('an existing cluster gets no VXLAN warning', () => {
-  expect(found(vxlan, { ...site({}), known: { record: recordFor(specOf()) } })).toEqual([]);
+  expect(runCheckSummary(vxlan, { ...site({}), known: { record: buildTestRecord(buildTestSpec()) } })).toEqual([]);
 });
 
 describe('checksum offload', () => {
   const customPort = { kind: 'flannel', port: 4790 };
-  const plannedFiles = (change: Change) =>
-    planSite(siteWith(change)).steps.flatMap(({ id, resources }) =>
+  const plannedFiles = (change: SiteOverrides) =>
+    planSite(buildTestSite(change)).steps.flatMap(({ id, resources }) =>
       resources.flatMap((one) => (one.kind === 'file' && one.path.includes('vxlan') ? [{ id, content: one.content }] : [])),
     );
 
@@ -64,15 +64,15 @@ describe('checksum offload', () => {
   });
 
   test('is turned off where vmxnet3 may be below a bond, and stays on where another NIC has the node address', () => {
-    expect(plannedFiles(site({ cards: [card('bond0', address), spare('vmxnet3')] }))).toHaveLength(2);
+    expect(plannedFiles(site({ cards: [buildNic('bond0', address), spare('vmxnet3')] }))).toHaveLength(2);
     expect(plannedFiles(site({ cards: [nic('mlx5_core'), spare('vmxnet3')] }))).toEqual([]);
   });
 
   test('is a warning only if the host has neither ethtool nor a systemd that can turn it off', () => {
     const bare = site({}, customPort);
-    expect(found(vxlan, bare)).toEqual(['warning w1 check.vxlan-offload']);
-    expect(found(vxlan, site(withEthtool, customPort))).toEqual([]);
-    expect(found(vxlan, site({ present: ['/lib/systemd/system/systemd-journald@.service'] }, customPort))).toEqual([]);
-    expect(found(vxlan, { ...bare, spec: { ...bare.spec, packages: ['ethtool'] } })).toEqual([]);
+    expect(runCheckSummary(vxlan, bare)).toEqual(['warning w1 check.vxlan-offload']);
+    expect(runCheckSummary(vxlan, site(withEthtool, customPort))).toEqual([]);
+    expect(runCheckSummary(vxlan, site({ present: ['/lib/systemd/system/systemd-journald@.service'] }, customPort))).toEqual([]);
+    expect(runCheckSummary(vxlan, { ...bare, spec: { ...bare.spec, packages: ['ethtool'] } })).toEqual([]);
   });
 });

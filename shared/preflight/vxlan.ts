@@ -1,8 +1,8 @@
-import { packagesFor } from '../bundle/os-packages.ts';
-import { networkOf } from '../components/chosen.ts';
+import { packagesForSystem } from '../bundle/os-packages.ts';
+import { resolveNetwork } from '../components/chosen.ts';
 import { isOnVmware, offloadTools, usesVmxnet3 } from '../components/network/vmware.ts';
 import { problem } from '../problems/problem.ts';
-import { systemOf } from '../catalog/systems/all.ts';
+import { systemId } from '../catalog/systems/all.ts';
 import { type HostCheck, warning } from './check.ts';
 
 /** The port of NSX's own VXLAN. */
@@ -13,9 +13,9 @@ export const vxlan: HostCheck = {
   id: 'vxlan',
   name: { en: 'VXLAN on VMware', zh: 'VMware 上的 VXLAN' },
   needs: { paths: offloadTools },
-  appliesTo: ({ spec }) => networkOf(spec.network.plugin).vxlanPort !== undefined,
+  appliesTo: ({ spec }) => resolveNetwork(spec.network.plugin).vxlanPort !== undefined,
   run: ({ spec, nodes }) => {
-    const { vxlanPort } = networkOf(spec.network.plugin);
+    const { vxlanPort } = resolveNetwork(spec.network.plugin);
     if (vxlanPort === undefined) return [];
     const newNodes = nodes.filter(({ identity }) => identity === undefined);
     const { kind: network } = spec.network.plugin;
@@ -25,7 +25,7 @@ export const vxlan: HostCheck = {
         : []),
       ...newNodes
         .filter((node) => usesVmxnet3(node) && !offloadTools.some((path) => node.facts.present.includes(path)))
-        .filter(({ facts }) => !packagesFor(spec.packages, systemOf(facts)).includes('ethtool'))
+        .filter(({ facts }) => !packagesForSystem(spec.packages, systemId(facts)).includes('ethtool'))
         .map(({ name: host }) => warning(problem('check.vxlan-offload', {}, { host }))),
     ];
   },

@@ -1,4 +1,4 @@
-import type { ForEach, Sentence } from '../model/sentence.ts';
+import type { PerFrontEnd, FrontEndMessage } from '../model/front-end-message.ts';
 
 /** The text of a problem: what happened, what was found, what was expected, and what to do. */
 export interface ProblemText {
@@ -9,11 +9,11 @@ export interface ProblemText {
 }
 
 /** A problem's text as it is declared: parts of it may differ between the CLI and the UI. */
-export interface ProblemWords {
-  readonly what: string | ForEach;
+export interface ProblemMessages {
+  readonly what: string | PerFrontEnd;
   readonly found: string;
-  readonly expected: string | ForEach;
-  readonly remedies: readonly Sentence[];
+  readonly expected: string | PerFrontEnd;
+  readonly remedies: readonly FrontEndMessage[];
 }
 
 /** The parameters of a problem: plain data, so that it can be stored in a journal and sent to another process. */
@@ -24,8 +24,8 @@ export interface ProblemKind<P extends ProblemParams> {
   readonly retry: boolean;
   /** Marks a notice about consequences rather than a fault: `found` and `expected` are sentences, shown without labels. */
   readonly isNotice?: true;
-  readonly en: (params: P) => ProblemWords;
-  readonly zh: (params: P) => ProblemWords;
+  readonly en: (params: P) => ProblemMessages;
+  readonly zh: (params: P) => ProblemMessages;
 }
 
 /** Declares a kind of problem; the type of its parameters is the same for both languages. */

@@ -1,5 +1,5 @@
 import { kind } from './define.ts';
-import { because } from './file-faults.ts';
+import { describeReason } from './failure-reasons.ts';
 
 const properties = {
   kernel: { en: 'kernel', zh: '内核' },
@@ -12,7 +12,7 @@ export const doctorProblems = {
     retry: false,
     en: (p) => ({
       what: 'The inventory cannot be read',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: { cli: 'a file that a survey or `barque probe` has written', window: 'a file that a survey has written' },
       remedies: [
         {
@@ -23,7 +23,7 @@ export const doctorProblems = {
     }),
     zh: (p) => ({
       what: '无法读取主机清单',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: { cli: '由勘察或 barque probe 写出的文件', window: '由现场勘察写出的文件' },
       remedies: [
         {

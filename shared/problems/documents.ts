@@ -1,8 +1,8 @@
-import { exportPassphrase, type PassphraseFault } from '../model/passphrase.ts';
+import { exportPassphraseLength, type PassphraseError } from '../model/passphrase.ts';
 import { kind } from './define.ts';
-import { because } from './file-faults.ts';
+import { describeReason } from './failure-reasons.ts';
 
-const { shortest, longest } = exportPassphrase;
+const { shortest, longest } = exportPassphraseLength;
 
 /** Problems with exports and with documents that are made from templates. */
 export const documentProblems = {
@@ -10,13 +10,13 @@ export const documentProblems = {
     retry: false,
     en: (p) => ({
       what: 'The template of the document cannot be used',
-      found: `${p.path === '' ? "Barque's own" : p.path}: ${p.reasons.map((reason) => because(reason, 'en')).join('; ')}`,
+      found: `${p.path === '' ? "Barque's own" : p.path}: ${p.reasons.map((reason) => describeReason(reason, 'en')).join('; ')}`,
       expected: 'a Word document (.docx) whose tags, such as {cluster} and {#nodes} … {/nodes}, are opened and closed',
       remedies: ["Correct the template, beginning with Barque's own", "Leave the template out to use Barque's own"],
     }),
     zh: (p) => ({
       what: '文档模板无法使用',
-      found: `${p.path === '' ? 'Barque 自带模板' : p.path}：${p.reasons.map((reason) => because(reason, 'zh')).join('；')}`,
+      found: `${p.path === '' ? 'Barque 自带模板' : p.path}：${p.reasons.map((reason) => describeReason(reason, 'zh')).join('；')}`,
       expected: 'Word 文档（.docx），其中的标记（如 {cluster}、{#nodes} … {/nodes}）成对且完整',
       remedies: ['以 Barque 自带模板为基础更正模板', '不指定模板，使用 Barque 自带模板'],
     }),
@@ -70,7 +70,7 @@ export const documentProblems = {
     retry: true,
     en: (p) => ({
       what: 'The file cannot be written',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'the path of a file, in an existing folder with free space that this user may write to',
       remedies: [
         'Give the path of a file, not of a folder, or create the folder first',
@@ -79,7 +79,7 @@ export const documentProblems = {
     }),
     zh: (p) => ({
       what: '无法将文件写到该位置',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '文件的路径，其所在文件夹已存在、有剩余空间，且当前用户可写',
       remedies: [
         '指定文件而不是文件夹，或先创建所在的文件夹',
@@ -102,7 +102,7 @@ export const documentProblems = {
       remedies: ['选择其他文件夹'],
     }),
   }),
-  'export.passphrase': kind<{ fault: PassphraseFault }>({
+  'export.passphrase': kind<{ fault: PassphraseError }>({
     retry: false,
     en: ({ fault }) => ({
       what: 'This passphrase cannot be used for an export',

@@ -9,7 +9,7 @@ function findPastEndOfLife(version: string, now: Date): string | undefined {
 }
 
 /** The warning for a Kubernetes version that no longer gets security fixes. */
-export function endOfLife(version: string, now: Date): Problem | undefined {
+export function checkEndOfLife(version: string, now: Date): Problem | undefined {
   const ended = findPastEndOfLife(version, now);
   if (ended === undefined) return undefined;
   return problem('spec.end-of-life', {

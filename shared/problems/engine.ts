@@ -1,5 +1,5 @@
 import { kind, type ProblemParams } from './define.ts';
-import { because } from './file-faults.ts';
+import { describeReason } from './failure-reasons.ts';
 
 /** Problems between the UI and the engine. */
 export const engineProblems = {
@@ -48,13 +48,13 @@ export const engineProblems = {
     retry: true,
     en: (p) => ({
       what: 'A folder cannot be listed',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a folder that this user may read',
       remedies: ['Choose another folder', 'Correct its permissions'],
     }),
     zh: (p) => ({
       what: '无法列出目录内容',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '当前用户可读的目录',
       remedies: ['选择其他目录', '修正其权限'],
     }),

@@ -1,10 +1,10 @@
-import type { Words } from '../model/language.ts';
+import type { LocalizedText } from '../model/language.ts';
 
 interface FileKindLabels {
   /** The common name of this kind of file. */
-  readonly name: Words;
+  readonly name: LocalizedText;
   /** The remedy if nothing can be imported from it. */
-  readonly instead?: Words;
+  readonly instead?: LocalizedText;
 }
 
 const kinds = {

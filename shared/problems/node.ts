@@ -1,5 +1,5 @@
 import { kind } from './define.ts';
-import { longerLimits } from './slow-hosts.ts';
+import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
 /** The state of the run that holds a host's lease, by the `life` parameter. */
 const holderStates = { alive: 'is connected now', busy: 'is gone, but its commands still run', gone: 'is gone' };
@@ -33,7 +33,7 @@ export const nodeProblems = {
       remedies: [
         'Check the host for a full or failing disk, no memory left, a service that hangs while it starts',
         'Then resume the run: finished work is not repeated',
-        longerLimits.en,
+        raiseTimeoutsRemedy.en,
       ],
     }),
     zh: (p) => ({
@@ -43,7 +43,7 @@ export const nodeProblems = {
       remedies: [
         '检查主机：磁盘已满或故障、内存耗尽、服务启动时挂起',
         '然后继续运行：已完成的工作会被识别，不会重复执行',
-        longerLimits.zh,
+        raiseTimeoutsRemedy.zh,
       ],
     }),
   }),

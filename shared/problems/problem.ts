@@ -1,5 +1,5 @@
 import type { Language } from '../model/language.ts';
-import { type Reader, saidTo, sentencesFor } from '../model/sentence.ts';
+import { type FrontEnd, selectMessage, selectMessages } from '../model/front-end-message.ts';
 import { catalog } from './catalog.ts';
 import type { ProblemKind, ProblemParams, ProblemText, SamplesOf } from './define.ts';
 
@@ -32,16 +32,21 @@ export function problem<C extends ProblemCode>(
 
 const kindOf = (code: ProblemCode): ProblemKind<ProblemParams> => catalog[code] as ProblemKind<ProblemParams>;
 
-function renderText(reader: Reader, { code, params }: Problem, language: Language): ProblemText {
+function renderText(reader: FrontEnd, { code, params }: Problem, language: Language): ProblemText {
   const { what, found, expected, remedies } = kindOf(code)[language](params);
-  return { what: saidTo(reader, what), found, expected: saidTo(reader, expected), remedies: sentencesFor(reader, remedies) };
+  return {
+    what: selectMessage(reader, what),
+    found,
+    expected: selectMessage(reader, expected),
+    remedies: selectMessages(reader, remedies),
+  };
 }
 
 /** A problem's text in one language, for the command line and for documents. */
 export const explain = (p: Problem, language: Language): ProblemText => renderText('cli', p, language);
 
 /** A problem's text for the UI, which names pages and buttons instead of commands and options. */
-export const explainInWindow = (p: Problem, language: Language): ProblemText => renderText('window', p, language);
+export const explainForUi = (p: Problem, language: Language): ProblemText => renderText('window', p, language);
 
 /** Whether trying again without any change may succeed. */
 export const mayRetry = (p: Problem): boolean => kindOf(p.code).retry;

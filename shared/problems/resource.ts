@@ -1,37 +1,37 @@
 import { kind, list } from './define.ts';
-import { aspectWords, resourceWords } from '../plan/resources/words.ts';
-import { longerLimits } from './slow-hosts.ts';
+import { translateProperty, translateResourceName } from '../plan/resources/translate.ts';
+import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
 /** Problems while reconciling a host with the plan. */
 export const resourceProblems = {
   'resource.not-in-place': kind<{ resource: string; aspect: string; found: string; wanted: string }>({
     retry: true,
     en: (p) => ({
-      what: `A change was reverted: ${resourceWords(p.resource, 'en')}`,
-      found: aspectWords(p.aspect, p.found, 'en'),
-      expected: aspectWords(p.aspect, p.wanted, 'en'),
+      what: `A change was reverted: ${translateResourceName(p.resource, 'en')}`,
+      found: translateProperty(p.aspect, p.found, 'en'),
+      expected: translateProperty(p.aspect, p.wanted, 'en'),
       remedies: [
         'Find out what reverts it on the host: configuration management, another administrator, a read-only or full disk',
         'Then resume the run',
       ],
     }),
     zh: (p) => ({
-      what: `更改后又被改回：${resourceWords(p.resource, 'zh')}`,
-      found: aspectWords(p.aspect, p.found, 'zh'),
-      expected: aspectWords(p.aspect, p.wanted, 'zh'),
+      what: `更改后又被改回：${translateResourceName(p.resource, 'zh')}`,
+      found: translateProperty(p.aspect, p.found, 'zh'),
+      expected: translateProperty(p.aspect, p.wanted, 'zh'),
       remedies: ['请查明原因，例如：配置管理工具、其他管理员、只读或已满的磁盘', '然后继续运行'],
     }),
   }),
   'resource.failed': kind<{ resource: string }>({
     retry: true,
     en: (p) => ({
-      what: `The host could not be changed: ${resourceWords(p.resource, 'en')}`,
+      what: `The host could not be changed: ${translateResourceName(p.resource, 'en')}`,
       found: 'the host refused it; its output is below',
       expected: 'the resource in place',
       remedies: ['Correct the cause on the host, and resume the run'],
     }),
     zh: (p) => ({
-      what: `无法更改主机：${resourceWords(p.resource, 'zh')}`,
+      what: `无法更改主机：${translateResourceName(p.resource, 'zh')}`,
       found: '主机拒绝执行，其输出见下',
       expected: '更改已生效',
       remedies: ['在主机上排除故障，然后继续运行'],
@@ -62,7 +62,7 @@ export const resourceProblems = {
     retry: true,
     en: (p) => ({
       what: 'A disk of the host is full',
-      found: `no space left on it for: ${resourceWords(p.resource, 'en')}`,
+      found: `no space left on it for: ${translateResourceName(p.resource, 'en')}`,
       expected: 'enough space, as the checks had found before',
       remedies: [
         'See on the host which file system is full (`df -h`; `df -i` for inodes) and what has filled it, and free space there',
@@ -71,7 +71,7 @@ export const resourceProblems = {
     }),
     zh: (p) => ({
       what: '主机磁盘已满',
-      found: `没有剩余空间：${resourceWords(p.resource, 'zh')}`,
+      found: `没有剩余空间：${translateResourceName(p.resource, 'zh')}`,
       expected: '与检查时一样，有足够的可用空间',
       remedies: [
         '在主机上查看哪个文件系统已满（`df -h`；inode 用 `df -i`）以及被什么占用，并释放空间',
@@ -106,7 +106,7 @@ export const resourceProblems = {
       remedies: [
         `Correct the cause that its log names (full log: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
-        longerLimits.en,
+        raiseTimeoutsRemedy.en,
       ],
     }),
     zh: (p) => ({
@@ -116,7 +116,7 @@ export const resourceProblems = {
       remedies: [
         `根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`,
         '然后继续运行：该服务会再次启动',
-        longerLimits.zh,
+        raiseTimeoutsRemedy.zh,
       ],
     }),
   }),
@@ -174,13 +174,13 @@ export const resourceProblems = {
       what: `A command took too long and was stopped: ${p.command}`,
       found: `still running after ${p.seconds} s; the end of its output is below`,
       expected: `completion within ${p.seconds} s`,
-      remedies: ['Find out from its output what it waited for, correct that, and resume the run', longerLimits.en],
+      remedies: ['Find out from its output what it waited for, correct that, and resume the run', raiseTimeoutsRemedy.en],
     }),
     zh: (p) => ({
       what: `命令超时并已停止：${p.command}`,
       found: `${p.seconds} 秒后仍在运行，最后几行输出见下方`,
       expected: `${p.seconds} 秒内结束`,
-      remedies: ['查看输出中它在等待什么，排除后继续运行', longerLimits.zh],
+      remedies: ['查看输出中它在等待什么，排除后继续运行', raiseTimeoutsRemedy.zh],
     }),
   }),
   'command.guarded': kind<{ command: string; found: string }>({

@@ -1,5 +1,5 @@
 import { kind } from './define.ts';
-import { because } from './file-faults.ts';
+import { describeReason } from './failure-reasons.ts';
 
 /** Problems with running a plan and writing its journal. */
 export const runProblems = {
@@ -124,7 +124,7 @@ export const runProblems = {
     retry: true,
     en: (p) => ({
       what: 'Unexpected error in a step',
-      found: `${p.step}: ${because(p.reason, 'en')}`,
+      found: `${p.step}: ${describeReason(p.reason, 'en')}`,
       expected: 'a step that succeeds or reports a known problem',
       remedies: [
         { cli: 'Run `barque resume`: finished work is not repeated', window: 'Resume the run: finished work is not repeated' },
@@ -133,7 +133,7 @@ export const runProblems = {
     }),
     zh: (p) => ({
       what: '某个步骤发生意外错误',
-      found: `${p.step}：${because(p.reason, 'zh')}`,
+      found: `${p.step}：${describeReason(p.reason, 'zh')}`,
       expected: '步骤成功，或给出明确的问题',
       remedies: [
         { cli: '运行 `barque resume`：已完成的工作不会重做', window: '继续运行：已完成的工作不会重做' },
@@ -145,7 +145,7 @@ export const runProblems = {
     retry: false,
     en: (p) => ({
       what: 'The journal of a run cannot be read',
-      found: `${p.path}, line ${p.line}: ${because(p.reason, 'en')}`,
+      found: `${p.path}, line ${p.line}: ${describeReason(p.reason, 'en')}`,
       expected: 'one event of a run on each line',
       remedies: [
         'If a newer Barque wrote it, read it with that version',
@@ -157,7 +157,7 @@ export const runProblems = {
     }),
     zh: (p) => ({
       what: '无法读取运行日志',
-      found: `${p.path} 第 ${p.line} 行：${because(p.reason, 'zh')}`,
+      found: `${p.path} 第 ${p.line} 行：${describeReason(p.reason, 'zh')}`,
       expected: '每行一个运行事件',
       remedies: [
         '如果是更新版本的 Barque 写入的，请用该版本读取',
@@ -172,7 +172,7 @@ export const runProblems = {
     retry: true,
     en: (p) => ({
       what: 'The journal of the run cannot be written, so the run stops',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a workspace on a disk with space that this user may write to',
       remedies: [
         {
@@ -183,7 +183,7 @@ export const runProblems = {
     }),
     zh: (p) => ({
       what: '无法写入运行日志，运行已停止',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '工作区所在磁盘有剩余空间，且当前用户可写',
       remedies: [{ cli: '释放磁盘空间或修正权限，然后运行 `barque resume`', window: '释放磁盘空间或修正权限，然后继续运行' }],
     }),

@@ -1,8 +1,8 @@
 import type { Language } from '../model/language.ts';
-import type { Sentence } from '../model/sentence.ts';
+import type { FrontEndMessage } from '../model/front-end-message.ts';
 
 /** The remedy for a problem that a slow host may have caused. */
-export const longerLimits: Readonly<Record<Language, Sentence>> = {
+export const raiseTimeoutsRemedy: Readonly<Record<Language, FrontEndMessage>> = {
   en: {
     cli: 'If the hosts are only slow, raise the time limits: add --timeout-factor 3',
     window: 'If the hosts are only slow, choose longer time limits before you resume',
@@ -31,4 +31,4 @@ const timeoutCodes = [
 ];
 
 /** Whether a problem may be caused by a timeout, either Barque's or that of a program it runs. */
-export const mayBeSlowness = ({ code }: { readonly code: string }): boolean => timeoutCodes.includes(code);
+export const mayBeTimeout = ({ code }: { readonly code: string }): boolean => timeoutCodes.includes(code);

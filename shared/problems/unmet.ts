@@ -106,7 +106,7 @@ export const unmet = (kind: UnmetKind, detail: string | number = ''): string => 
 const isKind = (name: string): name is UnmetKind => Object.hasOwn(kinds, name);
 
 /** Translates a reason that `unmet` encoded. */
-export function unmetWords(text: string, language: Language): string {
+export function describeUnmet(text: string, language: Language): string {
   const separator = text.indexOf(': ');
   const kind = text.slice(0, separator);
   return separator > 0 && isKind(kind) ? kinds[kind][language](text.slice(separator + 2)) : text;
@@ -116,5 +116,5 @@ export function unmetWords(text: string, language: Language): string {
 const maxReasons = 20;
 
 /** Truncates a list of reasons, and appends the number of omitted ones. */
-export const bounded = (reasons: readonly string[]): string[] =>
+export const truncateReasons = (reasons: readonly string[]): string[] =>
   reasons.length <= maxReasons ? [...reasons] : [...reasons.slice(0, maxReasons), unmet('more', reasons.length - maxReasons)];

@@ -1,5 +1,5 @@
 import { kind } from './define.ts';
-import { because } from './file-faults.ts';
+import { describeReason } from './failure-reasons.ts';
 
 /** Problems of the vault: the encrypted file of a workspace that holds its secrets. */
 export const vaultProblems = {
@@ -61,13 +61,13 @@ export const vaultProblems = {
     retry: false,
     en: (p) => ({
       what: 'The vault is damaged',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'the file exactly as Barque wrote it',
       remedies: ['Restore vault.json from a backup of the workspace', 'Check the disk for faults'],
     }),
     zh: (p) => ({
       what: '凭据库已损坏',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '由 Barque 写入的完整文件',
       remedies: ['从工作区备份中恢复 vault.json', '检查磁盘：文件不会自行改变'],
     }),

@@ -1,8 +1,8 @@
 import type { ArtifactKind } from '../model/text/pasted.ts';
-import { artifactNames } from './artifacts.ts';
-import type { Words } from '../model/language.ts';
+import { describePasteArtifacts } from './paste-artifacts.ts';
+import type { LocalizedText } from '../model/language.ts';
 import { kind } from './define.ts';
-import { because } from './file-faults.ts';
+import { describeReason } from './failure-reasons.ts';
 
 /** The remedy for changing a setting that apply cannot change in place. */
 const immutableSettingRemedies = {
@@ -22,7 +22,7 @@ const immutableSettingRemedies = {
     en: 'Finish the cluster first, then change it and apply again',
     zh: '请先完成集群部署，再修改此项并重新部署',
   },
-} as const satisfies Readonly<Record<string, Words>>;
+} as const satisfies Readonly<Record<string, LocalizedText>>;
 
 /** Problems with the workspace on the operator's machine: its files, its lease, its secrets. */
 export const workspaceProblems = {
@@ -72,13 +72,13 @@ export const workspaceProblems = {
     retry: false,
     en: (p) => ({
       what: 'A file of the workspace has the wrong format',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'the file as Barque wrote it',
       remedies: ['Restore the file from a backup of the workspace', 'If a newer Barque wrote it, use that version'],
     }),
     zh: (p) => ({
       what: '无法识别工作区中的文件',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '由 Barque 写入的原始文件',
       remedies: ['从工作区备份中恢复该文件', '如果是更新版本的 Barque 写入的，请使用该版本'],
     }),
@@ -102,7 +102,7 @@ export const workspaceProblems = {
     retry: true,
     en: (p) => ({
       what: 'The workspace cannot be read or written',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a folder on a disk with space that this user may read and write',
       remedies: [
         'Free some space or correct the permissions',
@@ -111,7 +111,7 @@ export const workspaceProblems = {
     }),
     zh: (p) => ({
       what: '无法读写工作区',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '所在磁盘有剩余空间，且当前用户可读写的目录',
       remedies: ['释放磁盘空间或修正权限', { cli: '用 --workspace 选择其他目录', window: '选择其他文件夹' }],
     }),
@@ -217,7 +217,7 @@ export const workspaceProblems = {
     retry: false,
     en: (p) => ({
       what: 'The secrets have characters that come from pasting or from an input method',
-      found: `${p.source}, line ${p.line}: ${artifactNames(p.character)[p.kind].en}`,
+      found: `${p.source}, line ${p.line}: ${describePasteArtifacts(p.character)[p.kind].en}`,
       expected: 'a name, a colon, a space and the value on each line; Barque never alters a value',
       remedies: [
         'Type the line again with the input method off, and save the file as UTF-8',
@@ -228,7 +228,7 @@ export const workspaceProblems = {
     }),
     zh: (p) => ({
       what: '凭据文件中含有粘贴或输入法带入的字符',
-      found: `${p.source} 第 ${p.line} 行：${artifactNames(p.character)[p.kind].zh}`,
+      found: `${p.source} 第 ${p.line} 行：${describePasteArtifacts(p.character)[p.kind].zh}`,
       expected: '每行依次为名称、半角冒号、空格和值；Barque 不会改动任何值',
       remedies: [
         '切换到英文输入法重新输入该行，并以 UTF-8 保存',
@@ -240,7 +240,7 @@ export const workspaceProblems = {
     retry: false,
     en: (p) => ({
       what: 'The secrets cannot be read',
-      found: `${p.source}: ${because(p.reason, 'en')}`,
+      found: `${p.source}: ${describeReason(p.reason, 'en')}`,
       expected: 'a YAML or JSON map of names and text values, such as `ssh-password: "..."`, of at most 1 MiB',
       remedies: [
         'Correct the file; put values with special characters in quotes',
@@ -249,7 +249,7 @@ export const workspaceProblems = {
     }),
     zh: (p) => ({
       what: '无法读取凭据',
-      found: `${p.source}：${because(p.reason, 'zh')}`,
+      found: `${p.source}：${describeReason(p.reason, 'zh')}`,
       expected: '从名称到文本的 YAML 或 JSON 映射，例如 `ssh-password: "..."`，不超过 1 MiB',
       remedies: ['修正该文件；含特殊字符的值请加引号', { cli: '--secrets 的值应为文件路径，或已打开的描述符 fd:N' }],
     }),

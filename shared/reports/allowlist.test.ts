@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { siteWith } from '../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../test/fixtures/findings.ts';
 import { planSite } from '../operations/planner/plan.ts';
-import { allowlistOf } from './allowlist.ts';
+import { buildAllowlist } from './allowlist.ts';
 
-const site = siteWith({ nodes: { w1: { storage: { root: '/data' } } } });
-const allowed = allowlistOf(site.spec, site.bundle);
+const site = buildTestSite({ nodes: { w1: { storage: { root: '/data' } } } });
+const allowed = buildAllowlist(site.spec, site.bundle);
 
 test('lists the binaries that a deployment installs, with their digests on the host', () => {
   const installed = planSite(site).steps.flatMap(({ resources }) => resources.filter((one) => one.kind === 'binary'));

@@ -1,4 +1,4 @@
-import { cniPlugins, programs } from '../bundle/resources.ts';
+import { cniPlugins, binaryResources } from '../bundle/resources.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Language } from '../model/language.ts';
 import { layout } from '../model/layout.ts';
@@ -7,7 +7,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { resolveStorage } from '../spec/resolve.ts';
 
 /** A directory, binary or image that a security agent must not block. */
-export interface Allowed {
+export interface AllowlistEntry {
   readonly kind: 'directory' | 'program' | 'image';
   /** A path, or the name of an image. */
   readonly name: string;
@@ -18,7 +18,7 @@ export interface Allowed {
 }
 
 /** Lists the directories of a cluster, and all binaries and images that its bundle can install on a host. */
-export function allowlistOf(spec: ClusterSpec, bundle: BundleManifest): Allowed[] {
+export function buildAllowlist(spec: ClusterSpec, bundle: BundleManifest): AllowlistEntry[] {
   const dataDirectories = spec.nodes
     .map((node) => resolveStorage(spec, node))
     .flatMap(({ containerd, kubelet, etcd }) => [containerd, kubelet, etcd]);
@@ -26,13 +26,13 @@ export function allowlistOf(spec: ClusterSpec, bundle: BundleManifest): Allowed[
   return [
     ...paths
       .filter((path) => !paths.some((parent) => path.startsWith(`${parent}/`)))
-      .map((name): Allowed => ({ kind: 'directory', name })),
+      .map((name): AllowlistEntry => ({ kind: 'directory', name })),
     ...arch.options.flatMap((architecture) => {
       const parts = bundle.parts.filter((part) => part.arch === architecture);
       const names = parts.filter(({ kind, name }) => kind === 'binary' && !name.startsWith('cni-')).map(({ name }) => name);
       return [
-        ...[...programs(bundle, architecture, names), ...cniPlugins(bundle, architecture)].map(
-          ({ path, installed }): Allowed => ({
+        ...[...binaryResources(bundle, architecture, names), ...cniPlugins(bundle, architecture)].map(
+          ({ path, installed }): AllowlistEntry => ({
             kind: 'program',
             name: path,
             process: path.slice(path.lastIndexOf('/') + 1),
@@ -42,7 +42,7 @@ export function allowlistOf(spec: ClusterSpec, bundle: BundleManifest): Allowed[
         ),
         ...parts
           .filter(({ kind }) => kind === 'image')
-          .map(({ name, digest }): Allowed => ({ kind: 'image', name, arch: architecture, digest })),
+          .map(({ name, digest }): AllowlistEntry => ({ kind: 'image', name, arch: architecture, digest })),
       ];
     }),
   ];
@@ -62,7 +62,7 @@ const words = {
 };
 
 /** An allowlist as a table. */
-export function allowlistSheet(allowed: readonly Allowed[], language: Language) {
+export function allowlistSheet(allowed: readonly AllowlistEntry[], language: Language) {
   const { title, head, kinds } = words[language];
   const rows = allowed.map(({ kind, name, process = '', arch = '', digest = '' }) => [
     kinds[kind],

@@ -1,16 +1,16 @@
-import { practiceWords } from '../bundle/practice/words.ts';
+import { practiceLabels } from '../bundle/practice/labels.ts';
 import type { PlannedStep } from '../contract/plans.ts';
-import type { Language, Words } from '../model/language.ts';
+import type { Language, LocalizedText } from '../model/language.ts';
 import { type RunOperation, titlesOf } from '../operations/requests.ts';
-import { wordsOf } from '../operations/step-kinds.ts';
-import { explainInWindow, type Problem } from '../problems/problem.ts';
+import { stepLabel } from '../operations/step-kinds.ts';
+import { explainForUi, type Problem } from '../problems/problem.ts';
 
 /** The plan of an operation that has not been started. */
 export interface PlannedChange {
   readonly operation: RunOperation;
   readonly cluster: string;
   readonly practice: boolean;
-  readonly notes: readonly Words[];
+  readonly notes: readonly LocalizedText[];
   readonly warnings: readonly { readonly problem: Problem }[];
   readonly steps: readonly Pick<PlannedStep, 'id' | 'title' | 'risk' | 'satisfied'>[];
 }
@@ -38,13 +38,13 @@ const messages = {
 const escapeMarkdown = (text: string): string => text.replace(/\s+/g, ' ').replace(/[\\`*_<>[\]&]/g, '\\$&');
 
 /** Renders the change request for approval as Markdown, in Chinese and then in English. */
-export const changeRequest = (change: PlannedChange): string =>
+export const renderChangeRequest = (change: PlannedChange): string =>
   (['zh', 'en'] as const).map((language) => renderInLanguage(change, language)).join('\n');
 
 function renderInLanguage({ operation, cluster, practice, notes, warnings, steps }: PlannedChange, language: Language): string {
   const msg = messages[language];
   const risks = warnings.flatMap(({ problem }) => {
-    const { what, found, remedies } = explainInWindow(problem, language);
+    const { what, found, remedies } = explainForUi(problem, language);
     return [
       `- ${escapeMarkdown(`${problem.host === undefined ? '' : `${problem.host}: `}${what}`)}`,
       ...[found, ...remedies].map((line) => `  - ${escapeMarkdown(line)}`),
@@ -53,14 +53,14 @@ function renderInLanguage({ operation, cluster, practice, notes, warnings, steps
   const pending = steps.filter(({ satisfied }) => !satisfied);
   const blocks = [
     [`# ${msg.title}: ${titlesOf(operation, language).name}, ${escapeMarkdown(cluster)}`],
-    practice ? [`**${practiceWords[language].note}**`] : [],
+    practice ? [`**${practiceLabels[language].note}**`] : [],
     notes.map((note) => `- ${escapeMarkdown(note[language])}`),
     [`## ${msg.risks}`],
     risks.length > 0 ? risks : [msg.none],
     [`## ${msg.steps}`],
     pending.map(
       ({ id, title, risk }, index) =>
-        `${index + 1}. ${escapeMarkdown(id.slice(title.length + 1))}: ${wordsOf(title, language)}${risk === 'irreversible' ? ` (**${msg.irreversible}**)` : ''}`,
+        `${index + 1}. ${escapeMarkdown(id.slice(title.length + 1))}: ${stepLabel(title, language)}${risk === 'irreversible' ? ` (**${msg.irreversible}**)` : ''}`,
     ),
     [msg.approval],
   ];

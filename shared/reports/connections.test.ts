@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { lvsSpec } from '../../test/fixtures/directors.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { sheet } from '../contract/documents.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
 import { connectionSheet } from './connections.ts';
 
-const spec = specOf();
+const spec = buildTestSpec();
 
 test.each(['en', 'zh'] as const)("renders a cluster's connections as a table, in %s", async (language) => {
   const { title, head, rows } = sheet.parse(connectionSheet(spec, language));

@@ -1,14 +1,14 @@
-import { declaredHostsOf, endpointOf } from '../components/chosen.ts';
+import { findDeclaredHosts, resolveEndpoint } from '../components/chosen.ts';
 import type { Sheet } from '../contract/documents.ts';
-import type { Language, Words } from '../model/language.ts';
-import { flowsTo } from '../needs/flows.ts';
+import type { Language, LocalizedText } from '../model/language.ts';
+import { flowsToRole } from '../needs/flows.ts';
 import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
 import { endpointHostAddresses, endpointHostRows } from '../spec/endpoint-hosts.ts';
 
 /** One end of a connection: a named group, with its addresses if the spec has them. */
 interface Peer {
-  readonly who: Words;
+  readonly who: LocalizedText;
   readonly addresses: readonly string[];
 }
 
@@ -19,7 +19,7 @@ export interface Connection {
   readonly protocol: 'tcp' | 'udp' | 'vrrp' | 'ipip';
   /** `6443` or `30000-32767`; VRRP is IP protocol 112 and has no ports. */
   readonly port: string;
-  readonly why: Words;
+  readonly why: LocalizedText;
 }
 
 const operator: Peer = { who: { en: 'the computer that runs Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
@@ -31,22 +31,22 @@ const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => 
  * Lists every connection between a cluster's hosts and from outside. Pod traffic to other hosts counts as coming from the pod's
  * node.
  */
-export function connectionsOf(spec: ClusterSpec): Connection[] {
+export function listConnections(spec: ClusterSpec): Connection[] {
   const rows = spec.nodes.map((node) => resolveNode(spec, node));
   const addresses = (members: readonly ResolvedNode[]) => members.map(({ nodeAddress }) => nodeAddress);
   const masters = peer('masters', 'master 节点', ...addresses(rows.filter(({ master }) => master)));
   const nodes = peer('all nodes', '全部节点', ...addresses(rows));
   const { endpoint, registry, time, network } = spec;
-  const { virtualAddress, virtualService, balancer } = endpointOf(endpoint);
+  const { vip, virtualService, balancer } = resolveEndpoint(endpoint);
   const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
-  const vips = virtualAddress === undefined ? [] : [peer('VIP', '虚拟 IP', virtualAddress)];
-  const declared = declaredHostsOf(endpoint.kind);
+  const vips = vip === undefined ? [] : [peer('VIP', '虚拟 IP', vip)];
+  const declared = findDeclaredHosts(endpoint.kind);
   const endpointHosts: Peer[] = declared ? [{ who: declared.words.plural, addresses: endpointHostAddresses(spec) }] : [];
   const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => peer('load balancer', '负载均衡', one));
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
-  const workerFlows = flowsTo('worker', flows, 0);
-  const inbound = flowsTo('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
+  const workerFlows = flowsToRole('worker', flows, 0);
+  const inbound = flowsToRole('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
     const isApi = port === apiPort(spec) && protocol === 'tcp';
     const to = workerFlows.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
     const from =
@@ -95,7 +95,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
 function listSshConnections(
   { mutualTrust }: ClusterSpec,
   rows: readonly ResolvedNode[],
-  who: Words = { en: 'nodes', zh: '节点' },
+  who: LocalizedText = { en: 'nodes', zh: '节点' },
 ): Connection[] {
   const bastions = rows.flatMap(({ access }) => access.bastion ?? []);
   const ssh = { protocol: 'tcp', why: { en: 'SSH: deployment and maintenance', zh: 'SSH：部署与维护' } } as const;
@@ -179,7 +179,7 @@ export function connectionSheet(spec: ClusterSpec, language: Language): Sheet {
   return {
     title,
     head: [...head],
-    rows: connectionsOf(spec).map(({ from, to, protocol, port, why }) => [
+    rows: listConnections(spec).map(({ from, to, protocol, port, why }) => [
       ...cells(from),
       ...cells(to),
       protocols[protocol],

@@ -13,6 +13,6 @@ export function reportFiles(report: Report): ReportFile[] {
       [`report.${language}.md`, reportText(report, language)],
       [`topology.${language}.svg`, reportDrawing(report, language)],
     ]),
-    ...latestRunReports(report.runs).flatMap(({ report: { files }, run }) => files(run, report.made)),
+    ...latestRunReports(report.runs).flatMap(({ report: { files }, run }) => files(run, report.generatedAt)),
   ];
 }

@@ -1,9 +1,9 @@
 import type { Language } from '../model/language.ts';
-import { type Block, blocksOf } from '../model/text/markdown.ts';
-import { drawingOf } from './topology/drawing.ts';
+import { type Block, parseMarkdown } from '../model/text/markdown.ts';
+import { drawTopology } from './topology/drawing.ts';
 import { type Svg, svgText } from './topology/svg.ts';
 import { type Report, reportText } from './report.ts';
-import { reportWords } from './words.ts';
+import { reportMessages } from './messages.ts';
 import { drawnEndpointHost } from './topology/cluster.ts';
 import { declarationOfHost } from '../spec/endpoint-hosts.ts';
 import { htmlPage, blockHtml, lineHtml } from './page.ts';
@@ -13,17 +13,17 @@ const isSection = (block: Block): block is Block & { kind: 'heading' } => block.
 
 /** Renders the report as a standalone, printable HTML page with a drawing of the cluster. */
 export function reportPage(report: Report, language: Language): string {
-  const blocks = blocksOf(reportText(report, language));
+  const blocks = parseMarkdown(reportText(report, language));
   // everything before the first section is the cover page
   const first = blocks.findIndex(isSection);
   const timelines = new Map(
     latestRunReports(report.runs).map(({ report: { words, content }, run }) => [
       words[language].title,
-      content(run, report.made, language).rows.map(({ timeline }) => svgText(timeline)),
+      content(run, report.generatedAt, language).rows.map(({ timeline }) => svgText(timeline)),
     ]),
   );
   const sections = blocks.flatMap((block, index) => (isSection(block) ? [{ at: index, title: lineHtml(block.line) }] : []));
-  return htmlPage(reportWords[language].title(report.cluster.name), language, [
+  return htmlPage(reportMessages[language].title(report.cluster.name), language, [
     '<header>',
     ...blocks.slice(0, first).map(blockHtml),
     reportDrawing(report, language),
@@ -36,10 +36,10 @@ export function reportPage(report: Report, language: Language): string {
 }
 
 /** The drawing of the cluster as SVG. */
-export const reportDrawing = (report: Report, language: Language): string => svgText(drawingIn(report, language));
+export const reportDrawing = (report: Report, language: Language): string => svgText(drawReportTopology(report, language));
 
-export const drawingIn = ({ cluster, networks, nodes, endpointHosts = [] }: Report, language: Language): Svg =>
-  drawingOf(
+export const drawReportTopology = ({ cluster, networks, nodes, endpointHosts = [] }: Report, language: Language): Svg =>
+  drawTopology(
     {
       endpoint: cluster.endpoint.replace(/^https:\/\//, ''),
       nodes: nodes.map(({ name, address, roles }) => ({ name, address, master: roles.includes('master'), state: 'planned' })),

@@ -1,6 +1,6 @@
 import type { Language } from '../model/language.ts';
 import type { Block, Span } from '../model/text/markdown.ts';
-import { escaped } from './topology/svg.ts';
+import { escapeXml } from './topology/svg.ts';
 
 const style = `
 body { margin: 40px auto; max-width: 960px; padding: 0 24px; color: #17212c; font: 14px/1.5 Inter, "Segoe UI", "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", sans-serif; }
@@ -21,7 +21,7 @@ export const htmlPage = (title: string, language: Language, body: readonly strin
   [
     '<!doctype html>',
     `<html lang="${language === 'zh' ? 'zh-CN' : 'en'}">`,
-    `<head><meta charset="utf-8"><title>${escaped(title)}</title><style>${style}</style></head>`,
+    `<head><meta charset="utf-8"><title>${escapeXml(title)}</title><style>${style}</style></head>`,
     '<body>',
     ...body,
     '</body>',
@@ -39,7 +39,7 @@ export function blockHtml(block: Block): string {
       return `<${tag}>${block.items.map((item) => `<li>${lineHtml(item)}</li>`).join('')}</${tag}>`;
     }
     case 'code':
-      return `<pre>${escaped(block.text)}</pre>`;
+      return `<pre>${escapeXml(block.text)}</pre>`;
     case 'table': {
       const row = (cells: readonly (readonly Span[])[], tag: 'th' | 'td') =>
         `<tr>${cells.map((cell) => `<${tag}${isShort(cell) ? ' class="short"' : ''}>${lineHtml(cell)}</${tag}>`).join('')}</tr>`;
@@ -54,4 +54,4 @@ const isShort = (cell: readonly Span[]): boolean =>
   /^(?:[!-~]{1,15}|[ -~]{1,10}|.{1,6})$/.test(cell.map(({ text }) => text).join(''));
 
 export const lineHtml = (line: readonly Span[]): string =>
-  line.map(({ text, as }) => (as === undefined ? escaped(text) : `<${as}>${escaped(text)}</${as}>`)).join('');
+  line.map(({ text, as }) => (as === undefined ? escapeXml(text) : `<${as}>${escapeXml(text)}</${as}>`)).join('');

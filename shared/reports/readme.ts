@@ -1,4 +1,4 @@
-import { practiceWords } from '../bundle/practice/words.ts';
+import { practiceLabels } from '../bundle/practice/labels.ts';
 import type { Language } from '../model/language.ts';
 import { markdownCell } from '../model/text/markdown.ts';
 
@@ -19,7 +19,7 @@ export function readmeText(content: ReadmeContent, language: Language): string {
   const { title, intro, list, keys, check } = messages[language];
   return `${[
     `# ${title(markdownCell(content.cluster))}`,
-    ...(content.practice === true ? [`**${practiceWords[language].note}**`] : []),
+    ...(content.practice === true ? [`**${practiceLabels[language].note}**`] : []),
     intro(content.endpoint),
     list(content)
       .map((line) => `- ${line}`)

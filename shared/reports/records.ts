@@ -1,21 +1,21 @@
 // The rows of the tables that the report and the delivery document share.
 import { checks } from '../preflight/all.ts';
 import type { Finding } from '../preflight/check.ts';
-import type { CertificateSummary } from '../contract/hand-over.ts';
+import type { CertificateSummary } from '../contract/handover.ts';
 import type { Acceptance } from '../spec/draft/draft.ts';
 import type { HostFacts } from '../model/facts.ts';
 import type { Language } from '../model/language.ts';
 import { isUserCertificate } from '../model/pki-names.ts';
-import { explainInWindow, type Problem } from '../problems/problem.ts';
+import { explainForUi, type Problem } from '../problems/problem.ts';
 import type { RunState, StepState } from '../operations/run/state.ts';
-import { wordsOf } from '../operations/step-kinds.ts';
+import { stepLabel } from '../operations/step-kinds.ts';
 import { podNetwork } from '../plan/steps/health-checks.ts';
-import { sizeText } from '../model/text/size.ts';
-import { isSeenHealthy, type PresentHealth } from './health.ts';
-import { day, type Made, minute } from './local-time.ts';
+import { formatSize } from '../model/text/size.ts';
+import { isConfirmedHealthy, type CurrentHealth } from './health.ts';
+import { formatLocalDate, type DocumentTime, formatLocalTime } from './local-time.ts';
 import { checkMethods, testMethods } from './methods.ts';
-import { recordWords } from './record-words.ts';
-import { reportWords } from './words.ts';
+import { recordMessages } from './record-messages.ts';
+import { reportMessages } from './messages.ts';
 
 export interface ReportedNode {
   readonly name: string;
@@ -25,10 +25,10 @@ export interface ReportedNode {
 }
 
 /** An accepted finding, with the problem that was found. */
-export type Accepted = Acceptance & { readonly problem?: Problem | undefined };
+export type AcceptedFinding = Acceptance & { readonly problem?: Problem | undefined };
 
 /** The ids and findings of a run's preflight checks, and the SHA-256 of the file with their facts. */
-export interface Checked {
+export interface PreflightRecord {
   readonly run: string;
   readonly checks: readonly string[];
   readonly findings: readonly Finding[];
@@ -36,7 +36,7 @@ export interface Checked {
 }
 
 /** A health check, the run that performed it, and the SHA-256 of that run's journal. */
-export interface Tested {
+export interface TestRecord {
   readonly run: string;
   readonly step: StepState;
   readonly digest: string;
@@ -57,15 +57,20 @@ export const hostRows = ({ nodes, endpointHosts = [] }: Hosts) =>
     roles: roles.join(', '),
     system: hardware?.os.name ?? '',
     cpus: String(hardware?.cpus ?? ''),
-    memory: hardware === undefined ? '' : sizeText(hardware.memoryBytes),
+    memory: hardware === undefined ? '' : formatSize(hardware.memoryBytes),
   }));
 
 /** How many days before expiry a certificate is due for renewal; never before half of its lifetime. */
 const renewalLeadDays = { cluster: 30, user: 7, authority: 180 } as const;
 
 /** One row for each kind of certificate: the earliest expiry, the owner, and the consequence of missing it. */
-export function renewalRows(certificates: readonly CertificateSummary[], owner: string, generatedAt: Made, language: Language) {
-  const msg = recordWords[language];
+export function renewalRows(
+  certificates: readonly CertificateSummary[],
+  owner: string,
+  generatedAt: DocumentTime,
+  language: Language,
+) {
+  const msg = recordMessages[language];
   const kindOf = ({ name, authority }: CertificateSummary) =>
     authority ? 'authority' : isUserCertificate(name) ? 'user' : 'cluster';
   return (['cluster', 'user', 'authority'] as const).flatMap((kind) => {
@@ -76,8 +81,8 @@ export function renewalRows(certificates: readonly CertificateSummary[], owner: 
     return [
       {
         ...msg.expiring[kind],
-        renewBy: day(due, generatedAt),
-        until: day(end, generatedAt),
+        renewBy: formatLocalDate(due, generatedAt),
+        until: formatLocalDate(end, generatedAt),
         owner: owner === '' ? msg.noOwner : owner,
       },
     ];
@@ -85,11 +90,11 @@ export function renewalRows(certificates: readonly CertificateSummary[], owner: 
 }
 
 function formatProblem(problem: Problem, language: Language): string {
-  const { what, found } = explainInWindow(problem, language);
+  const { what, found } = explainForUi(problem, language);
   return (language === 'zh' ? `${what}（${found}）` : `${what} (${found})`).replaceAll('`', '');
 }
 
-export const pointRows = (accepted: readonly Accepted[], language: Language) =>
+export const acceptedFindingRows = (accepted: readonly AcceptedFinding[], language: Language) =>
   accepted.map(({ code, problem, host = '', by, reason, customer = '', ticket = '', deadline = '' }) => {
     const finding = problem === undefined ? code : formatProblem(problem, language);
     return { finding, host, by, customer, ticket, reason, deadline };
@@ -100,16 +105,17 @@ const maxProblems = 3;
 
 function formatProblems(problems: readonly Problem[], language: Language): string {
   const lines = problems.slice(0, maxProblems).map((one) => [one.host ?? [], formatProblem(one, language)].flat().join(': '));
-  return [...lines, ...(problems.length > maxProblems ? [recordWords[language].more(problems.length - maxProblems)] : [])].join(
-    '; ',
-  );
+  return [
+    ...lines,
+    ...(problems.length > maxProblems ? [recordMessages[language].more(problems.length - maxProblems)] : []),
+  ].join('; ');
 }
 
 /**
  * One row for each preflight check; those that did not run come last. A blocker stops a run, so any blocker here was accepted.
  */
-export function checkRows({ checks: performed, findings }: Checked, language: Language) {
-  const msg = recordWords[language];
+export function checkRows({ checks: performed, findings }: PreflightRecord, language: Language) {
+  const msg = recordMessages[language];
   return [
     ...new Set([
       ...performed,
@@ -122,7 +128,7 @@ export function checkRows({ checks: performed, findings }: Checked, language: La
     const checkFindings = findings.filter(({ check }) => check === id);
     if (checkFindings.length === 0 && !performed.includes(id))
       return { ...description, found: msg.notRun, result: msg.notApplicable };
-    if (checkFindings.length === 0) return { ...description, found: msg.noFinding, result: reportWords[language].passed };
+    if (checkFindings.length === 0) return { ...description, found: msg.noFinding, result: reportMessages[language].passed };
     const problems = checkFindings.map(({ problem }) => problem);
     const result = checkFindings.some(({ severity }) => severity === 'blocker') ? msg.accepted : msg.warning;
     return { ...description, found: formatProblems(problems, language), result };
@@ -130,8 +136,8 @@ export function checkRows({ checks: performed, findings }: Checked, language: La
 }
 
 /** A sentence that points to the evidence of the preflight checks. */
-export function checksLead(checked: Checked | undefined, language: Language): string {
-  const msg = recordWords[language];
+export function formatChecksIntro(checked: PreflightRecord | undefined, language: Language): string {
+  const msg = recordMessages[language];
   return checked === undefined
     ? msg.notRecorded
     : msg.checksLead(msg.inExport(evidenceFiles(checked.run).checks, checked.digest));
@@ -141,7 +147,7 @@ export function checksLead(checked: Checked | undefined, language: Language): st
  * The health checks of a run. The pod network check is not repeated if nothing has changed, and is then taken from the run that
  * last performed it.
  */
-export function testsOf(run: RunState | undefined, runs: readonly RunState[]): Omit<Tested, 'digest'>[] {
+export function listRunTests(run: RunState | undefined, runs: readonly RunState[]): Omit<TestRecord, 'digest'>[] {
   const listTests = ({ run, steps }: RunState) =>
     [...steps].filter(({ phase }) => phase === 'verify').map((step) => ({ run, step }));
   if (run === undefined) return [];
@@ -158,29 +164,29 @@ export function testsOf(run: RunState | undefined, runs: readonly RunState[]): O
  * One row for each health check. Unless the cluster was just confirmed healthy, a pass is reported with its date, as a past
  * result.
  */
-export const testRows = (tested: readonly Tested[], health: PresentHealth, generatedAt: Made, language: Language) =>
+export const testRows = (tested: readonly TestRecord[], health: CurrentHealth, generatedAt: DocumentTime, language: Language) =>
   tested.map(({ run, step, digest }) => {
-    const msg = recordWords[language];
+    const msg = recordMessages[language];
     const [steps, expected] = testMethods[step.title]?.[language] ?? ['', ''];
     const passed = step.status === 'changed' || step.status === 'satisfied';
-    const when = step.finishedAt === undefined ? '' : minute(step.finishedAt, generatedAt);
+    const when = step.finishedAt === undefined ? '' : formatLocalTime(step.finishedAt, generatedAt);
     const found = passed ? (step.lastOutput ?? msg.asExpected) : formatProblems(step.problems, language);
-    const isPast = passed && !isSeenHealthy(health);
+    const isPast = passed && !isConfirmedHealthy(health);
     return {
-      purpose: wordsOf(step.title, language),
+      purpose: stepLabel(step.title, language),
       host: step.host,
       when,
       steps,
       expected,
       found: isPast ? msg.health.foundThen(when, found) : found,
-      result: isPast ? msg.health.passedThen(when) : resultOf(step, language),
+      result: isPast ? msg.health.passedThen(when) : formatStepResult(step, language),
       evidence: msg.inExport(evidenceFiles(run).journal, digest),
     };
   });
 
 /** The label for a step's result. A health check is reported as passed, or as not tested if it was skipped. */
-export const resultOf = ({ status, phase }: Pick<StepState, 'status' | 'phase'>, language: Language): string => {
-  const msg = reportWords[language];
+export const formatStepResult = ({ status, phase }: Pick<StepState, 'status' | 'phase'>, language: Language): string => {
+  const msg = reportMessages[language];
   if (phase === 'verify' && status === 'skipped') return msg.notTested;
   if (phase === 'verify' && (status === 'changed' || status === 'satisfied')) return msg.passed;
   return msg.status[status];

@@ -37,7 +37,7 @@ export const healthy = {
   },
 } satisfies Report['health'];
 export const report: Report = {
-  made: { at: Date.parse('2026-01-03T20:00:00Z'), offset: 480 },
+  generatedAt: { at: Date.parse('2026-01-03T20:00:00Z'), offset: 480 },
   health: healthy,
   owner: 'Wang Fang',
   cluster: { name: 'demo', kubernetes: '1.34.4', etcd: 'external', endpoint: 'https://10.0.0.5:6443' },

@@ -5,7 +5,7 @@ import type { RunEvent } from '../operations/run/event.ts';
 import { reportDrawing, reportPage } from './html.ts';
 import { readmeText } from './readme.ts';
 import { reportText } from './report.ts';
-import { reportWords } from './words.ts';
+import { reportMessages } from './messages.ts';
 import * as healthChecks from '../plan/steps/health-checks.ts';
 import { checks } from '../preflight/all.ts';
 import { checkMethods, testMethods } from './methods.ts';
@@ -107,7 +107,7 @@ describe('the report', () => {
   });
 
   test('uses the local date and time, also with a negative UTC offset', () => {
-    const text = reportText({ ...report, made: { at: Date.parse('2026-01-04T01:00:00Z'), offset: -210 } }, 'en');
+    const text = reportText({ ...report, generatedAt: { at: Date.parse('2026-01-04T01:00:00Z'), offset: -210 } }, 'en');
     expect(text).toContain('Made on 2026-01-03. Dates and times are in UTC-03:30.');
     expect(text).toContain('Started 2026-01-02 04:30,');
   });
@@ -128,7 +128,7 @@ describe('the report', () => {
   });
 
   test('does not mention an erasure if there was none', () => {
-    expect(reportText({ ...report, erasure: undefined }, 'en')).not.toContain(reportWords.en.erasure);
+    expect(reportText({ ...report, erasure: undefined }, 'en')).not.toContain(reportMessages.en.erasure);
   });
 });
 

@@ -1,33 +1,33 @@
-import type { CertificateSummary, Project } from '../contract/hand-over.ts';
-import { causesOf } from '../problems/cause-of.ts';
-import { explainInWindow, type Problem } from '../problems/problem.ts';
-import { practiceWords } from '../bundle/practice/words.ts';
-import type { Language, Words } from '../model/language.ts';
-import { phaseWords } from '../plan/phases.ts';
-import { wordsOf, skipCost } from '../operations/step-kinds.ts';
+import type { CertificateSummary, Project } from '../contract/handover.ts';
+import { findProblemCauses } from '../problems/find-causes.ts';
+import { explainForUi, type Problem } from '../problems/problem.ts';
+import { practiceLabels } from '../bundle/practice/labels.ts';
+import type { Language, LocalizedText } from '../model/language.ts';
+import { phaseLabels } from '../plan/phases.ts';
+import { stepLabel, skipCost } from '../operations/step-kinds.ts';
 import { elapsed, skippedSteps } from '../operations/run/selectors.ts';
-import { benchmark, differing, reasons, type Scan, wantedWords } from '../cluster/scan/scan.ts';
+import { benchmark, groupDeviations, deviationReasons, type Scan, formatExpectedValue } from '../cluster/scan/scan.ts';
 import type { RunState, StepState } from '../operations/run/state.ts';
-import type { Reader } from '../model/sentence.ts';
-import { reportWords } from './words.ts';
+import type { FrontEnd } from '../model/front-end-message.ts';
+import { reportMessages } from './messages.ts';
 import { podNetwork, clusterHealthy } from '../plan/steps/health-checks.ts';
 import type { SavedConnectivityCheck } from '../preflight/connectivity/check.ts';
 import { connectivitySection } from './connectivity.ts';
 import { markdownCell, markdownTable as table } from '../model/text/markdown.ts';
-import { findingRows, healthDetails, healthResult, type PresentHealth } from './health.ts';
-import { day, type Made, minute, zoneOf } from './local-time.ts';
-import { recordWords } from './record-words.ts';
+import { findingRows, healthDetails, formatHealthResult, type CurrentHealth } from './health.ts';
+import { formatLocalDate, type DocumentTime, formatLocalTime, formatTimeZone } from './local-time.ts';
+import { recordMessages } from './record-messages.ts';
 import {
-  type Accepted,
-  type Checked,
+  type AcceptedFinding,
+  type PreflightRecord,
   checkRows,
-  checksLead,
+  formatChecksIntro,
   hostRows,
-  pointRows,
+  acceptedFindingRows,
   renewalRows,
   type ReportedNode,
-  resultOf,
-  type Tested,
+  formatStepResult,
+  type TestRecord,
   testRows,
 } from './records.ts';
 import { availabilityLines } from '../operations/run/availability.ts';
@@ -45,12 +45,17 @@ export interface Erasure {
 
 /** The content of the report. */
 export interface Report {
-  readonly made: Made;
-  readonly health: PresentHealth;
+  readonly generatedAt: DocumentTime;
+  readonly health: CurrentHealth;
   readonly cluster: { readonly name: string; readonly kubernetes: string; readonly etcd: string; readonly endpoint: string };
   /** Whether the nodes are practice nodes, so that the cluster is simulated. */
   readonly practice?: boolean;
-  readonly networks: { readonly pods: string; readonly services: string; readonly dnsDomain: string; readonly plugin: Words };
+  readonly networks: {
+    readonly pods: string;
+    readonly services: string;
+    readonly dnsDomain: string;
+    readonly plugin: LocalizedText;
+  };
   readonly project?: Project;
   /** The nodes, with their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
@@ -66,10 +71,10 @@ export interface Report {
   /** The ids of runs with damaged journals. */
   readonly unreadable?: readonly string[];
   /** The results of the connectivity checks that ran before nodes were added. */
-  readonly xrays?: readonly SavedConnectivityCheck[];
-  readonly accepted: readonly Accepted[];
-  readonly checked?: Checked | undefined;
-  readonly tested?: readonly Tested[];
+  readonly connectivityChecks?: readonly SavedConnectivityCheck[];
+  readonly accepted: readonly AcceptedFinding[];
+  readonly checked?: PreflightRecord | undefined;
+  readonly tested?: readonly TestRecord[];
   /** The person responsible for renewing the certificates. */
   readonly owner?: string;
   readonly erasure?: Erasure | undefined;
@@ -78,22 +83,22 @@ export interface Report {
 }
 
 /** Renders the cluster's handover report as Markdown. The output is deterministic. */
-export function reportText(report: Report, language: Language, reader: Reader = 'cli'): string {
-  const msg = reportWords[language];
-  const recordMsg = recordWords[language];
-  const { made: generatedAt, health, owner = '' } = report;
+export function reportText(report: Report, language: Language, reader: FrontEnd = 'cli'): string {
+  const msg = reportMessages[language];
+  const recordMsg = recordMessages[language];
+  const { generatedAt, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
   const findings = findingRows(health, language, reader);
   const openPoints = [
     ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),
-    ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.pointColumns, pointRows(accepted, language))]),
+    ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.pointColumns, acceptedFindingRows(accepted, language))]),
   ];
   const sections = [
     `# ${msg.title(markdownCell(cluster.name))}`,
-    ...(practice === true ? [`**${practiceWords[language].note}**`] : []),
-    recordMsg.made(day(generatedAt.at, generatedAt), zoneOf(generatedAt)),
-    `**${healthResult(health, generatedAt, language)}**`,
-    ...statementLines(report, language).map(markdownCell),
+    ...(practice === true ? [`**${practiceLabels[language].note}**`] : []),
+    recordMsg.made(formatLocalDate(generatedAt.at, generatedAt), formatTimeZone(generatedAt)),
+    `**${formatHealthResult(health, generatedAt, language)}**`,
+    ...healthSummaryLines(report, language).map(markdownCell),
     section(
       msg.cluster,
       table(
@@ -127,7 +132,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
       ),
     ),
     section(msg.certificates, msg.authoritiesNote[reader], certificateTable(report, language)),
-    ...connectivitySection(report.xrays ?? [], report.made, language),
+    ...connectivitySection(report.connectivityChecks ?? [], report.generatedAt, language),
     ...skippedSection(report, language, reader),
     section(
       msg.runs,
@@ -140,16 +145,16 @@ export function reportText(report: Report, language: Language, reader: Reader = 
           section(
             msg.scan,
             msg.scanned(
-              minute(scan.at, generatedAt),
+              formatLocalTime(scan.at, generatedAt),
               benchmark,
               scan.items.filter(({ state }) => state === 'recommended').length,
               scan.items.length,
             ),
             table(
               [msg.item, msg.setting, msg.value, msg.recommended, msg.node, msg.reason],
-              differing(scan.items).map(({ id, subject, found, wanted, hosts }) => [
-                ...[id, subject, found, wantedWords(wanted, language), hosts.join(', ')],
-                reasons[id]?.[language] ?? '',
+              groupDeviations(scan.items).map(({ id, subject, found, wanted, hosts }) => [
+                ...[id, subject, found, formatExpectedValue(wanted, language), hosts.join(', ')],
+                deviationReasons[id]?.[language] ?? '',
               ]),
             ),
           ),
@@ -159,7 +164,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
       : [
           section(
             msg.erasure,
-            msg.erased(minute(erasure.at, generatedAt), markdownCell(erasure.by)),
+            msg.erased(formatLocalTime(erasure.at, generatedAt), markdownCell(erasure.by)),
             erasure.erased.map((name) => `- ${markdownCell(name)}`).join('\n'),
           ),
         ]),
@@ -168,12 +173,12 @@ export function reportText(report: Report, language: Language, reader: Reader = 
 }
 
 /** The lines below the health check's result on the first page. */
-export function statementLines(report: Report, language: Language): string[] {
+export function healthSummaryLines(report: Report, language: Language): string[] {
   const latest = report.runs.at(-1);
   const lines = healthDetails(report.health, language);
   if (latest === undefined || latest.status === 'success') return lines;
-  const outcome = reportWords[language].outcome[latest.status];
-  return [...lines, recordWords[language].health.latestRun(operationIn(report, latest, language), outcome)];
+  const outcome = reportMessages[language].outcome[latest.status];
+  return [...lines, recordMessages[language].health.latestRun(runOperationName(report, latest, language), outcome)];
 }
 
 /** Whether the cluster health check is a run's only test, as in a repair or an apply that only repaired. */
@@ -183,16 +188,16 @@ export function isRepair({ steps }: RunState): boolean {
 }
 
 /** The latest successful run with all tests (backups, renewals and repairs do not run them); failing that, the latest run. */
-export const finishingRun = (runs: readonly RunState[]): RunState | undefined => {
+export const findLatestFullRun = (runs: readonly RunState[]): RunState | undefined => {
   const fullRuns = runs.filter(({ steps }) => [...steps].some(({ title }) => title === podNetwork.title));
   const candidates = [fullRuns, runs.filter((run) => !isRepair(run)), runs];
   return candidates.flatMap((group) => group.findLast(({ status }) => status === 'success') ?? [])[0] ?? runs.at(-1);
 };
 
 /** Each test and each check: purpose, steps, expected, found, conclusion, and the digest of its evidence. */
-function recordSections({ checked, tested = [], health, made: generatedAt }: Report, language: Language): string[] {
-  const msg = reportWords[language];
-  const recordMsg = recordWords[language];
+function recordSections({ checked, tested = [], health, generatedAt }: Report, language: Language): string[] {
+  const msg = reportMessages[language];
+  const recordMsg = recordMessages[language];
   const columns = recordMsg.recordColumns;
   const tests = testRows(tested, health, generatedAt, language).map((test) =>
     table(
@@ -211,20 +216,20 @@ function recordSections({ checked, tested = [], health, made: generatedAt }: Rep
     ...(tests.length === 0 ? [] : [section(recordMsg.tests, ...tests)]),
     ...(checked === undefined
       ? []
-      : [section(recordMsg.checks, checksLead(checked, language), tableFromRows(columns, checkRows(checked, language)))]),
+      : [section(recordMsg.checks, formatChecksIntro(checked, language), tableFromRows(columns, checkRows(checked, language)))]),
   ];
 }
 
-function skippedSection({ runs, made: generatedAt }: Report, language: Language, reader: Reader): string[] {
-  const msg = reportWords[language];
-  const lastFullRun = finishingRun(runs);
+function skippedSection({ runs, generatedAt }: Report, language: Language, reader: FrontEnd): string[] {
+  const msg = reportMessages[language];
+  const lastFullRun = findLatestFullRun(runs);
   const steps = lastFullRun === undefined ? [] : skippedSteps(lastFullRun);
   if (steps.length === 0) return [];
   const rows = steps.map((step) => [
-    wordsOf(step.title, language),
+    stepLabel(step.title, language),
     step.host,
     step.skip?.by ?? '',
-    step.skip === undefined ? '' : minute(step.skip.at, generatedAt),
+    step.skip === undefined ? '' : formatLocalTime(step.skip.at, generatedAt),
     skipCost(step.title, language) ?? '',
   ]);
   return [section(msg.skipped, msg.skippedNote[reader], table([msg.step, msg.node, msg.skippedBy, msg.when, msg.cost], rows))];
@@ -239,8 +244,8 @@ const tableFromRows = (columns: Readonly<Record<string, string>>, rows: readonly
     rows.map((row) => Object.keys(columns).map((field) => row[field] ?? '')),
   );
 
-function certificateTable({ certificates, made: generatedAt }: Report, language: Language): string {
-  const msg = reportWords[language];
+function certificateTable({ certificates, generatedAt }: Report, language: Language): string {
+  const msg = reportMessages[language];
   const sorted = [...certificates].sort((a, b) => (`${a.notAfter} ${a.name}` < `${b.notAfter} ${b.name}` ? -1 : 1));
   return table(
     [msg.certificate, msg.node, msg.subject, msg.issuer, msg.from, msg.until],
@@ -249,29 +254,29 @@ function certificateTable({ certificates, made: generatedAt }: Report, language:
       host ?? '',
       subject,
       issuer,
-      day(notBefore, generatedAt),
-      day(notAfter, generatedAt),
+      formatLocalDate(notBefore, generatedAt),
+      formatLocalDate(notAfter, generatedAt),
     ]),
   );
 }
 
 /** The name of a run's operation; empty for a run of the first release. */
-export function operationIn({ operations }: Report, { run }: RunState, language: Language): string {
+export function runOperationName({ operations }: Report, { run }: RunState, language: Language): string {
   const name = operations?.get(run);
   return name === undefined ? '' : runTitles(name, language).name;
 }
 
 function runSection(run: RunState, report: Report, language: Language): string[] {
-  const { made: generatedAt } = report;
-  const msg = reportWords[language];
+  const { generatedAt } = report;
+  const msg = reportMessages[language];
   const steps = [...run.steps];
-  const startTime = run.startedAt === undefined ? '' : minute(run.startedAt, generatedAt);
+  const startTime = run.startedAt === undefined ? '' : formatLocalTime(run.startedAt, generatedAt);
   const executed = steps.filter((step) => step.status !== 'satisfied' && step.startedAt !== undefined);
   const executedCount = executed.filter(({ status }) => status !== 'skipped').length;
   // tests change nothing, but readers want to see that they passed
   const listed = steps.filter((step) => executed.includes(step) || (step.phase === 'verify' && step.status === 'satisfied'));
   return [
-    `### ${run.run} ${markdownCell(operationIn(report, run, language))}`.trimEnd(),
+    `### ${run.run} ${markdownCell(runOperationName(report, run, language))}`.trimEnd(),
     msg.run(startTime, formatSeconds(elapsed(run, run.at)), msg.outcome[run.status], executedCount, steps.length),
     ...run.leftOut.map((one) => msg.leftOut(markdownCell(formatProblemLine(one, language)))),
     ...availabilityLines(run.availability ?? [], language).map(markdownCell),
@@ -284,21 +289,21 @@ function runSection(run: RunState, report: Report, language: Language): string[]
 
 /** What failed, on which host, and the known cause. */
 function formatProblemLine(problem: Problem, language: Language): string {
-  const [first] = causesOf(problem);
-  const cause = first === undefined ? [] : [first.cause.words[language](...first.named).what];
+  const [first] = findProblemCauses(problem);
+  const cause = first === undefined ? [] : [first.cause.messages[language](...first.named).what];
   const host = problem.host === undefined ? [] : [problem.host];
-  return [...host, explainInWindow(problem, language).what, ...cause].join(language === 'zh' ? '：' : ': ');
+  return [...host, explainForUi(problem, language).what, ...cause].join(language === 'zh' ? '：' : ': ');
 }
 
 const stepTable = (steps: readonly StepState[], at: number, language: Language): string => {
-  const msg = reportWords[language];
+  const msg = reportMessages[language];
   return table(
     [msg.phase, msg.step, msg.node, msg.result, msg.duration],
     steps.map((step) => [
-      phaseWords[step.phase][language],
-      wordsOf(step.title, language),
+      phaseLabels[step.phase][language],
+      stepLabel(step.title, language),
       step.host,
-      resultOf(step, language),
+      formatStepResult(step, language),
       formatSeconds(elapsed(step, at)),
     ]),
   );

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
-import { rules } from './rules.ts';
+import { validateSpec } from './rules.ts';
 
-const baseSpec = specOf();
+const baseSpec = buildTestSpec();
 const certificates = { ...baseSpec.certificates, autoRenew: true };
 const rejectionReasons = (change: Partial<ClusterSpec>) =>
-  rules({ ...baseSpec, certificates, ...change }).map(({ params }) => params['why']);
+  validateSpec({ ...baseSpec, certificates, ...change }).map(({ params }) => params['why']);
 
 test('rejects automatic certificate renewal with strict hardening, before 1.31, or with a short validity', () => {
   expect(rejectionReasons({})).toEqual([]);

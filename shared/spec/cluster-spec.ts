@@ -8,7 +8,7 @@ import {
   runtimeSchema,
 } from '../components/chosen.ts';
 import { packages, time } from '../components/preparations.ts';
-import { as } from '../model/format.ts';
+import { withFormat } from '../model/format.ts';
 import {
   address,
   addressOrName,
@@ -82,8 +82,8 @@ const hop = (host: string) =>
 
 /** `{bastion}` stands for the bastion's user, `{user}` and `{host}` for the account and the address of the host. */
 const bastionLogin = z
-  .string(as('bastionLogin'))
-  .regex(/^(?=.*\{host\})([\w.@/#%+=~-]|\{(host|user|bastion)\}){1,200}$/, as('bastionLogin'));
+  .string(withFormat('bastionLogin'))
+  .regex(/^(?=.*\{host\})([\w.@/#%+=~-]|\{(host|user|bastion)\}){1,200}$/, withFormat('bastionLogin'));
 
 /**
  * The host through which the nodes are reached. Usually it forwards connections, and Barque logs in to the nodes through it. With
@@ -160,8 +160,10 @@ export type Storage = z.infer<typeof storage>;
 
 const labelName = '[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?';
 /** The syntax of label and taint keys in Kubernetes: a name of up to 63 characters, optionally after a domain and `/`. */
-const labelKey = z.string(as('labelKey')).regex(new RegExp(`^([a-z0-9][a-z0-9.-]{0,252}/)?${labelName}$`), as('labelKey'));
-const labelValue = z.string(as('labelValue')).regex(new RegExp(`^(${labelName})?$`), as('labelValue'));
+const labelKey = z
+  .string(withFormat('labelKey'))
+  .regex(new RegExp(`^([a-z0-9][a-z0-9.-]{0,252}/)?${labelName}$`), withFormat('labelKey'));
+const labelValue = z.string(withFormat('labelValue')).regex(new RegExp(`^(${labelName})?$`), withFormat('labelValue'));
 
 export const taint = z.strictObject({
   key: setting(labelKey, { about: { en: 'the key of the taint', zh: '污点的键' } }),
@@ -190,14 +192,14 @@ export const nodeSpec = z.strictObject({
       zh: '要设置的主机名。不填则保留主机原有的名称；它也是节点在 Kubernetes 中的名称',
     },
   }),
-  roles: setting(z.array(role, as('list')).min(1, as('filledList')), {
+  roles: setting(z.array(role, withFormat('list')).min(1, withFormat('filledList')), {
     about: { en: 'what it does; a master can be a worker too', zh: '节点的角色；master 可以同时是 worker' },
   }),
-  labels: setting(z.record(labelKey, labelValue, as('map')).default({}), {
+  labels: setting(z.record(labelKey, labelValue, withFormat('map')).default({}), {
     about: { en: 'labels in Kubernetes', zh: 'Kubernetes 标签' },
     later: 'api',
   }),
-  taints: setting(z.array(taint, as('list')).default([]), {
+  taints: setting(z.array(taint, withFormat('list')).default([]), {
     about: { en: 'taints in Kubernetes', zh: 'Kubernetes 污点' },
     later: 'api',
   }),
@@ -231,12 +233,12 @@ const endpointHost = z.strictObject({
 export type EndpointHostSpec = z.infer<typeof endpointHost>;
 
 const nodePorts = z
-  .string(as('portRange'))
-  .regex(/^\d{1,5}-\d{1,5}$/, { ...as('portRange'), abort: true })
+  .string(withFormat('portRange'))
+  .regex(/^\d{1,5}-\d{1,5}$/, { ...withFormat('portRange'), abort: true })
   .refine((s) => {
     const [from = 0, to = 0] = s.split('-').map(Number);
     return from >= 1 && from < to && to <= 65535;
-  }, as('portRange'));
+  }, withFormat('portRange'));
 
 /** The default pod and service CIDRs, which are those of Flannel and kubeadm. */
 export const defaultNetworks = { podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/12' } as const;
@@ -281,7 +283,7 @@ export const network = z.strictObject({
 export const registry = registrySchema;
 
 /** Whole days, at most a century. */
-const days = z.int(as('days')).min(1, as('days')).max(36_500, as('days'));
+const days = z.int(withFormat('days')).min(1, withFormat('days')).max(36_500, withFormat('days'));
 
 export const keyAlgorithm = z.enum(['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']);
 export type KeyAlgorithm = z.infer<typeof keyAlgorithm>;
@@ -366,14 +368,17 @@ export const backup = z.strictObject({
   interval: setting(z.enum(['1h', '2h', '3h', '4h', '6h', '8h', '12h', '24h']).default('6h'), {
     about: { en: 'the time from one to the next, counted from midnight UTC', zh: '备份间隔，从 UTC 零点起算' },
   }),
-  retention: setting(z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(14), {
+  retention: setting(z.int(withFormat('count')).min(1, withFormat('count')).max(1000, withFormat('count')).default(14), {
     about: { en: 'how many each master keeps', zh: '每台 master 保留的份数' },
   }),
 });
 export type BackupSpec = z.infer<typeof backup>;
 
 /** The maximum ensures that a fault ends before Kubernetes marks the node as unreachable and evicts its pods. */
-const outageSeconds = z.number(as('outageSeconds')).min(0.5, as('outageSeconds')).max(25, as('outageSeconds'));
+const outageSeconds = z
+  .number(withFormat('outageSeconds'))
+  .min(0.5, withFormat('outageSeconds'))
+  .max(25, withFormat('outageSeconds'));
 
 /** The downtime budgets of a failover drill. */
 export const drillBudget = z.strictObject({
@@ -402,7 +407,7 @@ const etcd = z.strictObject({
       draftField: 'etcd',
     },
   }),
-  extraSans: setting(z.array(addressOrName, as('list')).default([]), {
+  extraSans: setting(z.array(addressOrName, withFormat('list')).default([]), {
     about: { en: 'more names and addresses in the certificates of its members', zh: '成员证书中额外的名称和地址' },
     later: 'reconfigure',
     form: {
@@ -430,7 +435,7 @@ const etcd = z.strictObject({
   }),
 });
 
-const anyMap = z.record(z.string(), json, as('map')).default({});
+const anyMap = z.record(z.string(), json, withFormat('map')).default({});
 
 const merge = z.strictObject({
   containerd: setting(anyMap, {
@@ -513,7 +518,7 @@ export const clusterSpec = z.strictObject({
       zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡、每台 worker 上的负载均衡，或 LVS',
     },
   }),
-  directors: setting(z.array(endpointHost, as('list')).min(1, as('filledList')).optional(), {
+  directors: setting(z.array(endpointHost, withFormat('list')).min(1, withFormat('filledList')).optional(), {
     about: {
       en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are no nodes: [LVS](handbook/operations.md#lvs)',
       zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',
@@ -522,7 +527,7 @@ export const clusterSpec = z.strictObject({
   }),
   network: network.prefault({}),
   access,
-  nodes: setting(z.array(nodeSpec, as('list')).min(1, as('filledList')), {
+  nodes: setting(z.array(nodeSpec, withFormat('list')).min(1, withFormat('filledList')), {
     about: {
       en: 'the nodes. A new entry joins with the next `barque apply`; `barque node remove` removes one',
       zh: '节点列表。新增的节点在下一次 `barque apply` 时加入；移除节点使用 `barque node remove`',
@@ -562,7 +567,7 @@ export const clusterSpec = z.strictObject({
   }),
   apiServer: z
     .strictObject({
-      extraSans: setting(z.array(addressOrName, as('list')).default([]), {
+      extraSans: setting(z.array(addressOrName, withFormat('list')).default([]), {
         about: { en: 'more names and addresses in the certificate of the API', zh: 'API 证书中额外的名称和地址' },
         later: 'reconfigure',
         form: {
@@ -592,7 +597,7 @@ export const clusterSpec = z.strictObject({
     later: 'operators-own',
   }),
   /** An application that is removed from this list stays in the cluster. */
-  applications: setting(z.array(application, as('list')).default([]), {
+  applications: setting(z.array(application, withFormat('list')).default([]), {
     about: {
       en: 'what the cluster gets from the bundle, in this order: [Applications](handbook/operations.md#applications)',
       zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](handbook/operations.zh-CN.md#应用)',

@@ -15,7 +15,7 @@ const isWithinAny = (directory: string, parents: readonly string[]): boolean =>
 type DirectorySetting = readonly [path: string, directory: string];
 
 /** Checks the data directories of a spec: none may be volatile, belong to the operating system, or be nested in another one. */
-export function directories(spec: ClusterSpec): Problem[] {
+export function checkDataDirectories(spec: ClusterSpec): Problem[] {
   const nodeSections = spec.nodes.flatMap((node, i) =>
     node.storage ? [[`nodes[${i}].storage`, node.storage, node] as const] : [],
   );

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { lvsSpec } from '../../test/fixtures/directors.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { type ClusterSpec, clusterSpec } from './cluster-spec.ts';
 import { withEndpointHosts } from './endpoint-hosts.ts';
-import { documentOf } from './draft/document.ts';
-import { draftOf } from './draft/draft-of.ts';
-import { rules } from './rules.ts';
-import { withAccessOf, withoutLogins } from './with-access.ts';
+import { draftToDocument } from './draft/document.ts';
+import { specToDraft } from './draft/from-spec.ts';
+import { validateSpec } from './rules.ts';
+import { withCurrentAccess, withoutLogins } from './with-access.ts';
 
 const specWithDirectorLogin = clusterSpec.parse({
   ...lvsSpec(3),
@@ -19,7 +19,7 @@ test.each<[string, ClusterSpec, string[]]>([
   ['two directors', lvsSpec(3, 4), []],
   ['no director', { ...lvsSpec(3), directors: undefined }, ['spec.directors']],
   ['nine directors', lvsSpec(21, 22, 23, 24, 25, 26, 27, 28, 29), ['spec.directors']],
-  ['directors without LVS', { ...specOf(), directors: lvsSpec(3).directors }, ['spec.directors']],
+  ['directors without LVS', { ...buildTestSpec(), directors: lvsSpec(3).directors }, ['spec.directors']],
   ['one director twice', lvsSpec(3, 3), ['spec.duplicate']],
   ['a master as a director', lvsSpec(3, 11), ['spec.duplicate']],
   ['the VIP as a director', lvsSpec(3, 5), ['spec.endpoint-is-node']],
@@ -30,11 +30,11 @@ test.each<[string, ClusterSpec, string[]]>([
   ],
   [
     "a node with a director's name",
-    { ...lvsSpec(3), nodes: specOf({ masters: 1, workers: 0 }).nodes.map((node) => ({ ...node, name: 'lvs-10-0-0-3' })) },
+    { ...lvsSpec(3), nodes: buildTestSpec({ masters: 1, workers: 0 }).nodes.map((node) => ({ ...node, name: 'lvs-10-0-0-3' })) },
     ['spec.duplicate'],
   ],
 ])('validates a spec with %s', (_, spec, codes) => {
-  expect(rules(spec).map(({ code }) => code)).toEqual(codes);
+  expect(validateSpec(spec).map(({ code }) => code)).toEqual(codes);
 });
 
 test('also connects to a former director, and uses the current login', () => {
@@ -42,21 +42,23 @@ test('also connects to a former director, and uses the current login', () => {
     { name: 'lvs-10-0-0-3', address: '192.168.0.3', port: 2222 },
     { name: 'lvs-10-0-0-4', address: '10.0.0.4', port: 22 },
   ]);
-  expect(withAccessOf(lvsSpec(3, 4), specWithDirectorLogin).directors?.map(({ port }) => port)).toEqual([2222, 22]);
+  expect(withCurrentAccess(lvsSpec(3, 4), specWithDirectorLogin).directors?.map(({ port }) => port)).toEqual([2222, 22]);
 });
 
 test("a spec from a host cannot name the operator's secrets for a director", () => {
-  expect(withoutLogins(specWithDirectorLogin, specOf()).directors?.[0]?.access).toBeUndefined();
+  expect(withoutLogins(specWithDirectorLogin, buildTestSpec()).directors?.[0]?.access).toBeUndefined();
 });
 
 test.each([lvsSpec(3, 4), specWithDirectorLogin])('the wizard keeps the directors of a spec', (spec) => {
-  expect(clusterSpec.parse(documentOf(draftOf(spec)).document)).toEqual(spec);
+  expect(clusterSpec.parse(draftToDocument(specToDraft(spec)).document)).toEqual(spec);
 });
 
 test('directors that were typed count only while LVS is chosen', () => {
-  const draft = draftOf(lvsSpec(3));
+  const draft = specToDraft(lvsSpec(3));
   const typed = (kind: 'lvs' | 'keepalived') =>
-    documentOf({ ...draft, endpoint: { ...draft.endpoint, kind, directors: '１０.０.０.３， 10.0.0.4' } }).document['directors'];
+    draftToDocument({ ...draft, endpoint: { ...draft.endpoint, kind, directors: '１０.０.０.３， 10.0.0.4' } }).document[
+      'directors'
+    ];
   expect(typed('lvs')).toEqual([{ address: '10.0.0.3' }, { address: '10.0.0.4' }]);
   expect(typed('keepalived')).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-import { type DeclaredHosts, declaredHosts, declaredHostsOf, type EndpointId } from '../components/chosen.ts';
+import { type DeclaredHosts, declaredHosts, findDeclaredHosts, type EndpointId } from '../components/chosen.ts';
 import type { ClusterSpec, EndpointHostSpec, NodeSpec } from './cluster-spec.ts';
 
 /** The released key under which a spec, and the endpoint of a draft, list the hosts of any endpoint. */
@@ -18,7 +18,7 @@ export const endpointHostsSetting = (hosts: readonly EndpointHostSpec[]): HostsS
  * that has hosts.
  */
 export const declarationFor = ({ kind }: { readonly kind: EndpointId }): DeclaredHosts =>
-  declaredHostsOf(kind) ?? declaredHosts[0];
+  findDeclaredHosts(kind) ?? declaredHosts[0];
 
 /** A host's address in the VIP's network, which is its identity. */
 export const endpointHostAddress = ({

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { bytesOf } from '../model/scalars.ts';
+import { parseBinarySize } from '../model/scalars.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 
 /** The quota of a new cluster: the largest that etcd recommends. Its own default is 2 GiB. */
-export const usualQuota = '8Gi';
+export const defaultEtcdQuota = '8Gi';
 
 const flag = 'quota-backend-bytes';
 
 /** The flag for `etcd.quota`, if the spec has one. */
 export const quotaFlags = ({ etcd: { quota } }: Pick<ClusterSpec, 'etcd'>): Record<string, string> =>
-  quota === undefined ? {} : { [flag]: String(bytesOf(quota)) };
+  quota === undefined ? {} : { [flag]: String(parseBinarySize(quota)) };
 
 const extraArg = z.object({ name: z.string(), value: z.unknown() });
 /** kubeadm has extra arguments as a list since v1beta4, and as a map before. */
@@ -26,7 +26,7 @@ export function mergedQuota({ etcd, merge }: Pick<ClusterSpec, 'etcd' | 'merge'>
 }
 
 /** etcd's effective quota in bytes; undefined if the spec leaves etcd's default. */
-export function quotaOf(spec: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
-  const bytes = mergedQuota(spec) ?? (spec.etcd.quota === undefined ? 0 : bytesOf(spec.etcd.quota));
+export function effectiveEtcdQuota(spec: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
+  const bytes = mergedQuota(spec) ?? (spec.etcd.quota === undefined ? 0 : parseBinarySize(spec.etcd.quota));
   return bytes > 0 ? bytes : undefined;
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type Field, readType } from '../components/fields.ts';
-import { type SettingForm, settingsOf, unwrapped } from '../model/setting.ts';
+import { type SettingForm, collectSettings, unwrapSchema } from '../model/setting.ts';
 import { clusterSpec, type SettingPath } from './cluster-spec.ts';
 
 /** A setting of the spec as a field of the wizard and of its draft. */
@@ -16,9 +16,9 @@ export interface FormField extends SettingForm, Pick<Field, 'usual' | 'choices'>
 const camelCase = (path: string): string => path.replace(/\.(.)/g, (_, first: string) => first.toUpperCase());
 
 /** The settings whose schema entries have a `form`, in the order of the schema. */
-export const formFields: readonly FormField[] = settingsOf(clusterSpec).flatMap(({ path, schema, form }) => {
+export const formFields: readonly FormField[] = collectSettings(clusterSpec).flatMap(({ path, schema, form }) => {
   if (form === undefined) return [];
-  const baseSchema = unwrapped(schema);
+  const baseSchema = unwrapSchema(schema);
   const { type, usual, choices } = readType(schema);
   return {
     ...form,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ProblemError } from '../problems/problem.ts';
-import { hostsOf } from './hosts.ts';
+import { parseSpecHosts } from './hosts.ts';
 
 const access = { auth: { kind: 'agent' } };
 const node = (name: string, address: string) => ({ name, address, roles: ['worker'] });
@@ -11,7 +11,7 @@ test('reads the hosts of an incomplete spec, and skips incomplete rows', () => {
     nodes: [node('m1', '10.0.0.11'), node('m2', '10.0.'), node('M3', '10.0.0.13')],
     endpoint: { address: '10' },
   };
-  const { nodes, endpoint } = hostsOf(JSON.stringify(typed));
+  const { nodes, endpoint } = parseSpecHosts(JSON.stringify(typed));
   expect(nodes.map(({ name }) => name)).toEqual(['m1']);
   expect(endpoint).toBeUndefined();
 });
@@ -24,5 +24,5 @@ test('throws if there is no host to connect to', () => {
     JSON.stringify({ access, nodes: [] }),
     JSON.stringify({ nodes: [node('m1', '10.0.0.11')] }),
   ])
-    expect(() => hostsOf(text)).toThrow(ProblemError);
+    expect(() => parseSpecHosts(text)).toThrow(ProblemError);
 });

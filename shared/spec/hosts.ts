@@ -2,7 +2,7 @@ import { load } from 'js-yaml';
 import { z } from 'zod';
 import { access, type ClusterSpec, endpoint, nodeSpec, registry } from './cluster-spec.ts';
 import { ProblemError } from '../problems/problem.ts';
-import { isPastLimit, parseSpec, specYaml } from './parse.ts';
+import { isSizeLimitProblem, parseSpec, specYaml } from './parse.ts';
 
 /** The part of a spec that is needed to connect to its hosts and probe them. */
 export interface SpecHosts extends Pick<ClusterSpec, 'access' | 'nodes' | 'storage'> {
@@ -21,10 +21,10 @@ const partialSpec = z.object({
  * Parses the hosts of a spec that may be incomplete: all valid nodes, provided that it has a login.
  * @throws {ProblemError} `spec.*`, if no host can be derived from it
  */
-export function hostsOf(text: string): SpecHosts {
+export function parseSpecHosts(text: string): SpecHosts {
   const parsed = parseSpec(text);
   if ('spec' in parsed) return parsed.spec;
-  if (isPastLimit(parsed.problems[0])) throw new ProblemError(parsed.problems[0]);
+  if (isSizeLimitProblem(parsed.problems[0])) throw new ProblemError(parsed.problems[0]);
   const partial = partialSpec.safeParse(loadDocument(specYaml(text)));
   const nodes = partial.success
     ? partial.data.nodes.flatMap((row) => {

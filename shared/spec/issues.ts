@@ -3,10 +3,10 @@ import type { Format } from '../model/format.ts';
 import { formatsEn } from '../problems/formats.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { clusterSpec } from './cluster-spec.ts';
-import { allowedKeys, isOptional, valueAt, written } from './shape.ts';
+import { allowedKeys, isOptional, valueAt, formatSpecPath } from './shape.ts';
 
 /** Suggests the word that was probably meant: the one with the fewest edits, if they are few for its length. */
-export function nearest(word: string, words: readonly string[]): string | undefined {
+export function findNearestWord(word: string, words: readonly string[]): string | undefined {
   let best: string | undefined;
   let fewest = Math.max(2, Math.floor(word.length / 3)) + 1;
   for (const candidate of words) {
@@ -46,15 +46,15 @@ const looksSecret = (key: string): boolean => /pass(word|wd|phrase)?$|pwd$|secre
 function unknownKeys(issue: Extract<Issue, { code: 'unrecognized_keys' }>, document: unknown): Problem[] {
   const allowed = allowedKeys(clusterSpec, document, issue.path);
   return issue.keys.map((key) => {
-    if (looksSecret(key)) return problem('spec.secret-inline', { path: written([...issue.path, key]) });
-    const path = written(issue.path);
-    return problem('spec.unknown-key', { path, key: key.slice(0, 64), nearest: nearest(key, allowed) ?? '', allowed });
+    if (looksSecret(key)) return problem('spec.secret-inline', { path: formatSpecPath([...issue.path, key]) });
+    const path = formatSpecPath(issue.path);
+    return problem('spec.unknown-key', { path, key: key.slice(0, 64), nearest: findNearestWord(key, allowed) ?? '', allowed });
   });
 }
 
 function invalidValue(issue: Issue, document: unknown): Problem {
   const value = valueAt(document, issue.path);
-  const path = written(issue.path);
+  const path = formatSpecPath(issue.path);
   const allowed = allowedValues(issue);
   const format = expectedFormat(issue);
   if (value === null && isOptional(clusterSpec, document, issue.path)) return problem('spec.empty', { path });

@@ -3,16 +3,16 @@ import { z } from 'zod';
 import { limits } from '../model/limits.ts';
 import { clusterSpec, type ClusterSpec } from './cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { artifactsIn, linesOf, repairedYaml } from '../model/text/pasted.ts';
+import { findArtifacts, splitTextLines, repairPastedYaml } from '../model/text/pasted.ts';
 import { explainIssues } from './issues.ts';
-import { basicRules, nodeLimit, rules } from './rules.ts';
+import { validateBaseRules, checkNodeLimit, validateSpec } from './rules.ts';
 
 const limit = limits.specCharacters;
 const maxReportedArtifacts = 5;
 
 export type ParsedSpec = { readonly spec: ClusterSpec } | { readonly problems: readonly [Problem, ...Problem[]] };
 
-/** A stored spec may be from an earlier release, so `laterRules` do not apply to it. */
+/** A stored spec may be from an earlier release, so `validateAddedRules` do not apply to it. */
 export type SpecOrigin = 'new' | 'stored';
 
 /**
@@ -23,11 +23,11 @@ export type SpecOrigin = 'new' | 'stored';
 export function parseSpec(text: string, origin: SpecOrigin = 'new'): ParsedSpec {
   if (text.length > limit) return { problems: [problem('spec.too-large', { bytes: text.length, limit })] };
   const asWritten = parseAsWritten(text, origin);
-  if ('spec' in asWritten || isPastLimit(asWritten.problems[0])) return asWritten;
-  const repaired = repairedYaml(text);
-  const parsed = repaired === linesOf(text).join('\n') ? asWritten : parseAsWritten(repaired, origin);
+  if ('spec' in asWritten || isSizeLimitProblem(asWritten.problems[0])) return asWritten;
+  const repaired = repairPastedYaml(text);
+  const parsed = repaired === splitTextLines(text).join('\n') ? asWritten : parseAsWritten(repaired, origin);
   if ('spec' in parsed) return parsed;
-  const [first, ...more] = artifactsIn(repaired)
+  const [first, ...more] = findArtifacts(repaired)
     .slice(0, maxReportedArtifacts)
     .map((artifact) => problem('spec.character', { ...artifact }));
   return first ? { problems: [first, ...more, ...parsed.problems] } : parsed;
@@ -35,10 +35,10 @@ export function parseSpec(text: string, origin: SpecOrigin = 'new'): ParsedSpec 
 
 /** The YAML that `parseSpec` reads, for other readers of the same text. A spec that is valid as it is written is never repaired. */
 export const specYaml = (text: string): string =>
-  text.length > limit || 'spec' in parseAsWritten(text, 'stored') ? text : repairedYaml(text);
+  text.length > limit || 'spec' in parseAsWritten(text, 'stored') ? text : repairPastedYaml(text);
 
 /** Whether a text was refused for its size, so that nothing else should try to read it. */
-export const isPastLimit = ({ code }: Problem): boolean => code === 'spec.too-large' || code === 'spec.too-many-nodes';
+export const isSizeLimitProblem = ({ code }: Problem): boolean => code === 'spec.too-large' || code === 'spec.too-many-nodes';
 
 const withNodes = z.object({ nodes: z.array(z.unknown()) });
 
@@ -50,10 +50,10 @@ function parseAsWritten(text: string, origin: SpecOrigin): ParsedSpec {
   } catch (error) {
     return { problems: [toSyntaxProblem(error)] };
   }
-  const [tooMany] = origin === 'new' ? nodeLimit(withNodes.safeParse(document).data?.nodes.length ?? 0) : [];
+  const [tooMany] = origin === 'new' ? checkNodeLimit(withNodes.safeParse(document).data?.nodes.length ?? 0) : [];
   if (tooMany) return { problems: [tooMany] };
   const parsed = clusterSpec.safeParse(document);
-  const check = origin === 'new' ? rules : basicRules;
+  const check = origin === 'new' ? validateSpec : validateBaseRules;
   const [first, ...more] = parsed.success ? check(parsed.data) : explainIssues(parsed.error.issues, document);
   if (first) return { problems: [first, ...more] };
   if (!parsed.success) throw new Error('a refused spec has an issue');

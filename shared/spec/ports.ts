@@ -1,4 +1,4 @@
-import { applicationOf, endpointOf, networkOf, registryOf } from '../components/chosen.ts';
+import { resolveApplication, resolveEndpoint, resolveNetwork, resolveRegistry } from '../components/chosen.ts';
 import type { Clients, Port } from '../components/component.ts';
 import type { ClusterSpec, Role } from './cluster-spec.ts';
 
@@ -14,7 +14,7 @@ const etcdClients: Clients = { who: ['masters'], why: { en: 'etcd: status of all
 const etcdPeers: Clients = { who: ['masters'], why: { en: 'etcd: between its members', zh: 'etcd：成员之间的复制' } };
 
 /** Ports that Barque's components listen on, by role (kubernetes.io "Ports and Protocols", etcd's documentation). */
-export function portsOf(
+export function listeningPorts(
   role: Role,
   spec: Pick<ClusterSpec, 'endpoint' | 'network' | 'registry' | 'applications'>,
 ): readonly Port[] {
@@ -27,10 +27,10 @@ export function portsOf(
     tcp(10249, 'kube-proxy'),
     tcp(10250, 'kubelet', kubeletClients),
     tcp(10256, 'kube-proxy'),
-    ...networkOf(spec.network.plugin).ports,
-    ...spec.applications.flatMap((one) => applicationOf(one).ports ?? []),
+    ...resolveNetwork(spec.network.plugin).ports,
+    ...spec.applications.flatMap((one) => resolveApplication(one).ports ?? []),
   ];
-  const { apiPort, workerPorts = [] } = endpointOf(spec.endpoint);
+  const { apiPort, workerPorts = [] } = resolveEndpoint(spec.endpoint);
   if (role === 'worker') return [...commonPorts, ...workerPorts];
   return [
     ...commonPorts,
@@ -39,6 +39,6 @@ export function portsOf(
     tcp(2380, 'etcd', etcdPeers),
     tcp(10257, 'kube-controller-manager'),
     tcp(10259, 'kube-scheduler'),
-    ...registryOf(spec.registry).ports,
+    ...resolveRegistry(spec.registry).ports,
   ];
 }

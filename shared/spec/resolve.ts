@@ -1,4 +1,4 @@
-import { endpointOf } from '../components/chosen.ts';
+import { resolveEndpoint } from '../components/chosen.ts';
 import type { Access, ClusterSpec, NodeSpec } from './cluster-spec.ts';
 import type { HostLayout } from '../model/host-layout.ts';
 import { barqueLayout } from '../model/layout.ts';
@@ -90,12 +90,12 @@ export const endpointUrl = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string
   `https://${endpoint.address}:${endpoint.port}`;
 
 /** The API server URL for clients outside the cluster: that of the first master if the endpoint only exists on the nodes. */
-export function outsideUrl(spec: ClusterSpec): string {
+export function externalApiUrl(spec: ClusterSpec): string {
   const [first] = masters(spec);
-  return first !== undefined && endpointOf(spec.endpoint).onNodesOnly
+  return first !== undefined && resolveEndpoint(spec.endpoint).onNodesOnly
     ? `https://${first.nodeAddress}:${apiPort(spec)}`
     : endpointUrl(spec);
 }
 
 /** The port of every API server. An external load balancer may offer another one. */
-export const apiPort = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): number => endpointOf(endpoint).apiPort;
+export const apiPort = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): number => resolveEndpoint(endpoint).apiPort;

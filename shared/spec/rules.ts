@@ -1,26 +1,29 @@
-import { applicationOf, declaredHostsOf, endpointOf, registryOf } from '../components/chosen.ts';
+import { resolveApplication, findDeclaredHosts, resolveEndpoint, resolveRegistry } from '../components/chosen.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
-import { portsOf } from './ports.ts';
+import { listeningPorts } from './ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { contains, overlaps } from '../model/cidr.ts';
 import { limits } from '../model/limits.ts';
-import { directories } from './directories.ts';
+import { checkDataDirectories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
-import { written } from './shape.ts';
-import { contradictions } from './site-settings.ts';
+import { formatSpecPath } from './shape.ts';
+import { checkMergeConflicts } from './merge-conflicts.ts';
 import { declarationFor, endpointHostRows, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /** Validates a spec across settings, without contacting any host. */
-export const rules = (spec: ClusterSpec): Problem[] => [...basicRules(spec), ...laterRules(spec)];
+export const validateSpec = (spec: ClusterSpec): Problem[] => [...validateBaseRules(spec), ...validateAddedRules(spec)];
 
 /** The rules that were added after their settings were released. A stored spec may violate them. */
-export const laterRules = (spec: ClusterSpec): Problem[] => [...nodeLimit(spec.nodes.length), ...contradictions(spec)];
+export const validateAddedRules = (spec: ClusterSpec): Problem[] => [
+  ...checkNodeLimit(spec.nodes.length),
+  ...checkMergeConflicts(spec),
+];
 
-export const nodeLimit = (nodes: number): Problem[] =>
+export const checkNodeLimit = (nodes: number): Problem[] =>
   nodes > limits.nodes ? [problem('spec.too-many-nodes', { path: 'nodes', nodes, limit: limits.nodes })] : [];
 
 /** The rules for every spec, including a stored one. */
-export const basicRules = (spec: ClusterSpec): Problem[] =>
+export const validateBaseRules = (spec: ClusterSpec): Problem[] =>
   [
     checkHasMaster,
     checkDuplicates,
@@ -35,7 +38,7 @@ export const basicRules = (spec: ClusterSpec): Problem[] =>
     checkVxlanPort,
     checkLabels,
     checkLogDirectory,
-    directories,
+    checkDataDirectories,
     checkStackedEtcdPath,
     checkEtcdFileNames,
     checkKeyAlgorithm,
@@ -106,7 +109,7 @@ function checkEndpointHostCount(spec: ClusterSpec): Problem[] {
   const { kind } = spec.endpoint;
   const found = listedEndpointHosts(spec).length;
   const { max: limit, problems } = declarationFor(spec.endpoint);
-  const isValid = declaredHostsOf(kind) ? found > 0 && found <= limit : found === 0;
+  const isValid = findDeclaredHosts(kind) ? found > 0 && found <= limit : found === 0;
   return isValid ? [] : [problems.count({ path: endpointHostsKey, found, kind, limit })];
 }
 
@@ -167,7 +170,7 @@ function checkNetworkSizes({ network, nodes }: ClusterSpec): Problem[] {
 function checkAddressPools(spec: ClusterSpec): Problem[] {
   const { podSubnet, serviceSubnet } = spec.network;
   const ranges = spec.applications.flatMap((one, i) =>
-    (applicationOf(one).addresses ?? []).map((range, index): PathValue => [`applications[${i}].addresses[${index}]`, range]),
+    (resolveApplication(one).addresses ?? []).map((range, index): PathValue => [`applications[${i}].addresses[${index}]`, range]),
   );
   if (ranges.length === 0) return [];
   const sshAddresses = hostsByPath(spec).map(([path, { address }]): PathValue => [`${path}.address`, address]);
@@ -193,14 +196,14 @@ function checkApiPort(spec: ClusterSpec): Problem[] {
 
 /** Ports in the spec must not be used by another component of a master, and must not be NodePorts. */
 function checkPortConflicts(spec: ClusterSpec): Problem[] {
-  const all = portsOf('master', spec).filter(({ protocol }) => protocol === 'tcp');
+  const all = listeningPorts('master', spec).filter(({ protocol }) => protocol === 'tcp');
   const others = (port: number, owner: string) => all.filter((other) => other.port === port && other.component !== owner);
   const configured = [
     // an external load balancer has its own port
-    ...(endpointOf(spec.endpoint).balancer === undefined
+    ...(resolveEndpoint(spec.endpoint).balancer === undefined
       ? [['endpoint.port', spec.endpoint.port, 'kube-apiserver'] as const]
       : []),
-    ...registryOf(spec.registry).ports.map(({ port, component }) => ['registry.port', port, component] as const),
+    ...resolveRegistry(spec.registry).ports.map(({ port, component }) => ['registry.port', port, component] as const),
   ];
   const [from = 0, to = 0] = spec.network.nodePorts.split('-').map(Number);
   const inNodePortRange = all.find(({ port, component }) => component !== 'kube-apiserver' && port >= from && port <= to);
@@ -227,7 +230,7 @@ function checkVxlanPort(spec: ClusterSpec): Problem[] {
   if (port === undefined) return [];
   const [from = 0, to = 0] = nodePorts.split('-').map(Number);
   const others = spec.applications
-    .flatMap((one) => applicationOf(one).ports ?? [])
+    .flatMap((one) => resolveApplication(one).ports ?? [])
     .filter((one) => one.protocol === 'udp' && one.port === port);
   return [
     ...others.map(({ component }) => problem('spec.port-taken', { path: 'network.plugin.port', port, component })),
@@ -329,7 +332,7 @@ function checkInlineSecrets({ merge }: ClusterSpec): Problem[] {
       value !== '' &&
       /(password|passwd|passphrase|token|certificateKey)$/i.test(String(path.at(-1)))
     )
-      found.push(problem('spec.secret-inline', { path: written(path) }));
+      found.push(problem('spec.secret-inline', { path: formatSpecPath(path) }));
   };
   visit(merge, ['merge']);
   return found;

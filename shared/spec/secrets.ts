@@ -2,7 +2,14 @@ import { FAILSAFE_SCHEMA, load, YAMLException } from 'js-yaml';
 import { z } from 'zod';
 import { secretName } from '../model/scalars.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
-import { artifactIn, type Artifact, oddSpaces, unfencedLines, withPlainSpaces, zeroWidth } from '../model/text/pasted.ts';
+import {
+  findLineArtifact,
+  type Artifact,
+  unicodeSpaces,
+  unfencedLines,
+  withPlainSpaces,
+  zeroWidth,
+} from '../model/text/pasted.ts';
 
 const secretsMap = z.record(z.string(), z.unknown());
 
@@ -38,9 +45,9 @@ export function parseSecrets(source: string, text: string): ReadonlyMap<string, 
   return secrets;
 }
 
-const blank = `[ \\t${oddSpaces}${zeroWidth}]`;
+const blank = `[ \\t${unicodeSpaces}${zeroWidth}]`;
 /** A name with its colon and one space. Further spaces may belong to the value, unless a quote follows. */
-const keyPrefix = new RegExp(`^${blank}*["']?[\\w.${zeroWidth}-]+["']?:(?:${blank}+(?=["'])|[${oddSpaces}])?`);
+const keyPrefix = new RegExp(`^${blank}*["']?[\\w.${zeroWidth}-]+["']?:(?:${blank}+(?=["'])|[${unicodeSpaces}])?`);
 
 /** Normalises spaces wherever they cannot be part of a password: in empty lines, comments, names and PEM blocks. */
 function normalizeSpaces(lines: readonly string[]): string[] {
@@ -64,9 +71,9 @@ function findArtifact(line: string, number: number): Artifact | undefined {
     )
     .replace(/(^|[ \t])#.*/, '');
   // a password may contain any punctuation, but does not begin with a typographic quote
-  const punctuation = new RegExp(`[^${oddSpaces}${zeroWidth}\\ufffd]`, 'g');
+  const punctuation = new RegExp(`[^${unicodeSpaces}${zeroWidth}\\ufffd]`, 'g');
   const entry = /^(\s*[\w."-]+: +[“”‘’„«]?)(.*)$/;
-  return artifactIn(
+  return findLineArtifact(
     unquoted.replace(entry, (_, name: string, value: string) => name + value.replace(punctuation, '')),
     number,
   );

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { unwrapped } from '../model/setting.ts';
+import { unwrapSchema } from '../model/setting.ts';
 
 /** The keys that the schema allows in the map at `path`; the present value decides between alternatives. */
 export function allowedKeys(schema: z.core.$ZodType, value: unknown, path: readonly PropertyKey[]): readonly string[] {
-  const baseSchema = unwrapped(schema);
+  const baseSchema = unwrapSchema(schema);
   const [key, ...rest] = path;
   if (baseSchema instanceof z.ZodDiscriminatedUnion) {
     const tag = baseSchema.def.discriminator;
@@ -29,13 +29,13 @@ const shapeOf = (schema: z.core.$ZodType): Readonly<Record<string, z.core.$ZodTy
 /** Whether a key may be missing in its map. */
 export function isOptional(schema: z.core.$ZodType, value: unknown, path: readonly PropertyKey[]): boolean {
   const [key, ...rest] = path;
-  const child = shapeOf(unwrapped(schema))?.[String(key)];
+  const child = shapeOf(unwrapSchema(schema))?.[String(key)];
   if (child === undefined) return false;
   return rest.length > 0 ? isOptional(child, property(value, key ?? ''), rest) : z.safeParse(child, undefined).success;
 }
 
 /** Formats a path as problems show it: `nodes[2].address`. */
-export const written = (path: readonly PropertyKey[]): string =>
+export const formatSpecPath = (path: readonly PropertyKey[]): string =>
   path.map((key, i) => (typeof key === 'number' ? `[${key}]` : `${i > 0 ? '.' : ''}${String(key).slice(0, 64)}`)).join('');
 
 /** The value at a path of a parsed document, if there is one. */

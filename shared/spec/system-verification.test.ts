@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { siteWith } from '../../test/fixtures/findings.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { buildTestSite } from '../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
 import type { JsonObject } from '../model/merge.ts';
 import { planSite } from '../operations/planner/plan.ts';
 
 /** The hosts on which every attempt of kubeadm ignores SystemVerification by a flag. All but m3 have cgroup v1. */
 function hostsIgnoringVerification(version: string, kubeadm: Readonly<Record<string, JsonObject>>): string[] {
-  const { merge } = specOf();
-  const site = siteWith({
+  const { merge } = buildTestSpec();
+  const site = buildTestSite({
     spec: { kubernetes: { version }, merge: { ...merge, kubeadm: { ...merge.kubeadm, ...kubeadm } } },
     facts: { m1: { cgroup: 'v1' }, m2: { cgroup: 'hybrid' }, w1: { cgroup: 'v1' } },
   });

@@ -33,5 +33,7 @@ export const ignoredForCgroup = (spec: ClusterSpec, command: 'init' | 'join', { 
     : [];
 
 /** The hosts' capabilities for choosing a version: if the spec allows cgroup v1, every host counts as v2. */
-export const runnersOf = (spec: Settings | undefined, hosts: readonly HostCapabilities[]): readonly HostCapabilities[] =>
-  spec && allowsCgroupV1(spec) ? hosts.map((host) => ({ ...host, cgroup: 'v2' })) : hosts;
+export const effectiveCapabilities = (
+  spec: Settings | undefined,
+  hosts: readonly HostCapabilities[],
+): readonly HostCapabilities[] => (spec && allowsCgroupV1(spec) ? hosts.map((host) => ({ ...host, cgroup: 'v2' })) : hosts);

@@ -5,7 +5,7 @@ import { endpointHostAddress, endpointHostsSetting, listedEndpointHosts } from '
  * Returns an applied spec with the current SSH addresses, logins and `localSettings`.
  * @param extraNodes the names of nodes to add that only the current spec has
  */
-export function withAccessOf(applied: ClusterSpec, current: ClusterSpec, extraNodes: readonly string[] = []): ClusterSpec {
+export function withCurrentAccess(applied: ClusterSpec, current: ClusterSpec, extraNodes: readonly string[] = []): ClusterSpec {
   const { access, nodes } = current;
   const appliedNodes = applied.nodes.map((row) => {
     const currentRow = nodes.find(({ name }) => name === row.name);

@@ -3,7 +3,7 @@ import type { Json } from '../model/scalars.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** The add-ons that kubeadm installs. The spec's `merge` may skip them, for example if the CNI replaces kube-proxy. */
-export function addOnsOf({ merge }: Pick<ClusterSpec, 'merge'>): string[] {
+export function listKubeadmAddOns({ merge }: Pick<ClusterSpec, 'merge'>): string[] {
   const { init, cluster } = merge.kubeadm;
   const skipped = Array.isArray(init['skipPhases']) ? init['skipPhases'] : [];
   const isDisabled = (section: Json | undefined) => isObject(section) && section['disabled'] === true;

@@ -16,7 +16,7 @@ export const argumentsAsMaps = (value: JsonObject): JsonObject => mapArguments(v
 export const argumentsAsLists = (value: JsonObject): JsonObject => mapArguments(value, toList);
 
 /** For v1beta3, whose maps take only strings: `v: 2` becomes `v: '2'`. */
-export const argumentsAsTexts = (value: JsonObject): JsonObject => mapArguments(value, toStrings);
+export const argumentsAsStrings = (value: JsonObject): JsonObject => mapArguments(value, toStrings);
 
 function mapArguments(value: JsonObject, convert: (list: Json) => Json): JsonObject {
   return Object.fromEntries(

@@ -1,12 +1,12 @@
-import { isAutoRenewed, type LeafCluster, leavesOf, type Signer } from '../cluster/certificates/leaves.ts';
-import { endpointOf, registryOf } from '../components/chosen.ts';
+import { isAutoRenewed, type LeafCluster, listLeafCertificates, type Signer } from '../cluster/certificates/leaves.ts';
+import { resolveEndpoint, resolveRegistry } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
 import { etcdctl } from '../cluster/health/etcd.ts';
 import type { EtcdClientPki } from '../plan/resources/health-check.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { apiPort, type NamedNode } from '../spec/resolve.ts';
-import { commandLine, quoted } from '../model/text/shell-words.ts';
+import { commandLine, quoted } from '../model/text/shell-quoting.ts';
 import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 import { yaml } from '../model/text/yaml.ts';
 
@@ -67,16 +67,16 @@ function caFiles(spec: ClusterSpec, signer: Signer): string[] {
 
 /** One line of the script for each certificate of a master: its CA's files, then its own. */
 const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
-  leavesOf(cluster).flatMap((leaf) => {
+  listLeafCertificates(cluster).flatMap((leaf) => {
     if (leaf.on?.host !== node.name || !isAutoRenewed(cluster.spec, leaf)) return [];
-    const { lies: location } = leaf.on;
+    const { storage: location } = leaf.on;
     const files = location.as === 'pair' ? [location.certificate, location.key] : [location.path];
     return [`  "$1" ${commandLine([...caFiles(cluster.spec, leaf.signer), ...files])}`];
   });
 
 /** The shell lines that move the VIP to another master, and that allow it back. No-ops if the endpoint has no VIP. */
 function releaseVipLines({ endpoint }: ClusterSpec): readonly [release: string, allow: string] {
-  const healthCheck = endpointOf(endpoint).aside?.proof;
+  const healthCheck = resolveEndpoint(endpoint).vipRelease?.proof;
   if (healthCheck?.name !== 'stands-aside') return [':', ':'];
   const markers = commandLine([healthCheck.until, healthCheck.marker]);
   return [
@@ -230,7 +230,7 @@ take_turn() {
   ${releaseVip}
   fi
   for program in kube-apiserver kube-controller-manager kube-scheduler; do restart "$program"; done
-  ${registryOf(spec.registry).serves ? `systemctl try-restart ${layout.registryUnit}` : ':'}
+  ${resolveRegistry(spec.registry).serves ? `systemctl try-restart ${layout.registryUnit}` : ':'}
   within 240 is_ready ${node.nodeAddress} || fail "the API server is not ready with its new certificates"
   rm "$begun"
 }

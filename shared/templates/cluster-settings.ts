@@ -1,4 +1,4 @@
-import { revisionOf } from '../model/text/revision.ts';
+import { hashRevision } from '../model/text/revision.ts';
 import { yaml } from '../model/text/yaml.ts';
 import type { JsonObject } from '../model/merge.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -17,11 +17,12 @@ const configMap = (name: string, key: string, content: JsonObject) => ({
 });
 
 /** The ConfigMap that kubeadm reads when a master joins or the cluster is upgraded. */
-export const kubeadmSettings = (cluster: Cluster): string =>
+export const kubeadmConfigMap = (cluster: Cluster): string =>
   yaml(configMap('kubeadm-config', 'ClusterConfiguration', clusterDocument(cluster)));
 
 /** The ConfigMap that kubeadm generates each kubelet's configuration from. */
-export const kubeletSettings = (spec: ClusterSpec): string => yaml(configMap('kubelet-config', 'kubelet', kubeletDocument(spec)));
+export const kubeletConfigMap = (spec: ClusterSpec): string =>
+  yaml(configMap('kubelet-config', 'kubelet', kubeletDocument(spec)));
 
 /**
  * The configuration of kube-proxy, and an annotation on its pods: when it changes, Kubernetes replaces them, one node after the other.
@@ -37,6 +38,6 @@ export function kubeProxySettings(spec: ClusterSpec): string {
     apiVersion: 'apps/v1',
     kind: 'DaemonSet',
     metadata: inKubeSystem('kube-proxy'),
-    spec: { template: { metadata: { annotations: { 'barque/settings': revisionOf(yaml(config)) } } } },
+    spec: { template: { metadata: { annotations: { 'barque/settings': hashRevision(yaml(config)) } } } },
   });
 }

@@ -1,4 +1,4 @@
-import { shown } from '../model/content.ts';
+import { formatContent } from '../model/content.ts';
 import { load } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { crictlConfig } from './crictl.ts';
@@ -6,11 +6,11 @@ import { etcdEnvironment, etcdUnit } from './etcd.ts';
 import { hostLines } from './hosts.ts';
 import { kubeletDropIn, kubeletUnit } from './kubelet.ts';
 import { modulesFile } from './modules.ts';
-import { sample } from './sample.fixture.ts';
+import { sampleCluster } from './sample.fixture.ts';
 import { sysctlFile } from './sysctl.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
-const cluster = sample();
+const cluster = sampleCluster();
 
 describe('kubelet', () => {
   test("renders the unit and kubeadm's drop-in", async () => {
@@ -29,13 +29,13 @@ describe('etcd', () => {
     expect(etcdUnit(cluster, cluster.first)).toContain('\nType=simple\n');
   });
   test('`files: classic` uses PEM files in /etc/kubernetes/pki/etcd, and /etc/etcd.env with PEER_NAME and PRIVATE_IP', async () => {
-    const classic = sample({ etcd: { files: 'classic' } });
+    const classic = sampleCluster({ etcd: { files: 'classic' } });
     await expect(etcdEnvironment(classic, classic.first, '3.6.5')).toMatchFileSnapshot(golden('etcd-classic.env'));
     expect(etcdUnit(classic, classic.first)).toContain('\nEnvironmentFile=/etc/etcd.env\n');
   });
   test('every member gets the same initial cluster', () => {
     const common = (member: (typeof cluster.masters)[number]) =>
-      shown(etcdEnvironment(cluster, member, '3.6.5'))
+      formatContent(etcdEnvironment(cluster, member, '3.6.5'))
         .split('\n')
         .filter((line) => line.startsWith('ETCD_INITIAL_CLUSTER'));
     expect(new Set(cluster.masters.map((m) => common(m).join('\n'))).size).toBe(1);
@@ -72,7 +72,7 @@ describe('the host', () => {
   test('/etc/hosts has every node by its node address, and the endpoint if it has a name', () => {
     const lines = ['127.0.0.1 localhost', '10.0.0.11 m1.site', '10.0.0.12 m2.site', '10.0.0.13 m3.site', '10.0.0.21 w1.site'];
     expect(hostLines(cluster.spec, cluster.nodes)).toEqual(lines);
-    const named = sample({ endpoint: { name: 'api.site' } });
+    const named = sampleCluster({ endpoint: { name: 'api.site' } });
     expect(hostLines(named.spec, named.nodes)).toEqual([...lines, '10.0.0.5 api.site']);
   });
 });

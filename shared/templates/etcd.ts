@@ -1,4 +1,4 @@
-import { hardeningOf } from '../components/chosen.ts';
+import { resolveHardening } from '../components/chosen.ts';
 import { type Content, document, etcdMembersWith } from '../model/content.ts';
 import { type EtcdMemberName, etcdPeerUrl } from '../model/etcd-member.ts';
 import { layout } from '../model/layout.ts';
@@ -49,7 +49,7 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_PEER_CERT_FILE: peer.certificate,
     ETCD_PEER_KEY_FILE: peer.key,
     ...kubeadmDefaults(version),
-    ...flagsToEnvironment({ ...hardeningOf(etcd.spec.hardening)?.etcd, ...quotaFlags(etcd.spec) }),
+    ...flagsToEnvironment({ ...resolveHardening(etcd.spec.hardening)?.etcd, ...quotaFlags(etcd.spec) }),
   };
   return document`${Object.entries(settings).flatMap(([name, value]) => [`${name}=`, value, '\n'])}`;
 }

@@ -1,4 +1,4 @@
-import { endpointOf } from '../components/chosen.ts';
+import { resolveEndpoint } from '../components/chosen.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Peer } from '../spec/resolve.ts';
 
@@ -16,6 +16,6 @@ export function hostLines(
   return [
     '127.0.0.1 localhost',
     ...nodes.map((node) => `${node.nodeAddress} ${node.hostname}`),
-    ...(endpointOf(endpoint).hosts?.(nodes.filter(({ master }) => master)) ?? []),
+    ...(resolveEndpoint(endpoint).hosts?.(nodes.filter(({ master }) => master)) ?? []),
   ];
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { planFor, specOf } from '../../test/fixtures/site.ts';
+import { buildTestPlan, buildTestSpec } from '../../test/fixtures/site.ts';
 
 const plannedPatches = (version: string) =>
-  planFor({ ...specOf({ masters: 1 }), kubernetes: { version } })
+  buildTestPlan({ ...buildTestSpec({ masters: 1 }), kubernetes: { version } })
     .steps.flatMap(({ resources }) => resources)
     .flatMap((one) => (one.kind === 'file' && one.path.includes('kubeproxydaemonset') ? [one.content] : []));
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { withKubeadmTimeouts } from './kubeadm-timeouts.ts';
 import { kubeadmInit, kubeadmJoin } from './kubeadm.ts';
-import { sample } from './sample.fixture.ts';
+import { sampleCluster } from './sample.fixture.ts';
 import { startupProbePatches } from './startup-probes.ts';
 
-const cluster = sample();
+const cluster = sampleCluster();
 const withVersion = (version: string) => ({ ...cluster.spec, kubernetes: { ...cluster.spec.kubernetes, version } });
 
 test("a factor multiplies kubeadm's timeouts and the startup probes", () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterSpec } from '../spec/cluster-spec.ts';
 import { clusterDns, ignoredOnRetry, kubeadmInit, kubeadmJoin, kubeletPatch } from './kubeadm.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
-import { sample } from './sample.fixture.ts';
+import { sampleCluster } from './sample.fixture.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 /** The document of that kind in a stream. */
@@ -18,7 +18,7 @@ describe("kubeadm's configuration", () => {
     ['1.35.4', 'stacked'],
     ['1.30.1', 'external'],
   ])('is rendered for Kubernetes %s with %s etcd', async (version, topology) => {
-    const s = sample({ kubernetes: { version }, etcd: { topology } });
+    const s = sampleCluster({ kubernetes: { version }, etcd: { topology } });
     await expect(kubeadmInit(s, s.first)).toMatchFileSnapshot(golden(`kubeadm-init-${version}-${topology}`));
     await expect(kubeadmJoin(s, s.second)).toMatchFileSnapshot(golden(`kubeadm-join-master-${version}-${topology}`));
     await expect(kubeadmJoin(s, s.worker)).toMatchFileSnapshot(golden(`kubeadm-join-worker-${version}-${topology}`));
@@ -27,8 +27,8 @@ describe("kubeadm's configuration", () => {
   test('the header of pasted settings is dropped', () => {
     const old = { apiVersion: 'kubeadm.k8s.io/v1beta2', kind: 'Other' };
     const [plain, pasted] = [
-      sample(),
-      sample({ merge: { kubeadm: { init: old, cluster: old, join: old, kubelet: old, kubeProxy: old } } }),
+      sampleCluster(),
+      sampleCluster({ merge: { kubeadm: { init: old, cluster: old, join: old, kubelet: old, kubeProxy: old } } }),
     ];
     expect(kubeadmInit(pasted, pasted.first)).toBe(kubeadmInit(plain, plain.first));
     expect(kubeadmJoin(pasted, pasted.worker)).toBe(kubeadmJoin(plain, plain.worker));
@@ -36,7 +36,7 @@ describe("kubeadm's configuration", () => {
 
   test('v1beta3 gets the values of flags as strings', () => {
     const cluster = { scheduler: { extraArgs: { v: 2, profiling: false } } };
-    const s = sample({ kubernetes: { version: '1.30.1' }, merge: { kubeadm: { cluster } } });
+    const s = sampleCluster({ kubernetes: { version: '1.30.1' }, merge: { kubeadm: { cluster } } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       scheduler: { extraArgs: { v: '2', profiling: 'false' } },
     });
@@ -44,21 +44,21 @@ describe("kubeadm's configuration", () => {
 
   test('v1beta4 begins with 1.31', () => {
     const version = (v: string) => {
-      const s = sample({ kubernetes: { version: v } });
+      const s = sampleCluster({ kubernetes: { version: v } });
       return pick(kubeadmInit(s, s.first), 'ClusterConfiguration')['apiVersion'];
     };
     expect([version('1.30.14'), version('1.31.0')]).toEqual(['kubeadm.k8s.io/v1beta3', 'kubeadm.k8s.io/v1beta4']);
   });
 
   test('each API server uses only its local etcd member', () => {
-    const s = sample();
+    const s = sampleCluster();
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       etcd: { external: { endpoints: ['https://127.0.0.1:2379'] } },
     });
   });
 
   test("the API server's SANs are the endpoint, every master's name and address, and the extra SANs, each once", () => {
-    const s = sample({ endpoint: { name: 'api.site' }, apiServer: { extraSans: ['k8s.example.com', '10.0.0.11'] } });
+    const s = sampleCluster({ endpoint: { name: 'api.site' }, apiServer: { extraSans: ['k8s.example.com', '10.0.0.11'] } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       apiServer: {
         certSANs: [
@@ -71,7 +71,7 @@ describe("kubeadm's configuration", () => {
 
   test("kubeadm gets the spec's key algorithm and certificate validity, unless they are its defaults", () => {
     const render = (overrides: JsonObject) => {
-      const s = sample(overrides);
+      const s = sampleCluster(overrides);
       const { encryptionAlgorithm, certificateValidityPeriod } = pick(kubeadmInit(s, s.first), 'ClusterConfiguration');
       return [encryptionAlgorithm, certificateValidityPeriod];
     };
@@ -86,7 +86,7 @@ describe("kubeadm's configuration", () => {
 
   test('the controller manager signs the kubelets’ certificates for as long as all others are valid', () => {
     const render = (overrides: JsonObject) => {
-      const s = sample(overrides);
+      const s = sampleCluster(overrides);
       return pick(kubeadmInit(s, s.first), 'ClusterConfiguration')['controllerManager'];
     };
     const years100 = { certificates: { validity: { authorities: 36_500, leaves: 36_500 } } };
@@ -98,14 +98,14 @@ describe("kubeadm's configuration", () => {
 
   test("with a parent CA, pods get a self-signed copy of the cluster's CA", () => {
     const certificate = '-----BEGIN CERTIFICATE-----\nTUlJ\n-----END CERTIFICATE-----\n';
-    const s = sample({ certificates: { parent: { certificate, secret: 'company-ca' } } });
+    const s = sampleCluster({ certificates: { parent: { certificate, secret: 'company-ca' } } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       controllerManager: { extraArgs: [{ name: 'root-ca-file', value: '/etc/kubernetes/pki/ca-self-signed.crt' }] },
     });
   });
 
   test("the API servers use etcd's classic file names", () => {
-    const s = sample({ etcd: { files: 'classic' } });
+    const s = sampleCluster({ etcd: { files: 'classic' } });
     const pki = '/etc/kubernetes/pki/etcd';
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       etcd: { external: { caFile: `${pki}/ca.pem`, certFile: `${pki}/client.pem`, keyFile: `${pki}/client-key.pem` } },
@@ -113,7 +113,7 @@ describe("kubeadm's configuration", () => {
   });
 
   test('stacked etcd gets the extra SANs through kubeadm', () => {
-    const s = sample({ etcd: { topology: 'stacked', extraSans: ['etcd.site'] } });
+    const s = sampleCluster({ etcd: { topology: 'stacked', extraSans: ['etcd.site'] } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       etcd: { local: { serverCertSANs: ['etcd.site'], peerCertSANs: ['etcd.site'] } },
     });
@@ -121,7 +121,7 @@ describe("kubeadm's configuration", () => {
 
   test('the API servers listen on the port of a Keepalived endpoint, and on 6443 behind a load balancer', () => {
     const render = (endpoint: JsonObject) => {
-      const s = sample({ endpoint });
+      const s = sampleCluster({ endpoint });
       const init = kubeadmInit(s, s.first);
       return [pick(init, 'InitConfiguration')['localAPIEndpoint'], pick(init, 'ClusterConfiguration')['controlPlaneEndpoint']];
     };
@@ -133,7 +133,7 @@ describe("kubeadm's configuration", () => {
   });
 
   test('only masters that join have a local API endpoint', () => {
-    const s = sample();
+    const s = sampleCluster();
     expect(pick(kubeadmJoin(s, s.second), 'JoinConfiguration')).toHaveProperty('controlPlane');
     expect(pick(kubeadmJoin(s, s.worker), 'JoinConfiguration')).not.toHaveProperty('controlPlane');
   });
@@ -142,7 +142,7 @@ describe("kubeadm's configuration", () => {
 describe('node registration', () => {
   const registration = (node: JsonObject, version = '1.34.4') => {
     const other = { name: 'm2', address: '10.0.0.12', roles: ['master'] };
-    const s = sample({
+    const s = sampleCluster({
       kubernetes: { version },
       nodes: [{ name: 'm1', address: '10.0.0.11', roles: ['master'], ...node }, other],
     });
@@ -178,13 +178,13 @@ describe('a custom pod log directory', () => {
   const resolvConf = '/etc/resolv.conf';
   const nameservers = `resolvConf: ${resolvConf}\n`;
   test('for all nodes is set in the shared KubeletConfiguration', () => {
-    const s = sample({ storage: { root: '/data' } });
+    const s = sampleCluster({ storage: { root: '/data' } });
     expect(pick(kubeadmInit(s, s.first), 'KubeletConfiguration')).toMatchObject({ podLogsDir: '/data/log/pods' });
     expect(kubeletPatch(s.spec, s.first, { resolvConf })).toBe(nameservers);
   });
   test("for one node is set in that node's patch", () => {
     const worker = { name: 'w1', address: '10.0.0.21', roles: ['worker'], storage: { logs: '/logs' } };
-    const s = sample({
+    const s = sampleCluster({
       nodes: [...['m1', 'm2'].map((name, i) => ({ name, address: `10.0.0.1${i}`, roles: ['master'] })), worker],
     });
     expect(kubeletPatch(s.spec, s.worker, { resolvConf })).toBe(`${nameservers}podLogsDir: /logs\n`);
@@ -193,18 +193,18 @@ describe('a custom pod log directory', () => {
   test('can be reset to the default for one node', () => {
     const worker = { name: 'w1', address: '10.0.0.21', roles: ['worker'], storage: { logs: '/var/log/pods' } };
     const masters = ['m1', 'm2'].map((name, i) => ({ name, address: `10.0.0.1${i}`, roles: ['master'] }));
-    const s = sample({ storage: { root: '/data' }, nodes: [...masters, worker] });
+    const s = sampleCluster({ storage: { root: '/data' }, nodes: [...masters, worker] });
     expect(kubeletPatch(s.spec, s.worker, { resolvConf })).toBe(`${nameservers}podLogsDir: /var/log/pods\n`);
   });
 });
 
 describe('overrides in `merge`', () => {
   test("take precedence over a node's kubelet patch", () => {
-    const s = sample({ merge: { kubeadm: { kubelet: { resolvConf: '/etc/pods/resolv.conf' } } } });
+    const s = sampleCluster({ merge: { kubeadm: { kubelet: { resolvConf: '/etc/pods/resolv.conf' } } } });
     expect(kubeletPatch(s.spec, s.first, { resolvConf: '/etc/resolv.conf' })).toBe('resolvConf: /etc/pods/resolv.conf\n');
   });
   test('are merged last, each into its own document', () => {
-    const s = sample({
+    const s = sampleCluster({
       merge: {
         kubeadm: {
           init: { nodeRegistration: { ignorePreflightErrors: ['SystemVerification'] } },
@@ -247,7 +247,7 @@ describe('overrides in `merge`', () => {
     const merged = {
       kubeadm: { cluster: { apiServer: { extraArgs } }, join: { nodeRegistration: { kubeletExtraArgs: { v: '2' } } } },
     };
-    const s = sample({ merge: merged });
+    const s = sampleCluster({ merge: merged });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       apiServer: { extraArgs: [...rendered.map(([name, value]) => ({ name, value })), ...lists] },
     });
@@ -262,7 +262,7 @@ describe('overrides in `merge`', () => {
   });
   test('arguments are a map for an old version, in whatever form they are given', () => {
     const extraArgs = [{ name: 'v', value: '4' }];
-    const s = sample({ kubernetes: { version: '1.28.1' }, merge: { kubeadm: { cluster: { apiServer: { extraArgs } } } } });
+    const s = sampleCluster({ kubernetes: { version: '1.28.1' }, merge: { kubeadm: { cluster: { apiServer: { extraArgs } } } } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       apiServer: { extraArgs: { ...Object.fromEntries(rendered), v: '4' } },
     });
@@ -270,7 +270,7 @@ describe('overrides in `merge`', () => {
   test('null removes a rendered argument', () => {
     const extraArgs = Object.fromEntries(rendered.map(([name]) => [name, null]));
     const merge = clusterSpec.shape.merge.parse({ kubeadm: { cluster: { apiServer: { extraArgs } } } });
-    const s = sample();
+    const s = sampleCluster();
     expect(pick(kubeadmInit({ ...s, spec: { ...s.spec, merge } }, s.first), 'ClusterConfiguration')).toMatchObject({
       apiServer: { extraArgs: [] },
     });
@@ -286,8 +286,8 @@ test.each([
 });
 
 describe('preflight errors that are ignored on a retry', () => {
-  const s = sample();
-  const stacked = sample({ etcd: { topology: 'stacked' }, endpoint: { port: 8443 }, storage: { root: '/data' } });
+  const s = sampleCluster();
+  const stacked = sampleCluster({ etcd: { topology: 'stacked' }, endpoint: { port: 8443 }, storage: { root: '/data' } });
   const controlPlane = ['apiserver', 'controller-manager', 'scheduler'].map(
     (c) => `FileAvailable--etc-kubernetes-manifests-kube-${c}.yaml`,
   );

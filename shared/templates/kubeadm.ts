@@ -1,13 +1,13 @@
 import type { Taint } from '../plan/resources/labels.ts';
-import { endpointNames, endpointOf, hardeningOf, networkOf, runtimeOf } from '../components/chosen.ts';
-import type { Hardened } from '../components/hardening/hardening.ts';
+import { endpointNames, resolveEndpoint, resolveHardening, resolveNetwork, resolveRuntime } from '../components/chosen.ts';
+import type { HardeningInput } from '../components/hardening/hardening.ts';
 import ipaddr from 'ipaddr.js';
 import { layout } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import { apiPort, defaultStorage, resolveStorage, type Cluster, type NamedNode, type NodeStorage } from '../spec/resolve.ts';
-import { argumentsAsLists, argumentsAsMaps, argumentsAsTexts } from './arguments.ts';
+import { argumentsAsLists, argumentsAsMaps, argumentsAsStrings } from './arguments.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
 import { yaml } from '../model/text/yaml.ts';
 
@@ -34,7 +34,7 @@ function kubeadmDocument(spec: ClusterSpec, kind: string, rendered: JsonObject, 
   return {
     apiVersion: `kubeadm.k8s.io/${version}`,
     kind,
-    ...(version === 'v1beta4' ? argumentsAsLists(merged) : argumentsAsTexts(merged)),
+    ...(version === 'v1beta4' ? argumentsAsLists(merged) : argumentsAsStrings(merged)),
   };
 }
 
@@ -72,15 +72,15 @@ function withVolumes(spec: ClusterSpec): JsonObject {
   const apiServer = isObject(overrides['apiServer']) ? overrides['apiServer'] : {};
   const custom = apiServer['extraVolumes'];
   if (!Array.isArray(custom)) return overrides;
-  const missing = volumesOf(spec).filter(
+  const missing = apiServerVolumes(spec).filter(
     ({ mountPath }) => !custom.some((one) => isObject(one) && one['mountPath'] === mountPath),
   );
   return { ...overrides, apiServer: { ...apiServer, extraVolumes: [...missing, ...custom] } };
 }
 
 /** The volumes that Barque gives the API server. */
-export const volumesOf = (spec: ClusterSpec) =>
-  (hardeningOf(spec.hardening)?.masters(hardenedBy(spec)).mounts ?? []).map(({ name, path, readOnly }) => ({
+export const apiServerVolumes = (spec: ClusterSpec) =>
+  (resolveHardening(spec.hardening)?.masters(hardeningInput(spec)).mounts ?? []).map(({ name, path, readOnly }) => ({
     ...{ name, hostPath: path, mountPath: path, readOnly },
     pathType: 'DirectoryOrCreate',
   }));
@@ -101,7 +101,7 @@ export function controlPlaneDocuments(cluster: Cluster, node: NamedNode): string
   const { spec } = cluster;
   const { patches: custom } = spec.merge.kubeadm.init;
   const local: JsonObject = {
-    nodeRegistration: { name: node.hostname, criSocket: `unix://${runtimeOf(spec.runtime).socket}` },
+    nodeRegistration: { name: node.hostname, criSocket: `unix://${resolveRuntime(spec.runtime).socket}` },
     localAPIEndpoint: { advertiseAddress: node.nodeAddress, bindPort: apiPort(spec) },
     ...patches,
   };
@@ -118,7 +118,7 @@ export function withClusterSettings(spec: ClusterSpec, settings: JsonObject): Cl
 }
 
 /** The flags of a component that the spec sets, such as `--service-node-port-range=30000-32767`; kubeadm adds its own. */
-export function flagsOf(cluster: Cluster, component: 'apiServer' | 'controllerManager' | 'scheduler'): string[] {
+export function componentFlags(cluster: Cluster, component: 'apiServer' | 'controllerManager' | 'scheduler'): string[] {
   const { cluster: overrides } = cluster.spec.merge.kubeadm;
   const part = merge(argumentsAsMaps(clusterConfiguration(cluster)), argumentsAsMaps(overrides))[component];
   const flags = isObject(part) ? part['extraArgs'] : undefined;
@@ -160,7 +160,7 @@ export function nodeRegistration(spec: ClusterSpec, node: NamedNode): JsonObject
   const labels = Object.entries(node.labels).filter(([label]) => !isSetByKubelet(label));
   return {
     name: node.hostname,
-    criSocket: `unix://${runtimeOf(spec.runtime).socket}`,
+    criSocket: `unix://${resolveRuntime(spec.runtime).socket}`,
     imagePullPolicy: 'IfNotPresent',
     ...taints(spec, node),
     kubeletExtraArgs: {
@@ -172,7 +172,7 @@ export function nodeRegistration(spec: ClusterSpec, node: NamedNode): JsonObject
 }
 
 /** The taints that a node gets when it joins. */
-export function taintsOf(spec: ClusterSpec, { taints, master, worker }: NamedNode): Taint[] {
+export function initialTaints(spec: ClusterSpec, { taints, master, worker }: NamedNode): Taint[] {
   const name = minor(spec) >= 24 ? 'control-plane' : 'master';
   const controlPlaneTaint = { key: `node-role.kubernetes.io/${name}`, value: '', effect: 'NoSchedule' };
   return master && !worker ? [controlPlaneTaint, ...taints] : [...taints];
@@ -182,12 +182,12 @@ export function taintsOf(spec: ClusterSpec, { taints, master, worker }: NamedNod
 const taints = (spec: ClusterSpec, node: NamedNode): JsonObject =>
   node.taints.length === 0 && !(node.master && node.worker)
     ? {}
-    : { taints: taintsOf(spec, node).map((taint) => ({ ...taint })) };
+    : { taints: initialTaints(spec, node).map((taint) => ({ ...taint })) };
 
 /** The input of a hardening level. */
-export const hardenedBy = (spec: ClusterSpec): Hardened => ({
+export const hardeningInput = (spec: ClusterSpec): HardeningInput => ({
   minor: minor(spec),
-  namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
+  namespaces: ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces],
 });
 
 /** The flags of a component, if there are any. */
@@ -204,8 +204,8 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
   ];
   const { algorithm, validity, parent } = spec.certificates;
   const period = validity.leaves === 365 ? undefined : `${validity.leaves * 24}h0m0s`;
-  const hardening = hardeningOf(spec.hardening);
-  const extraVolumes = volumesOf(spec);
+  const hardening = resolveHardening(spec.hardening);
+  const extraVolumes = apiServerVolumes(spec);
   const controllerManager = extraArgs({
     // the ca.crt of pods: some clients accept only a self-signed CA as a trust anchor
     ...(parent && { 'root-ca-file': layout.kubernetesAnchor }),
@@ -226,8 +226,8 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
         'service-node-port-range': network.nodePorts,
         // without it an API server that is terminated waits for open watches until it is killed
         'shutdown-watch-termination-grace-period': '5s',
-        ...endpointOf(endpoint).apiServerFlags,
-        ...hardening?.apiServer(hardenedBy(spec)),
+        ...resolveEndpoint(endpoint).apiServerFlags,
+        ...hardening?.apiServer(hardeningInput(spec)),
       },
       ...(extraVolumes.length > 0 && { extraVolumes }),
     },
@@ -246,7 +246,7 @@ function etcd(spec: ClusterSpec): JsonObject {
   const { topology, extraSans } = spec.etcd;
   if (topology === 'stacked') {
     const sans = extraSans.length > 0 ? { serverCertSANs: extraSans, peerCertSANs: extraSans } : {};
-    const flags = extraArgs({ ...hardeningOf(spec.hardening)?.etcd, ...quotaFlags(spec) });
+    const flags = extraArgs({ ...resolveHardening(spec.hardening)?.etcd, ...quotaFlags(spec) });
     return { local: { dataDir: resolveStorage(spec).etcd, ...flags, ...sans } };
   }
   const { ca, client } = etcdFiles(spec);
@@ -268,7 +268,7 @@ function kubeletConfiguration(spec: ClusterSpec): JsonObject {
     cgroupDriver: 'systemd',
     clusterDNS: [clusterDns(network.serviceSubnet)],
     clusterDomain: network.dnsDomain,
-    ...hardeningOf(spec.hardening)?.kubelet,
+    ...resolveHardening(spec.hardening)?.kubelet,
     ...podLogs(resolveStorage(spec), defaultStorage),
   };
 }
@@ -289,7 +289,7 @@ export function clusterDns(serviceSubnet: string): string {
  * take precedence.
  * https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/#patches
  */
-export function kubeletPatchOf(spec: ClusterSpec, node: NamedNode, host: KubeletHost): JsonObject {
+export function buildKubeletPatch(spec: ClusterSpec, node: NamedNode, host: KubeletHost): JsonObject {
   const overrides = spec.merge.kubeadm.kubelet;
   const patch = { ...host, ...podLogs(node.storage, resolveStorage(spec)) };
   return Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, overrides[key] ?? value]));
@@ -298,7 +298,7 @@ export function kubeletPatchOf(spec: ClusterSpec, node: NamedNode, host: Kubelet
 export type KubeletHost = { readonly resolvConf: string; readonly cgroupDriver?: string };
 
 export const kubeletPatch = (spec: ClusterSpec, node: NamedNode, host: KubeletHost): string =>
-  yaml(kubeletPatchOf(spec, node, host));
+  yaml(buildKubeletPatch(spec, node, host));
 
 const patches: JsonObject = { patches: { directory: patchDirectory } };
 
@@ -310,7 +310,7 @@ const preflightError = (kind: 'FileAvailable' | 'DirAvailable', path: string) =>
  * The preflight errors to ignore on the first attempt: a dedicated file system for etcd is never empty, since it has
  * `lost+found`.
  */
-export const ignoredAtFirst = ({ etcd }: ClusterSpec, { storage }: NamedNode, mountPoints: readonly string[]): string[] =>
+export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, { storage }: NamedNode, mountPoints: readonly string[]): string[] =>
   etcd.topology === 'stacked' && mountPoints.includes(storage.etcd) ? [preflightError('DirAvailable', storage.etcd)] : [];
 
 /**

@@ -1,4 +1,4 @@
-import { endpointOf, runtimeOf } from '../components/chosen.ts';
+import { resolveEndpoint, resolveRuntime } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, endpointUrl, type NamedNode, type ResolvedNode } from '../spec/resolve.ts';
@@ -16,8 +16,8 @@ export const kubeletUnit = (
 ): string => `[Unit]
 Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
-Wants=network-online.target ${runtimeOf(runtime).unit}
-After=network-online.target ${runtimeOf(runtime).unit}
+Wants=network-online.target ${resolveRuntime(runtime).unit}
+After=network-online.target ${resolveRuntime(runtime).unit}
 ${requiresMounts(storage.kubelet, storage.logs)}
 StartLimitIntervalSec=0
 
@@ -43,7 +43,7 @@ const http2KeepAlive = 'Environment=HTTP2_READ_IDLE_TIMEOUT_SECONDS=10 HTTP2_PIN
 
 /** kubeadm's drop-in: the flags that kubeadm writes at run time, then the site's own KUBELET_EXTRA_ARGS. */
 export const kubeletDropIn = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string => `[Service]
-${endpointOf(endpoint).onNodesOnly ? http2KeepAlive : ''}\
+${resolveEndpoint(endpoint).onNodesOnly ? http2KeepAlive : ''}\
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
 # Written by kubeadm init and join.

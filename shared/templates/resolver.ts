@@ -4,7 +4,7 @@ import { layout } from '../model/layout.ts';
 type Facts = Pick<HostFacts, 'resolver'>;
 
 /** Whether pods can use a host's nameservers as they are: there is one, and none is the host itself. Unknown counts as yes. */
-export const suitsPods = ({ resolver }: Facts): boolean =>
+export const hasUsableNameservers = ({ resolver }: Facts): boolean =>
   resolver === undefined || (resolver.servers.length > 0 && resolver.loopback !== true);
 
 /**
@@ -13,8 +13,8 @@ export const suitsPods = ({ resolver }: Facts): boolean =>
  * `own`. It has the other nameservers or, if there are none (as at many air-gapped sites), the node's address: that refuses
  * queries at once, and cluster names still resolve.
  */
-export const resolverOf = ({ facts, nodeAddress }: { readonly facts: Facts; readonly nodeAddress: string }) =>
-  suitsPods(facts)
+export const podResolvConf = ({ facts, nodeAddress }: { readonly facts: Facts; readonly nodeAddress: string }) =>
+  hasUsableNameservers(facts)
     ? { path: facts.resolver?.path ?? '/etc/resolv.conf' }
     : { path: `${layout.config}/resolv.conf`, own: renderResolvConf(facts, nodeAddress) };
 

@@ -16,7 +16,7 @@ export interface Sample extends Cluster {
   readonly worker: SampleNode;
 }
 
-export function sample(overrides: JsonObject = {}): Sample {
+export function sampleCluster(overrides: JsonObject = {}): Sample {
   const node = (name: string, last: number, role: string) => {
     return { name, address: `192.168.2.${last}`, nodeAddress: `10.0.0.${last}`, roles: [role] };
   };

@@ -2,8 +2,8 @@ import { layout } from '../model/layout.ts';
 import type { EtcdClientPki } from '../plan/resources/health-check.ts';
 import type { BackupSpec } from '../spec/cluster-spec.ts';
 import { etcdctlAccess } from '../cluster/health/etcd.ts';
-import { hoursBetween } from '../spec/backup-interval.ts';
-import { commandLine } from '../model/text/shell-words.ts';
+import { backupIntervalHours } from '../spec/backup-interval.ts';
+import { commandLine } from '../model/text/shell-quoting.ts';
 import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 
 // Sources: `etcdctl endpoint status -w fields` prints MemberID, DBSize, Leader and IsLearner of each member in this order (etcd 3.5 to 3.7,
@@ -37,7 +37,7 @@ set -- $(members)
 own=$1 size=$2 leader=$3
 set -- $(members --cluster | while read -r id _ _ learner; do [ "$id" = "$leader" ] || [ "$learner" = true ] || echo "$id"; done | sort)
 [ $# -gt 0 ] || set -- "$leader"
-shift $(($(date +%s) / ${hoursBetween(backup) * 3600} % $#))
+shift $(($(date +%s) / ${backupIntervalHours(backup) * 3600} % $#))
 [ "$1" = "$own" ] || exit 0
 
 mkdir -p "$keep"
@@ -74,7 +74,7 @@ export const backupTimer = (backup: BackupSpec, system: string | undefined): str
 Description=Snapshots of etcd (Barque)
 
 [Timer]
-OnCalendar=*-*-* ${hoursBetween(backup) === 24 ? '00' : `00/${hoursBetween(backup)}`}:00:00${/^[a-z]+7$/.test(system ?? '') ? '' : ' UTC'}
+OnCalendar=*-*-* ${backupIntervalHours(backup) === 24 ? '00' : `00/${backupIntervalHours(backup)}`}:00:00${/^[a-z]+7$/.test(system ?? '') ? '' : ' UTC'}
 
 [Install]
 WantedBy=timers.target

@@ -1,13 +1,13 @@
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { sample } from './sample.fixture.ts';
+import { sampleCluster } from './sample.fixture.ts';
 import { startupProbePatches } from './startup-probes.ts';
 
 test.each([
   ['external', ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']],
   ['stacked', ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']],
 ])("with %s etcd, each static pod is probed from its start, with kubeadm's total timeout", (topology, pods) => {
-  const patches = startupProbePatches(sample({ etcd: { topology } }).spec);
+  const patches = startupProbePatches(sampleCluster({ etcd: { topology } }).spec);
   // kubeadm finds the pod by the name of the file, and a strategic merge finds the container by its name
   expect(patches.map(({ path, content }) => [path, load(content)])).toMatchObject(
     pods.map((name) => [
@@ -22,5 +22,5 @@ test.each([
   { join: { timeouts: { controlPlaneComponentHealthCheck: '20m' } } },
   { cluster: { apiServer: { timeoutForControlPlane: '20m' } } },
 ])("a spec with its own timeout keeps kubeadm's startup probe: %j", (kubeadm) => {
-  expect(startupProbePatches(sample({ merge: { kubeadm } }).spec)).toEqual([]);
+  expect(startupProbePatches(sampleCluster({ merge: { kubeadm } }).spec)).toEqual([]);
 });

@@ -39,7 +39,9 @@ export const mayDetachMounts = '/proc/sys/fs/may_detach_mounts';
 /**
  * Without `fs.may_detach_mounts`, containerd cannot remove a container whose mounts another process still has, and pods stay in Terminating.
  */
-export const ofOldKernels = ({ present = [] }: Partial<Pick<HostFacts, 'present'>>): readonly { key: string; value: string }[] =>
+export const oldKernelSysctls = ({
+  present = [],
+}: Partial<Pick<HostFacts, 'present'>>): readonly { key: string; value: string }[] =>
   present.includes(mayDetachMounts) ? [{ key: 'fs.may_detach_mounts', value: '1' }] : [];
 
 const ownFile = '99-zz-barque.conf';
@@ -60,7 +62,7 @@ export const sysctlFile = (
 ) =>
   ({
     path: `/etc/sysctl.d/${ownFile}`,
-    content: [...sysctls, ...ofOldKernels(host), ...raisedLimits(host), ...extra]
+    content: [...sysctls, ...oldKernelSysctls(host), ...raisedLimits(host), ...extra]
       .map(({ key, value }) => `${key} = ${value}\n`)
       .join(''),
   }) as const;
@@ -83,7 +85,7 @@ const setByKubernetes = [
 ] as const;
 
 /** Every kernel setting that a cluster may change on a host. */
-export const changedSettings: readonly string[] = [
+export const changedSysctls: readonly string[] = [
   ...sysctls.map(({ key }) => key),
   'fs.may_detach_mounts',
   ...Object.values(keys),

@@ -1,21 +1,21 @@
 import { loadAll } from 'js-yaml';
 import { z } from 'zod';
-import { said } from '../model/said.ts';
+import { hostText } from '../model/host-text.ts';
 import type { Cluster, NamedNode } from '../spec/resolve.ts';
 import { kubeadmInit } from './kubeadm.ts';
 
 /** The kubectl arguments that print the ClusterConfiguration which kubeadm uploaded to the cluster. */
-export const uploadedQuery = [
+export const uploadedConfigQuery = [
   ...['get', 'configmap', 'kubeadm-config', '-n', 'kube-system'],
   ...['-o', 'jsonpath={.data.ClusterConfiguration}'],
 ];
 
 const configuration = z.object({
   kind: z.literal('ClusterConfiguration'),
-  clusterName: said().optional(),
-  kubernetesVersion: said(),
-  controlPlaneEndpoint: said(),
-  networking: z.object({ podSubnet: said(), serviceSubnet: said(), dnsDomain: said() }),
+  clusterName: hostText().optional(),
+  kubernetesVersion: hostText(),
+  controlPlaneEndpoint: hostText(),
+  networking: z.object({ podSubnet: hostText(), serviceSubnet: hostText(), dnsDomain: hostText() }),
   etcd: z.looseObject({}),
 });
 
@@ -46,9 +46,9 @@ function parseDocuments(text: string): unknown[] {
 
 /**
  * Differences between the uploaded configuration and the spec, as `PATH: ACTUAL != DESIRED`. Undefined if that could not be read.
- * @param uploaded the output of `uploadedQuery`
+ * @param uploaded the output of `uploadedConfigQuery`
  */
-export function otherThanUploaded(cluster: Cluster, first: NamedNode, uploaded: string): string[] | undefined {
+export function diffUploadedConfig(cluster: Cluster, first: NamedNode, uploaded: string): string[] | undefined {
   const actual = parseImmutableSettings(uploaded);
   if (actual === undefined) return undefined;
   const desired = parseImmutableSettings(kubeadmInit(cluster, first)) ?? {};

@@ -26,7 +26,7 @@ export const now = (): number => performance.timeOrigin + performance.now();
  * A client outside of the cluster, with the credentials of a kubeconfig. With `reuse` it keeps a connection while it works, like
  * Kubernetes' own clients: a dead one is only noticed when a request gets no answer.
  */
-export async function apiClient(kubeconfig: string, { reuse = false }: { readonly reuse?: boolean } = {}): Promise<Send> {
+export async function createApiClient(kubeconfig: string, { reuse = false }: { readonly reuse?: boolean } = {}): Promise<Send> {
   const { server, ...credentials } = readKubeconfig(await readFile(kubeconfig, 'utf8'));
   // created once: parsing keys and certificates for every connection would need more time than the cluster does
   const secureContext = createSecureContext(credentials);

@@ -22,7 +22,7 @@ export const services = ['ssh', 'dbus', 'systemd-journald', 'systemd-logind'].ma
  * Sixty resources: a directory with 29 files of a kilobyte, 26 kernel settings with their `currentValues`, and four
  * services.
  */
-export function batch(currentValues: readonly (string | undefined)[]): Resource[] {
+export function buildBatch(currentValues: readonly (string | undefined)[]): Resource[] {
   return [
     { kind: 'directory', path: directory, mode: 0o755 },
     ...batchFiles.map((file) => ({ kind: 'file' as const, mode: 0o644, ...file })),

@@ -2,32 +2,32 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
-import { bundle, down, inLab, type Lab, labSpec, type LabNode, up, virtualAddress } from '../lab/lab.ts';
+import { bundle, down, inLab, type Lab, labSpec, type LabNode, up, vipAddress } from '../lab/lab.ts';
 import { files } from '../lab/settings.ts';
 import type { RunEvent } from '../../shared/operations/run/event.ts';
-import { lastWords } from '../lab/scenarios/barque.ts';
+import { describeExit } from '../lab/scenarios/barque.ts';
 import { newOperator, type Operator } from '../lab/scenarios/operator.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, row, seconds, table } from './figures.ts';
-import { pack } from '../lab/offline-files.ts';
-import { chainOf, type Span, spansOf } from './spans.ts';
+import { packOfflineFiles } from '../lab/offline-files.ts';
+import { findCriticalPath, type Span, buildSpans } from './spans.ts';
 
 const version = defaultVersion;
 export const size = { masters: 3, workers: 1 };
 
 /** The times of one deployment on new nodes, in seconds from the start of the process. */
 interface Run {
-  readonly who: 'straight-line' | 'barque';
+  readonly tool: 'straight-line' | 'barque';
   /** When it reported success: the end of the script, or Barque's test that the system pods are Ready. */
-  readonly own: number;
+  readonly reportedReady: number;
   /** Measured from outside, in the same way for both. */
   readonly ready: number;
   /** When the process ended; for Barque this includes all tests of the cluster. */
-  readonly whole: number;
+  readonly total: number;
   readonly spans: readonly Span[];
 }
 /** A deployment is finished when it reported success and the cluster is ready from outside. */
-export const endOf = ({ own, ready }: Run): number => Math.max(own, ready);
+export const secondsUntilReady = ({ reportedReady, ready }: Run): number => Math.max(reportedReady, ready);
 
 /**
  * Compares a simple script with `barque apply`: the same cluster, alternately, on new nodes each time. Goal: a ratio of at most
@@ -38,14 +38,14 @@ export const deploy =
   async (stage: Stage): Promise<void> => {
     const runs: Run[] = [];
     for (let time = 1; time <= times; time++)
-      for (const deployWith of [byScript, byBarque])
+      for (const deployWith of [deployByScript, deployByBarque])
         runs.push(
-          await stage.step(`${deployWith === byScript ? 'straight-line' : 'barque'}, run ${time}`, async () => {
+          await stage.step(`${deployWith === deployByScript ? 'straight-line' : 'barque'}, run ${time}`, async () => {
             const nodes = await up(stage.lab, { ...size, signal: stage.signal });
             try {
               const run = await deployWith(stage, nodes);
               stage.say(
-                `        ready after ${seconds(endOf(run))} (self-reported ${seconds(run.own)}, from outside ${seconds(run.ready)})`,
+                `        ready after ${seconds(secondsUntilReady(run))} (self-reported ${seconds(run.reportedReady)}, from outside ${seconds(run.ready)})`,
               );
               return run;
             } finally {
@@ -58,14 +58,14 @@ export const deploy =
 
 const clock = (): number => performance.timeOrigin + performance.now();
 
-export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
+export async function deployByScript(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
   const { lab, signal } = stage;
   const spec = labSpec(nodes, { as: 'root', kubernetes: version });
-  const offlineFiles = await pack(stage, version, await bundle(lab, version, stage.say, signal), spec);
+  const offlineFiles = await packOfflineFiles(stage, version, await bundle(lab, version, stage.say, signal), spec);
   const script = join(import.meta.dirname, 'straight-line');
   const nodeArgs = (role: LabNode['role']) =>
     nodes.filter((node) => node.role === role).map((node) => `${node.name}=${node.addresses[0] ?? ''}`);
-  const args = ['external', version, virtualAddress(1), ...nodeArgs('master'), '--', ...nodeArgs('worker')];
+  const args = ['external', version, vipAddress(1), ...nodeArgs('master'), '--', ...nodeArgs('worker')];
   const ready = waitUntilReady(stage, lab);
   // it is not awaited if the deployment fails
   ready.catch(() => undefined);
@@ -82,25 +82,25 @@ export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise
   const status = await new Promise((resolve, reject) => child.once('error', reject).once('close', resolve));
   if (status !== 0)
     throw new Error(`straight-line: exit status ${String(status)} after '${spans.at(-1)?.what ?? ''}'\n${stderr}`);
-  const own = (clock() - from) / 1000;
-  return { who: 'straight-line', own, whole: own, ready: ((await ready) - from) / 1000, spans };
+  const reportedReady = (clock() - from) / 1000;
+  return { tool: 'straight-line', reportedReady, total: reportedReady, ready: ((await ready) - from) / 1000, spans };
 }
 
-export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run & { readonly operator: Operator }> {
+export async function deployByBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run & { readonly operator: Operator }> {
   const operator = await newOperator(stage, version, labSpec(nodes, { as: 'root', kubernetes: version }));
   const ready = waitUntilReady(stage, stage.lab);
   ready.catch(() => undefined);
   const from = clock();
   const result = await operator.run('apply');
-  if (result.status !== 0) throw new Error(lastWords(result));
+  if (result.status !== 0) throw new Error(describeExit(result));
   const isHealthCheck = (event: RunEvent) => event.type === 'step-finished' && event.step.startsWith('system-pods-ready/');
   const verifiedAt = result.events.find(isHealthCheck)?.at;
   if (verifiedAt === undefined) throw new Error('the health check of the system pods did not run');
-  const spans = spansOf(result.events, from);
+  const spans = buildSpans(result.events, from);
   return {
-    who: 'barque',
-    own: (verifiedAt - from) / 1000,
-    whole: result.seconds,
+    tool: 'barque',
+    reportedReady: (verifiedAt - from) / 1000,
+    total: result.seconds,
     ready: ((await ready) - from) / 1000,
     spans,
     operator,
@@ -118,20 +118,22 @@ async function waitUntilReady({ signal }: Stage, lab: Lab): Promise<number> {
 }
 
 function formatReport(runs: readonly Run[], times: number): string {
-  const runsBy = (who: Run['who']) => runs.filter((run) => run.who === who);
+  const runsBy = (who: Run['tool']) => runs.filter((run) => run.tool === who);
   const headers = Array.from({ length: times }, (_, i) => `run ${i + 1}`);
-  const line = (what: string, who: Run['who'], figure: (run: Run) => number) => {
+  const line = (what: string, who: Run['tool'], figure: (run: Run) => number) => {
     const figures = runsBy(who).map(figure);
     return row(what, ...figures.map(seconds), seconds(median(figures)));
   };
   const rows = [
     row('', ...headers, 'median'),
-    line('straight-line', 'straight-line', endOf),
-    line('barque', 'barque', endOf),
-    line('barque with all health checks', 'barque', (run) => run.whole),
+    line('straight-line', 'straight-line', secondsUntilReady),
+    line('barque', 'barque', secondsUntilReady),
+    line('barque with all health checks', 'barque', (run) => run.total),
   ];
-  const ratio = median(runsBy('barque').map(endOf)) / median(runsBy('straight-line').map(endOf));
-  const medianRun = [...runsBy('barque')].sort((a, b) => endOf(a) - endOf(b))[Math.floor((times - 1) / 2)];
+  const ratio = median(runsBy('barque').map(secondsUntilReady)) / median(runsBy('straight-line').map(secondsUntilReady));
+  const medianRun = [...runsBy('barque')].sort((a, b) => secondsUntilReady(a) - secondsUntilReady(b))[
+    Math.floor((times - 1) / 2)
+  ];
   return [
     table(rows),
     `ratio of the medians: ${ratio.toFixed(2)} (goal: 0.45 or less)\n`,
@@ -141,7 +143,7 @@ function formatReport(runs: readonly Run[], times: number): string {
 
 /** Where the time of a run was spent: the duration of each step, and the critical path. */
 function formatStepTimes({ spans }: Run): string {
-  const criticalPath = new Set(chainOf(spans, 'system-pods-ready/'));
+  const criticalPath = new Set(findCriticalPath(spans, 'system-pods-ready/'));
   const rows = spans.map((span) =>
     row(`${criticalPath.has(span) ? '*' : ' '} ${span.what}`, seconds(span.from), seconds(span.to), seconds(span.to - span.from)),
   );

@@ -4,19 +4,19 @@ import { readFileSync } from 'node:fs';
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readAhead } from '../../electron/engine/bundle/read-ahead.ts';
-import { startSupply } from '../../electron/engine/hosts/distribution/start-supply.ts';
+import { startBlobDistribution } from '../../electron/engine/hosts/distribution/start-distribution.ts';
 import { letHeapGrow } from '../../electron/runtime/heap.ts';
-import { blob, put } from '../../electron/engine/node/verbs.ts';
-import { askInLanes } from '../../electron/engine/resources/lanes.ts';
+import { uploadBlob, put } from '../../electron/engine/node/verbs.ts';
+import { uploadInParallel } from '../../electron/engine/resources/parallel-upload.ts';
 import { survey } from '../../electron/engine/cluster/survey/survey.ts';
-import { bundleOf } from '../fixtures/site.ts';
-import { siteOf } from '../../shared/cluster/site.ts';
-import { labFleet, specOfFile } from './lab-fleet.ts';
+import { buildTestBundle } from '../fixtures/site.ts';
+import { assembleSite } from '../../shared/cluster/site.ts';
+import { connectLabNodes, readSpecFile } from './lab-fleet.ts';
 
 letHeapGrow();
 const [mode = '', specFile = '', secretsFile = '', directory = '', knownHosts = ''] = process.argv.slice(2);
 const { signal } = new AbortController();
-const fullSpec = await specOfFile(specFile);
+const fullSpec = await readSpecFile(specFile);
 const spec = mode === 'chain' ? fullSpec : { ...fullSpec, nodes: fullSpec.nodes.slice(0, 1) };
 
 const digestOf = (name: string): string => `sha256:${name}`;
@@ -37,25 +37,27 @@ const blobs = {
 };
 const digests = [...sizes.keys()];
 
-const fleet = await labFleet(spec, knownHosts, secretsFile, signal);
+const fleet = await connectLabNodes(spec, knownHosts, secretsFile, signal);
 try {
   const facts = await survey(spec, fleet, signal);
-  const { nodes } = siteOf(spec, 'bench', facts, bundleOf(spec));
+  const { nodes } = assembleSite(spec, 'bench', facts, buildTestBundle(spec));
   const from = performance.now();
   if (mode === 'chain') {
     const wants = new Map(nodes.map(({ name }) => [name, digests]));
-    const supply = await startSupply({ nodes, fleet, blobs, wants, distribution: 'chain' }, signal);
+    const supply = await startBlobDistribution({ nodes, fleet, blobs, wants, distribution: 'chain' }, signal);
     if (!supply) throw new Error('no host can relay to another');
-    const sources = await Promise.all(nodes.map(({ name }) => supply.arrived(name, digests, signal)));
+    const sources = await Promise.all(nodes.map(({ name }) => supply.waitForBlobs(name, digests, signal)));
     for (const source of sources) if (source.from !== 'store') throw new Error(`not relayed: ${source.why ?? ''}`);
     await supply.close();
   } else {
     const node = fleet.nodes.get(spec.nodes[0]?.name ?? '');
     // binaries are sent separately; the small parts of images are sent together in an archive
     const [large, small] = [digests.filter((digest) => isLarge(digest)), digests.filter((digest) => !isLarge(digest))];
-    const requests = large.map((digest) => blob(digest, 'none', { size: blobs.size(digest), open: () => blobs.open(digest) }));
+    const requests = large.map((digest) =>
+      uploadBlob(digest, 'none', { size: blobs.size(digest), open: () => blobs.open(digest) }),
+    );
     const archive = Buffer.concat(small.map((digest) => readFileSync(fileOf(digest))));
-    if (node) await askInLanes(node, [put('/var/lib/barque/archive', 0o600, archive, 'own'), ...requests], signal);
+    if (node) await uploadInParallel(node, [put('/var/lib/barque/archive', 0o600, archive, 'own'), ...requests], signal);
   }
   process.stdout.write(`${(performance.now() - from) / 1000}\n`);
 } finally {

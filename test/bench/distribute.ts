@@ -14,7 +14,7 @@ const blobSizes: readonly (readonly [size: number, count: number])[] = [
   [20_000_000, 6],
   [60_000_000, 4],
 ];
-export const line = { rate: '200mbit' };
+export const slowLink = { rate: '200mbit' };
 
 /**
  * Compares the time for distributing 400 MB with scp. Goals: eight nodes behind a 200 Mbit/s link take at most 1.3 times as
@@ -25,14 +25,14 @@ export const distribute =
   async (stage: Stage): Promise<void> => {
     const { lab, signal, step, say } = stage;
     const nodes = await step('eight nodes', () => up(lab, { masters: 3, workers: 5, signal }));
-    const inputs = await provisions(stage, nodes);
+    const inputs = await prepareInputs(stage, nodes);
     try {
       // alternately, so that other load on the machine affects both
       const compare = async (where: string, contenders: readonly (readonly [string, () => Promise<number>])[]) => {
         const rows = contenders.map(([what]) => ({ what: `${where}: ${what}`, took: new Array<number>() }));
         for (let time = 1; time <= times; time++)
           for (const [i, [what, work]] of contenders.entries()) {
-            await clear(stage, nodes);
+            await clearNodes(stage, nodes);
             const took = await step(`${where}: ${what}, run ${time}`, work);
             say(`        ${seconds(took)}, ${(inputs.bytes / took / 1e6).toFixed(0)} MB/s`);
             rows[i]?.took.push(took);
@@ -41,15 +41,15 @@ export const distribute =
       };
       const [first] = nodes;
       if (!first) throw new Error('a lab without nodes');
-      const copy = () => scp(stage, first, inputs);
+      const copy = () => sendByScp(stage, first, inputs);
       const fast = await compare('not shaped', [
         ['one node, scp', copy],
-        ['one node, barque', () => barque(stage, inputs, 'direct')],
+        ['one node, barque', () => sendByBarque(stage, inputs, 'direct')],
       ]);
-      await shapeOperator(lab, line);
+      await shapeOperator(lab, slowLink);
       const slow = await compare('200 Mbit/s', [
         ['one node, scp', copy],
-        ['eight nodes, barque', () => barque(stage, inputs, 'chain')],
+        ['eight nodes, barque', () => sendByBarque(stage, inputs, 'chain')],
       ]);
       printReport(stage, inputs.bytes, [...fast, ...slow]);
       const [scpSeconds = NaN, barqueSeconds = NaN] = fast.map(({ took }) => median(took));
@@ -73,7 +73,7 @@ function printReport(stage: Stage, bytes: number, rows: readonly { what: string;
 }
 
 /** The files on the operator's machine that a distribution needs. */
-export interface Provisions {
+export interface DistributionInputs {
   readonly spec: string;
   readonly secrets: string;
   /** A directory with files that are named after their digests. */
@@ -81,7 +81,7 @@ export interface Provisions {
   readonly bytes: number;
 }
 
-export async function provisions({ lab, directory }: Stage, nodes: readonly LabNode[]): Promise<Provisions> {
+export async function prepareInputs({ lab, directory }: Stage, nodes: readonly LabNode[]): Promise<DistributionInputs> {
   const home = await directory();
   const [spec, blobs] = [join(home, 'cluster.yaml'), join(home, 'blobs')];
   await writeFile(spec, dump(labSpec(nodes, { as: 'root' })));
@@ -97,12 +97,12 @@ export async function provisions({ lab, directory }: Stage, nodes: readonly LabN
 }
 
 /** Removes everything of earlier runs from the nodes, and flushes their disks. */
-export async function clear({ lab }: Stage, nodes: readonly LabNode[]): Promise<void> {
+export async function clearNodes({ lab }: Stage, nodes: readonly LabNode[]): Promise<void> {
   await Promise.all(nodes.map(({ name }) => onNode(lab, name, 'rm -rf /var/lib/barque /var/tmp/copy')));
   await onNode(lab, nodes[0]?.name ?? '', 'sync');
 }
 
-export async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Provisions): Promise<number> {
+export async function sendByScp({ lab, signal }: Stage, node: LabNode, { blobs }: DistributionInputs): Promise<number> {
   const from = performance.now();
   const hostKeyArgs = [
     '-o',
@@ -123,7 +123,11 @@ export async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Prov
 }
 
 /** Sends all files with Barque's own code: directly to the first node, or to all of them through a chain. In seconds. */
-export async function barque({ lab, signal }: Stage, inputs: Provisions, mode: 'chain' | 'direct'): Promise<number> {
+export async function sendByBarque(
+  { lab, signal }: Stage,
+  inputs: DistributionInputs,
+  mode: 'chain' | 'direct',
+): Promise<number> {
   const script = join(import.meta.dirname, 'distribute-once.ts');
   const argv = [
     process.execPath,

@@ -2,13 +2,13 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { buildRenderer } from '../../build/face.ts';
+import { buildRenderer } from '../../build/renderer.ts';
 
 /** The limit for the first load, in KB gzipped. It has the texts of all problems and operations, in both languages. */
-export const mostFirstLoad = 385;
+export const maxFirstLoadKb = 385;
 
 /** The gzipped size in bytes of the entry and all modules that it imports statically. */
-export async function firstLoad(): Promise<number> {
+export async function measureFirstLoad(): Promise<number> {
   const out = await mkdtemp(join(tmpdir(), 'barque-face-'));
   try {
     await buildRenderer(out);

@@ -13,7 +13,7 @@ export interface Frames {
 }
 
 /** Measures every frame of a page during `act`. */
-export async function framesOf(page: Page, act: () => Promise<unknown>): Promise<Frames> {
+export async function measureFrames(page: Page, act: () => Promise<unknown>): Promise<Frames> {
   const browser = page.context().browser();
   if (browser === null) throw new Error('the page has no browser');
   const stopTrace = await startTrace(browser);

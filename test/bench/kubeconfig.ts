@@ -8,7 +8,7 @@ const kubeconfig = z.object({
 });
 
 /** The address of an API server and the TLS options for Node. */
-export interface Entry {
+export interface ApiCredentials {
   readonly server: string;
   readonly ca: Buffer;
   readonly cert: Buffer;
@@ -16,7 +16,7 @@ export interface Entry {
 }
 
 /** Parses a kubeconfig with one cluster and one user. @throws if it is invalid or incomplete */
-export function readKubeconfig(text: string): Entry {
+export function readKubeconfig(text: string): ApiCredentials {
   const { clusters, users } = kubeconfig.parse(load(text));
   const { server, 'certificate-authority-data': ca } = clusters[0].cluster;
   const { 'client-certificate-data': cert, 'client-key-data': key } = users[0].user;

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { inLab } from '../lab/lab.ts';
-import { applyAgain, deploy } from '../lab/scenarios/deploy.ts';
-import type { Cluster } from '../lab/scenarios/proofs.ts';
+import { checkReapplyIsNoOp, deploy } from '../lab/scenarios/deploy.ts';
+import type { Cluster } from '../lab/scenarios/verify-cluster.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, milliseconds, row, seconds, table } from './figures.ts';
 
@@ -15,7 +15,7 @@ export const noop =
 /** Needs a deployed cluster. */
 export async function measureNoop(stage: Stage, { operator, nodes }: Cluster, runs: number): Promise<void> {
   const applies: number[] = [];
-  for (let run = 0; run < runs; run++) applies.push(await applyAgain(stage, operator));
+  for (let run = 0; run < runs; run++) applies.push(await checkReapplyIsNoOp(stage, operator));
   const batches = await stage.step('observe 60 unchanged resources on each node', async () => {
     const script = join(import.meta.dirname, 'observe-batch.ts');
     const files = [operator.specFile, join(operator.workspace, 'known_hosts'), operator.secrets];

@@ -3,17 +3,17 @@
 import type { Resource } from '../../shared/plan/resources/resource.ts';
 import type { Fleet } from '../../electron/engine/hosts/fleet.ts';
 import type { Node } from '../../electron/engine/node/node.ts';
-import { sysctls } from '../../electron/engine/node/verbs.ts';
+import { readSysctls } from '../../electron/engine/node/verbs.ts';
 import { reconcile } from '../../electron/engine/resources/reconcile.ts';
 import type { ResourceContext } from '../../electron/engine/resources/context.ts';
 import { observeAll } from '../../electron/engine/resources/observe.ts';
-import { batch, sysctlKeys } from './batch.ts';
-import { labFleet, specOfFile } from './lab-fleet.ts';
+import { buildBatch, sysctlKeys } from './batch.ts';
+import { connectLabNodes, readSpecFile } from './lab-fleet.ts';
 
 const [specFile = '', knownHosts = '', secretsFile = '', runs = ''] = process.argv.slice(2);
 const { signal } = new AbortController();
 
-const fleet = await labFleet(await specOfFile(specFile), knownHosts, secretsFile, signal);
+const fleet = await connectLabNodes(await readSpecFile(specFile), knownHosts, secretsFile, signal);
 try {
   process.stdout.write(`${JSON.stringify(await measure(fleet, Number(runs)))}\n`);
 } finally {
@@ -23,8 +23,8 @@ try {
 async function measure({ nodes }: Fleet, times: number): Promise<number[]> {
   const work = await Promise.all(
     [...nodes.values()].map(async (node) => {
-      const [currentValues] = await node.ask([sysctls(sysctlKeys)], signal);
-      const resources: readonly Resource[] = batch(currentValues);
+      const [currentValues] = await node.request([readSysctls(sysctlKeys)], signal);
+      const resources: readonly Resource[] = buildBatch(currentValues);
       const context = buildContext(node);
       await reconcile(resources, context);
       return { resources, context };
@@ -54,7 +54,7 @@ function buildContext(node: Node): ResourceContext {
     },
     cluster: '0'.repeat(32),
     emit: () => undefined,
-    prove: unexpected,
+    runHealthCheck: unexpected,
     signal,
   };
 }

@@ -1,10 +1,10 @@
 import { runChecks } from '../../shared/preflight/run.ts';
 import { changesBetween } from '../../shared/cluster/changes.ts';
-import { stateOf } from '../../shared/cluster/state.ts';
+import { deriveClusterState } from '../../shared/cluster/state.ts';
 import { planSite } from '../../shared/operations/planner/plan.ts';
-import { siteOf } from '../../shared/cluster/site.ts';
-import { bare, observedOf, recordFor } from '../fixtures/cluster.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../fixtures/site.ts';
+import { assembleSite } from '../../shared/cluster/site.ts';
+import { emptyHost, buildObservedHosts, buildTestRecord } from '../fixtures/cluster.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../fixtures/site.ts';
 import { median, milliseconds, row, table } from './figures.ts';
 
 const sizes = [
@@ -15,35 +15,38 @@ const sizes = [
 const runs = 5;
 
 /** Measures the planning for clusters with four, a hundred and a thousand nodes. Goal: a second for a thousand. */
-export function plan(): void {
+export function benchmarkPlanning(): void {
   const rows = sizes.flatMap((size) => {
     const nodes = size.masters + size.workers;
-    return [timeRow(`a new cluster, ${nodes} nodes`, creating(size)), timeRow(`a worker joins, ${nodes} nodes`, joining(size))];
+    return [
+      timeRow(`a new cluster, ${nodes} nodes`, newClusterWorkload(size)),
+      timeRow(`a worker joins, ${nodes} nodes`, joinWorkload(size)),
+    ];
   });
   const headers = Array.from({ length: runs }, (_, i) => `run ${i + 1}`);
   process.stdout.write(table([row('', '', ...headers, 'median'), ...rows]));
 }
 
 /** Plans a new cluster; returns the number of steps. */
-export function creating(size: (typeof sizes)[number]): () => number {
-  const spec = specOf(size);
-  const facts = factsOfAll(spec);
-  const bundle = bundleOf(spec);
-  return () => planSite(siteOf(spec, clusterUid, facts, bundle)).steps.length;
+export function newClusterWorkload(size: (typeof sizes)[number]): () => number {
+  const spec = buildTestSpec(size);
+  const facts = buildAllFacts(spec);
+  const bundle = buildTestBundle(spec);
+  return () => planSite(assembleSite(spec, clusterUid, facts, bundle)).steps.length;
 }
 
 /** The last worker joins an existing cluster of all others: computes its state, the changes, all checks and the plan. */
-export function joining(size: (typeof sizes)[number]): () => number {
-  const spec = specOf(size);
+export function joinWorkload(size: (typeof sizes)[number]): () => number {
+  const spec = buildTestSpec(size);
   const last = spec.nodes.at(-1)?.name ?? '';
-  const facts = factsOfAll(spec);
-  const bundle = bundleOf(spec);
-  const record = recordFor({ ...spec, nodes: spec.nodes.slice(0, -1) });
-  const observed = observedOf(spec, { [last]: bare });
+  const facts = buildAllFacts(spec);
+  const bundle = buildTestBundle(spec);
+  const record = buildTestRecord({ ...spec, nodes: spec.nodes.slice(0, -1) });
+  const observed = buildObservedHosts(spec, { [last]: emptyHost });
   return () => {
-    const state = stateOf(clusterUid, record, observed);
+    const state = deriveClusterState(clusterUid, record, observed);
     const { scope } = changesBetween({ spec, record, state, observed });
-    const site = siteOf(spec, clusterUid, facts, bundle, { record, scope });
+    const site = assembleSite(spec, clusterUid, facts, bundle, { record, scope });
     runChecks(site);
     return planSite(site).steps.length;
   };

@@ -30,7 +30,7 @@ export interface Outage {
 /**
  * The outage of one kind of request, among those sent between `from` and `to`. Without any success it lasted the whole time.
  */
-export function outage(probes: readonly Probe[], kind: Kind, from: number, to: number): Outage {
+export function measureOutage(probes: readonly Probe[], kind: Kind, from: number, to: number): Outage {
   const selected = probes.filter((one) => one.kind === kind && one.sent >= from && one.sent < to);
   const successes = selected.filter((one) => one.ok).map((one) => one.done);
   // including requests in progress at the beginning and at the end

@@ -6,7 +6,7 @@ import { Agent, get } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { type Entry, readKubeconfig } from './kubeconfig.ts';
+import { type ApiCredentials, readKubeconfig } from './kubeconfig.ts';
 
 const [path = '', masters = '', nodes = ''] = process.argv.slice(2);
 const pollMs = 250;
@@ -19,7 +19,10 @@ const list = z.object({
 });
 
 /** The number of objects, and whether all of them are Ready. */
-async function queryReadiness({ server, ...credentials }: Entry, resource: string): Promise<{ count: number; ready: boolean }> {
+async function queryReadiness(
+  { server, ...credentials }: ApiCredentials,
+  resource: string,
+): Promise<{ count: number; ready: boolean }> {
   const body = await new Promise<string>((resolve, reject) => {
     const request = get(new URL(resource, server), { ...credentials, agent, timeout: 2000 }, (response) => {
       if (response.statusCode === 200) text(response).then(resolve, reject);

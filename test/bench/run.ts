@@ -3,13 +3,13 @@ import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { hostileCases } from '../fixtures/cases.ts';
 import { labFromEnvironment, list } from '../lab/lab.ts';
-import { lacking, play, say, untilEnded } from '../lab/play.ts';
+import { listMissingPrerequisites, runAndCleanUp, say, terminationSignal } from '../lab/play.ts';
 import type { Scenario } from '../lab/scenarios/stage.ts';
 import { deploy } from './deploy.ts';
 import { distribute } from './distribute.ts';
-import { face } from './face.ts';
+import { benchmarkUi } from './ui.ts';
 import { noop } from './noop.ts';
-import { plan } from './plan.ts';
+import { benchmarkPlanning } from './plan.ts';
 import { status, statusAtScale } from './status.ts';
 import { measureTable } from './table/measure.ts';
 import { upgrade } from './upgrade.ts';
@@ -52,23 +52,23 @@ async function main(args: readonly string[]): Promise<number> {
   }
   if (name === 'table') return (await measureTable(more, Number(runs ?? 1))) ? 0 : 1;
   if (name === 'plan') {
-    plan();
+    benchmarkPlanning();
     return 0;
   }
   if (name === 'status-scale') {
     await statusAtScale();
     return 0;
   }
-  if (name === 'face') return (await face(runs === undefined ? undefined : Number(runs))) ? 0 : 1;
+  if (name === 'face') return (await benchmarkUi(runs === undefined ? undefined : Number(runs))) ? 0 : 1;
   const bench = Object.hasOwn(benches, name) && more.length === 0 ? benches[name] : undefined;
   if (!bench) throw new TypeError(name ? `no bench '${positionals.join(' ')}'` : 'name a benchmark');
-  const signal = untilEnded();
-  const missing = await lacking(signal);
+  const signal = terminationSignal();
+  const missing = await listMissingPrerequisites(signal);
   for (const prerequisite of missing) say(`cannot run: this machine has no ${prerequisite}`);
   if (missing.length > 0) return 1;
   const lab = labFromEnvironment();
   if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
-  const { passed } = await play(bench(runs === undefined ? undefined : Number(runs)), { keep, signal });
+  const { passed } = await runAndCleanUp(bench(runs === undefined ? undefined : Number(runs)), { keep, signal });
   return passed ? 0 : 1;
 }
 

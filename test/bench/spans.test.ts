@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunEvent } from '../../shared/operations/run/event.ts';
-import { chainOf, type Span, spansOf } from './spans.ts';
+import { findCriticalPath, type Span, buildSpans } from './spans.ts';
 
 const span = (what: string, from: number, to: number): Span => ({ what, from, to });
 
@@ -11,7 +11,7 @@ describe('the time spans of a run', () => {
       { at: 2500, type: 'step-started', step: 'prepare/m1' },
       { at: 4000, type: 'step-finished', step: 'prepare/m1', outcome: 'changed', problems: [] },
     ];
-    expect(spansOf(events, 1000)).toEqual([span('reach, survey, check, plan, compare', 0, 1), span('prepare/m1', 1.5, 3)]);
+    expect(buildSpans(events, 1000)).toEqual([span('reach, survey, check, plan, compare', 0, 1), span('prepare/m1', 1.5, 3)]);
   });
 });
 
@@ -21,10 +21,10 @@ describe('the critical path', () => {
     const slow = span('images/m1', 2, 9);
     const quick = span('certificates/m1', 2, 3);
     const end = span('proof/m1', 9, 10);
-    expect(chainOf([first, quick, slow, end], 'proof/')).toEqual([first, slow, end]);
+    expect(findCriticalPath([first, quick, slow, end], 'proof/')).toEqual([first, slow, end]);
   });
 
   it('is empty if the given last step did not run', () => {
-    expect(chainOf([span('prepare/m1', 0, 2)], 'proof/')).toEqual([]);
+    expect(findCriticalPath([span('prepare/m1', 0, 2)], 'proof/')).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ export interface Span {
 }
 
 /** The steps of a run in the order of their start, with a span for the time before the first. `from`: ms since the epoch. */
-export function spansOf(events: readonly RunEvent[], from: number): Span[] {
+export function buildSpans(events: readonly RunEvent[], from: number): Span[] {
   const started = new Map<string, number>();
   const spans: Span[] = [];
   for (const event of events) {
@@ -24,7 +24,7 @@ export function spansOf(events: readonly RunEvent[], from: number): Span[] {
 const overlapSeconds = 0.05;
 
 /** The critical path to the first span whose name begins with `last`. A span's predecessor is the last one to end before it starts. */
-export function chainOf(spans: readonly Span[], last: string): Span[] {
+export function findCriticalPath(spans: readonly Span[], last: string): Span[] {
   const chain: Span[] = [];
   let at = spans.find((span) => span.what.startsWith(last));
   while (at !== undefined) {

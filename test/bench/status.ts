@@ -1,9 +1,9 @@
-import { workOfStatus } from '../../electron/engine/simulator/status-work.fixture.ts';
-import { practise } from '../../electron/engine/simulator/practise.fixture.ts';
+import { measureStatusTraffic } from '../../electron/engine/simulator/status-traffic.fixture.ts';
+import { startPractice } from '../../electron/engine/simulator/practice.fixture.ts';
 import { inLab } from '../lab/lab.ts';
 import { program } from '../lab/scenarios/barque.ts';
-import { prepare, succeeded } from '../lab/scenarios/deploy.ts';
-import { builtAt, releases } from '../lab/scenarios/releases.ts';
+import { prepareLab, expectSuccess } from '../lab/scenarios/deploy.ts';
+import { buildRelease, releases } from '../lab/scenarios/releases.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, milliseconds, row, seconds, table } from './figures.ts';
 
@@ -11,15 +11,15 @@ import { median, milliseconds, row, seconds, table } from './figures.ts';
 export const status =
   (runs: number) =>
   async (stage: Stage): Promise<void> => {
-    const releasedBinary = await builtAt(stage, releases.third);
-    const { operator } = await prepare(stage, { workers: 3 });
+    const releasedBinary = await buildRelease(stage, releases.third);
+    const { operator } = await prepareLab(stage, { workers: 3 });
     // the release cannot open a workspace with later runs
     const released = operator.with({ workspace: `${operator.workspace}.released` });
     await stage.step(`six nodes, deployed by ${releases.third}`, async () => {
-      await succeeded(released.run('apply', { program: releasedBinary }));
+      await expectSuccess(released.run('apply', { program: releasedBinary }));
       await inLab(stage.lab, ['cp', '-a', released.workspace, operator.workspace]);
     });
-    await stage.step('an apply records the baseline', () => succeeded(operator.run('apply')));
+    await stage.step('an apply records the baseline', () => expectSuccess(operator.run('apply')));
     const timeStatus = async (file: string, workspace: string): Promise<number> => {
       const from = performance.now();
       await inLab(stage.lab, [process.execPath, file, 'status', '-w', workspace, '--secrets', operator.secrets]);
@@ -44,12 +44,12 @@ export const status =
 export async function statusAtScale(): Promise<void> {
   const rows = [row('nodes', 'verdict', 'round trips', 'requests', 'bytes', 'processor time per node')];
   for (const nodes of [10, 100, 1000]) {
-    const practice = await practise(3, nodes - 3, 1000, 'memory');
+    const practice = await startPractice(3, nodes - 3, 1000, 'memory');
     try {
       await practice.deploy();
-      await workOfStatus(practice);
+      await measureStatusTraffic(practice);
       const from = process.cpuUsage();
-      const { verdict = '', trips, requests, bytes } = await workOfStatus(practice);
+      const { verdict = '', trips, requests, bytes } = await measureStatusTraffic(practice);
       const { user, system } = process.cpuUsage(from);
       rows.push(row(...[nodes, verdict, trips, requests, bytes].map(String), milliseconds((user + system) / 1000 / nodes)));
     } finally {

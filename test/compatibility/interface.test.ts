@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../electron/cli/command-line/program.ts';
+import { parseCommandLine } from '../../electron/cli/command-line/program.ts';
 import { explain, isProblemCode } from '../../shared/problems/problem.ts';
 import { problemSamples } from '../../shared/problems/samples.ts';
 import { brokenFields } from './fields.ts';
@@ -14,7 +14,7 @@ const records = await Promise.all((await releaseNames()).map(async (name) => [na
 
 /** Parses the options of a command line. @throws {WrongCall} */
 function parseOptions(call: string): Readonly<Record<string, unknown>> {
-  const parsed = readCommandLine(wordsOf(call), 'en');
+  const parsed = parseCommandLine(wordsOf(call), 'en');
   return 'given' in parsed ? parsed.given.values : expect.unreachable(call);
 }
 

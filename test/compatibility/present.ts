@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { buildDesktop, buildPrograms } from '../../build/programs.ts';
-import { type CommandDefinition, type NamedOption, optionsOf } from '../../electron/cli/command-line/definition.ts';
+import { type CommandDefinition, type NamedOption, listCommandOptions } from '../../electron/cli/command-line/definition.ts';
 import { definitions } from '../../electron/cli/command-line/definitions.ts';
 import { exit } from '../../electron/cli/exit.ts';
 import { jsonLines } from '../../electron/cli/json-lines.ts';
@@ -33,7 +33,7 @@ export const presentInterface = (): Omit<Interface, 'entryFiles'> => ({
   bin: manifest.bin,
   exitCodes: exit,
   commands: Object.fromEntries(
-    definitions.map((one) => [buildShortestInvocation(one), optionsOf(one).flatMap(formatFlags).join(' ')]),
+    definitions.map((one) => [buildShortestInvocation(one), listCommandOptions(one).flatMap(formatFlags).join(' ')]),
   ),
   ignoredFlags: {},
   json: mapValues({ ...jsonLines, 'an event of a run': runEvent, 'a problem': problem }, formatFields),

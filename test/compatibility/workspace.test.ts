@@ -6,11 +6,11 @@ import { openEngine } from '../../electron/engine/api/engine.ts';
 import { listBackups } from '../../electron/engine/workspace/backups/backups.ts';
 import { snapshotBlobs } from '../../electron/engine/workspace/backups/snapshot-blobs.ts';
 import { latestDeployRequest, readRunRequest } from '../../electron/engine/workspace/journal/run-request.ts';
-import { runState } from '../../electron/engine/workspace/journal/run-state.ts';
-import { isBegun, readRecord } from '../../electron/engine/workspace/record.ts';
-import { specIn } from '../../electron/engine/workspace/spec-text.ts';
+import { readRunState } from '../../electron/engine/workspace/journal/run-state.ts';
+import { hasDeploymentStarted, readRecord } from '../../electron/engine/workspace/record.ts';
+import { parseSpecOrThrow } from '../../electron/engine/workspace/spec-text.ts';
 import { openWorkspace, type Workspace } from '../../electron/engine/workspace/workspace.ts';
-import { specOf } from '../../shared/spec/draft/spec.ts';
+import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
 import { explain } from '../../shared/problems/problem.ts';
 import { releaseNames, releasesFolder } from './interface.ts';
 import { stored } from './write-workspace.ts';
@@ -44,15 +44,15 @@ describe.each(await releaseNames())('a workspace written by release %s', (releas
   });
 
   test('has a spec and an equivalent draft', async () => {
-    const spec = specIn(await workspace.readSpec());
+    const spec = parseSpecOrThrow(await workspace.readSpec());
     expect(spec.nodes.map(({ name }) => name)).toEqual(nodes);
-    expect(specOf((await workspace.readDraft()) ?? expect.unreachable())).toMatchObject({ spec });
-    expect(await isBegun(workspace.dir)).toBe(true);
+    expect(draftToSpec((await workspace.readDraft()) ?? expect.unreachable())).toMatchObject({ spec });
+    expect(await hasDeploymentStarted(workspace.dir)).toBe(true);
   });
 
   test('has readable runs with their requests, and an error message for the failed run', async () => {
     const runs = await workspace.runs();
-    const [failed, resumed] = await Promise.all(runs.map((run) => runState(workspace, run, signal)));
+    const [failed, resumed] = await Promise.all(runs.map((run) => readRunState(workspace, run, signal)));
     expect([failed?.status, resumed?.status]).toEqual(['failed', 'success']);
     const problem = failed?.problems[0] ?? expect.unreachable();
     expect(problem.host).toBe('worker-1');

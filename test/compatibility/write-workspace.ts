@@ -4,8 +4,8 @@ import os from 'node:os';
 import { join, relative } from 'node:path';
 import { openEngine } from '../../electron/engine/api/engine.ts';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
-import { specOf } from '../../shared/spec/draft/spec.ts';
-import { nameAt } from '../../shared/cluster/backups/backup.ts';
+import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
+import { formatBackupName } from '../../shared/cluster/backups/backup.ts';
 
 /** The passphrase and the secret in every release's workspace. */
 export const stored = {
@@ -44,7 +44,7 @@ async function runPracticeCluster(api: Api): Promise<string> {
   await api['clusters.saveDraft']({ dir, draft }, signal);
   await api['secrets.set']({ dir, ...stored.secret }, signal);
   await api['vault.protect']({ dir, passphrase: stored.passphrase }, signal);
-  const built = specOf(draft);
+  const built = draftToSpec(draft);
   if ('problems' in built) throw new Error(JSON.stringify(built.problems));
   const follow = async ({ run }: { readonly run: string }, expectedOutcome: 'success' | 'failed'): Promise<void> => {
     for await (const item of api['runs.follow']({ dir, run }, signal)) {
@@ -59,7 +59,7 @@ async function runPracticeCluster(api: Api): Promise<string> {
   await api['practice.mend'](fault, signal);
   await follow(await api['runs.resume']({ dir }, signal), 'success');
   await follow(
-    await api['operations.begin']({ dir, order: { operation: 'back-up', name: nameAt(new Date()) } }, signal),
+    await api['operations.begin']({ dir, order: { operation: 'back-up', name: formatBackupName(new Date()) } }, signal),
     'success',
   );
   return dir;

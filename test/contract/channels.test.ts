@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Ask } from '../../electron/engine/node/ask.ts';
+import type { NodeRequest } from '../../electron/engine/node/request.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import { put, read, run } from '../../electron/engine/node/verbs.ts';
 import type { RootStream } from '../../electron/engine/ssh/transport.ts';
@@ -30,7 +30,7 @@ describe.skipIf(!isRoot)('the pool of shell channels to a host (needs root)', ()
   });
 
   /** A command that creates a file with its name when it starts, and exits when the file `go` exists. */
-  const blockedCommand = (name: string, long = false): Ask<string> => {
+  const blockedCommand = (name: string, long = false): NodeRequest<string> => {
     const request = run(30, ['sh', '-c', 'touch "$0/$1"; until [ -e "$0/go" ]; do sleep 0.02; done; echo "$1"', directory, name]);
     return { ...request, long, read: (answer) => request.read(answer).output };
   };
@@ -45,13 +45,13 @@ describe.skipIf(!isRoot)('the pool of shell channels to a host (needs root)', ()
         { timeout: 20_000 },
       )
       .toBe(true);
-  const unblock = () => node.ask([put(`${directory}/go`, 0o644, Buffer.from(''), 'own')], signal);
+  const unblock = () => node.request([put(`${directory}/go`, 0o644, Buffer.from(''), 'own')], signal);
 
   it('opens channels on demand, at most three', async () => {
     open();
-    await node.ask([run(5, ['true'])], signal);
+    await node.request([run(5, ['true'])], signal);
     expect(transport.open()).toBe(1);
-    const calls = ['a', 'b'].map((name) => node.ask([blockedCommand(name)], signal));
+    const calls = ['a', 'b'].map((name) => node.request([blockedCommand(name)], signal));
     await Promise.all(['a', 'b'].map(waitForStart));
     await unblock();
     expect(await Promise.all(calls)).toEqual([['a\n'], ['b\n']]);
@@ -60,11 +60,11 @@ describe.skipIf(!isRoot)('the pool of shell channels to a host (needs root)', ()
 
   it('keeps one channel free for quick requests while long ones wait', async () => {
     open();
-    const calls = ['a', 'b', 'c', 'd'].map((name) => node.ask([blockedCommand(name, true)], signal));
+    const calls = ['a', 'b', 'c', 'd'].map((name) => node.request([blockedCommand(name, true)], signal));
     await waitForStart('a');
     await waitForStart('b');
-    expect(await node.ask([run(5, ['echo', 'quick'])], signal)).toMatchObject([{ output: 'quick\n' }]);
-    expect(await node.ask([read(`${directory}/c`, 1)], signal)).toEqual([undefined]);
+    expect(await node.request([run(5, ['echo', 'quick'])], signal)).toMatchObject([{ output: 'quick\n' }]);
+    expect(await node.request([read(`${directory}/c`, 1)], signal)).toEqual([undefined]);
     await unblock();
     expect((await Promise.all(calls)).flat()).toEqual(['a\n', 'b\n', 'c\n', 'd\n']);
   });
@@ -72,14 +72,14 @@ describe.skipIf(!isRoot)('the pool of shell channels to a host (needs root)', ()
   it('queues requests when the host limits the number of sessions', async () => {
     open(1);
     await unblock();
-    const calls = Array.from({ length: 6 }, (_, i) => node.ask([blockedCommand(String(i), i % 2 === 0)], signal));
+    const calls = Array.from({ length: 6 }, (_, i) => node.request([blockedCommand(String(i), i % 2 === 0)], signal));
     expect((await Promise.all(calls)).flat()).toEqual(Array.from({ length: 6 }, (_, i) => `${i}\n`));
     expect(transport.open()).toBe(1);
   });
 
   it('fails a request if the host allows no session', async () => {
     open(0);
-    await expect(node.ask([run(5, ['true'])], signal)).rejects.toThrow('ssh.no-more-sessions');
+    await expect(node.request([run(5, ['true'])], signal)).rejects.toThrow('ssh.no-more-sessions');
   });
 
   it('replaces a channel after an error', async () => {
@@ -95,40 +95,40 @@ describe.skipIf(!isRoot)('the pool of shell channels to a host (needs root)', ()
       },
     };
     node = openNode(spyTransport, { state: `${directory}/state`, run: `${directory}/run` });
-    const call = node.ask([blockedCommand('a')], signal);
+    const call = node.request([blockedCommand('a')], signal);
     await waitForStart('a');
     streams[0]?.destroy();
     await expect(call).rejects.toThrow('root.shell-ended');
-    expect(await node.ask([run(5, ['echo', 'new'])], signal)).toMatchObject([{ output: 'new\n' }]);
+    expect(await node.request([run(5, ['echo', 'new'])], signal)).toMatchObject([{ output: 'new\n' }]);
     streams[1]?.destroy();
     await streams[1]?.closed;
-    expect(await node.ask([run(5, ['echo', 'newer'])], signal)).toMatchObject([{ output: 'newer\n' }]);
+    expect(await node.request([run(5, ['echo', 'newer'])], signal)).toMatchObject([{ output: 'newer\n' }]);
   });
 
   it('closes a channel when a request times out', async () => {
     open();
-    await expect(node.ask([{ ...blockedCommand('a'), seconds: 0.2 }], signal)).rejects.toThrow('node.no-answer');
-    expect(await node.ask([run(5, ['echo', 'on'])], signal)).toMatchObject([{ output: 'on\n' }]);
+    await expect(node.request([{ ...blockedCommand('a'), seconds: 0.2 }], signal)).rejects.toThrow('node.no-answer');
+    expect(await node.request([run(5, ['echo', 'on'])], signal)).toMatchObject([{ output: 'on\n' }]);
   });
 
   it('drops a request that was cancelled in the queue', async () => {
     open(1);
-    const first = node.ask([blockedCommand('a')], signal);
+    const first = node.request([blockedCommand('a')], signal);
     await waitForStart('a');
     const abort = new AbortController();
-    const second = node.ask([blockedCommand('b')], abort.signal);
+    const second = node.request([blockedCommand('b')], abort.signal);
     abort.abort(new Error('enough'));
     await expect(second).rejects.toThrow('enough');
     await writeFile(join(directory, 'go'), '');
     expect(await first).toEqual(['a\n']);
-    expect(await node.ask([read(`${directory}/b`, 1)], signal)).toEqual([undefined]);
+    expect(await node.request([read(`${directory}/b`, 1)], signal)).toEqual([undefined]);
   });
 
   it('rejects pending requests when it is closed', async () => {
     open(1);
-    const first = node.ask([blockedCommand('a')], signal);
+    const first = node.request([blockedCommand('a')], signal);
     await waitForStart('a');
-    const second = node.ask([blockedCommand('b')], signal);
+    const second = node.request([blockedCommand('b')], signal);
     node.close();
     await expect(first).rejects.toThrow('root.shell-ended');
     await expect(second).rejects.toThrow('root.shell-ended');

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Ask } from '../../electron/engine/node/ask.ts';
-import { clear, left, takeInventory } from '../../electron/engine/node/cleaning-verbs.ts';
+import type { NodeRequest } from '../../electron/engine/node/request.ts';
+import { removeLeftovers, queryLeftovers, takeInventory } from '../../electron/engine/node/cleanup-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
-import { codeOf, type ContractHost } from './node-contract.ts';
+import { catchProblemMessage, type ContractHost } from './node-contract.ts';
 
 const { signal } = new AbortController();
 
@@ -22,75 +22,78 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       node.close();
       await host.close();
     });
-    const query = async <T>(request: Ask<T>): Promise<T> => (await node.ask([request], signal))[0];
+    const query = async <T>(request: NodeRequest<T>): Promise<T> => (await node.request([request], signal))[0];
     const readText = async (path: string) => (await query(verbs.read(testPath(path), 1e6)))?.toString('utf8');
     const put = (path: string, content: string, ownership: verbs.Ownership = 'own') =>
       verbs.put(testPath(path), 0o644, Buffer.from(content), ownership);
 
     it('removes a directory with everything in it, or does nothing if it does not exist', async () => {
-      await node.ask([put('tree/a/b', 'x'), put('tree/.hidden', 'x'), put('tree/..odd', 'x'), put('beside', 'x')], signal);
-      expect((await query(left('tree', [testPath('tree')]))).sort()).toEqual([
+      await node.request([put('tree/a/b', 'x'), put('tree/.hidden', 'x'), put('tree/..odd', 'x'), put('beside', 'x')], signal);
+      expect((await query(queryLeftovers('tree', [testPath('tree')]))).sort()).toEqual([
         testPath('tree/..odd'),
         testPath('tree/.hidden'),
         testPath('tree/a'),
       ]);
-      await node.ask([clear('tree', [testPath('tree')]), clear('tree', [testPath('tree')])], signal);
-      expect(await query(left('tree', [testPath('tree')]))).toEqual([]);
-      expect(await query(verbs.paths([testPath('tree'), testPath('beside')]))).toMatchObject([
+      await node.request([removeLeftovers('tree', [testPath('tree')]), removeLeftovers('tree', [testPath('tree')])], signal);
+      expect(await query(queryLeftovers('tree', [testPath('tree')]))).toEqual([]);
+      expect(await query(verbs.statPaths([testPath('tree'), testPath('beside')]))).toMatchObject([
         { type: 'missing' },
         { type: 'file' },
       ]);
     });
 
     it('removes only the named entries of a shared directory', async () => {
-      await node.ask([put('data/member/wal', 'x'), put('data/io.containerd.x/y', 'x'), put('data/theirs', 'x')], signal);
-      await query(clear('tree', [testPath('data'), 'member', 'io.containerd.*']));
-      expect(await query(left('tree', [testPath('data'), 'member', 'io.containerd.*']))).toEqual([]);
-      expect(await query(left('tree', [testPath('data')]))).toEqual([testPath('data/theirs')]);
-      expect(await codeOf(query(clear('tree', ['/var'])))).toContain('node.verb-failed');
+      await node.request([put('data/member/wal', 'x'), put('data/io.containerd.x/y', 'x'), put('data/theirs', 'x')], signal);
+      await query(removeLeftovers('tree', [testPath('data'), 'member', 'io.containerd.*']));
+      expect(await query(queryLeftovers('tree', [testPath('data'), 'member', 'io.containerd.*']))).toEqual([]);
+      expect(await query(queryLeftovers('tree', [testPath('data')]))).toEqual([testPath('data/theirs')]);
+      expect(await catchProblemMessage(query(removeLeftovers('tree', ['/var'])))).toContain('node.verb-failed');
     });
 
     it("removes a checkpoint's temporary file by its numeric name, and no other hidden file", async () => {
-      await node.ask([put('checkpoints/.4239407093', 'x'), put('checkpoints/.gitconfigs', 'x')], signal);
-      await query(clear('tree', [testPath('checkpoints'), `.${'[0-9]'.repeat(10)}`]));
-      expect(await query(left('tree', [testPath('checkpoints')]))).toEqual([testPath('checkpoints/.gitconfigs')]);
+      await node.request([put('checkpoints/.4239407093', 'x'), put('checkpoints/.gitconfigs', 'x')], signal);
+      await query(removeLeftovers('tree', [testPath('checkpoints'), `.${'[0-9]'.repeat(10)}`]));
+      expect(await query(queryLeftovers('tree', [testPath('checkpoints')]))).toEqual([testPath('checkpoints/.gitconfigs')]);
     });
 
     it('keeps the entries that a directory had before the installation, whatever their names', async () => {
       const [used, empty, fresh] = [testPath('used'), testPath('empty'), testPath('fresh')];
-      await node.ask([put('used/pki/theirs', 'x'), put('used/-odd name', 'x'), verbs.mkdir(empty, 0o755)], signal);
+      await node.request([put('used/pki/theirs', 'x'), put('used/-odd name', 'x'), verbs.mkdir(empty, 0o755)], signal);
       await query(takeInventory([used, empty, fresh]));
-      await node.ask(
+      await node.request(
         [put('used/pods/ours', 'x'), put('empty/ours', 'x'), put('fresh/ours', 'x'), takeInventory([used, fresh])],
         signal,
       );
-      expect(await query(left('tree', [used]))).toEqual([`${used}/pods`]);
-      await node.ask(
-        [used, empty, fresh].map((path) => clear('tree', [path])),
+      expect(await query(queryLeftovers('tree', [used]))).toEqual([`${used}/pods`]);
+      await node.request(
+        [used, empty, fresh].map((path) => removeLeftovers('tree', [path])),
         signal,
       );
       const found = await query(
-        verbs.paths([`${used}/pki/theirs`, `${used}/-odd name`, `${used}/pods`, empty, `${empty}/ours`, fresh]),
+        verbs.statPaths([`${used}/pki/theirs`, `${used}/-odd name`, `${used}/pods`, empty, `${empty}/ours`, fresh]),
       );
       expect(found.map(({ type }) => type)).toEqual(['file', 'file', 'missing', 'directory', 'missing', 'missing']);
     });
 
     it('restores the mode of a pre-existing directory', async () => {
       const shared = testPath('shared data');
-      await node.ask([verbs.mkdir(shared, 0o755), put('shared data/theirs', 'x')], signal);
-      await node.ask([takeInventory([shared]), verbs.mkdir(shared, 0o700)], signal);
+      await node.request([verbs.mkdir(shared, 0o755), put('shared data/theirs', 'x')], signal);
+      await node.request([takeInventory([shared]), verbs.mkdir(shared, 0o700)], signal);
       await query(takeInventory([shared]));
-      expect(await query(left('files', []))).toContain(shared);
-      await query(clear('files', []));
-      expect(await query(verbs.paths([shared]))).toMatchObject([{ type: 'directory', mode: 0o755 }]);
-      expect(await query(left('files', []))).toEqual([]);
+      expect(await query(queryLeftovers('files', []))).toContain(shared);
+      await query(removeLeftovers('files', []));
+      expect(await query(verbs.statPaths([shared]))).toMatchObject([{ type: 'directory', mode: 0o755 }]);
+      expect(await query(queryLeftovers('files', []))).toEqual([]);
     });
 
     it('empties the target of a symbolic link, and keeps both', async () => {
-      await node.ask([put('disk/kubelet/pods', 'x'), verbs.link(testPath('kubelet'), testPath('disk/kubelet'), 'own')], signal);
-      await query(clear('tree', [testPath('kubelet')]));
+      await node.request(
+        [put('disk/kubelet/pods', 'x'), verbs.link(testPath('kubelet'), testPath('disk/kubelet'), 'own')],
+        signal,
+      );
+      await query(removeLeftovers('tree', [testPath('kubelet')]));
       expect(
-        await query(verbs.paths([testPath('kubelet'), testPath('disk/kubelet'), testPath('disk/kubelet/pods')])),
+        await query(verbs.statPaths([testPath('kubelet'), testPath('disk/kubelet'), testPath('disk/kubelet/pods')])),
       ).toMatchObject([{ type: 'link' }, { type: 'directory' }, { type: 'missing' }]);
     });
 
@@ -103,13 +106,13 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
         put('etc/new.d/ours', 'ours', 'keep'),
         verbs.link(testPath('etc/link'), '/dev/null', 'keep'),
       ];
-      await node.ask(requests, signal);
-      const found = await query(left('files', []));
+      await node.request(requests, signal);
+      const found = await query(queryLeftovers('files', []));
       expect(found).toEqual(expect.arrayContaining([testPath('etc/theirs'), testPath('etc/new.d/ours'), testPath('etc/link')]));
-      await query(clear('files', []));
-      expect(await query(left('files', []))).toEqual([]);
+      await query(removeLeftovers('files', []));
+      expect(await query(queryLeftovers('files', []))).toEqual([]);
       expect(await readText('etc/theirs')).toBe('old');
-      expect(await query(verbs.paths([testPath('etc/theirs'), testPath('etc/new.d'), testPath('etc/link')]))).toMatchObject([
+      expect(await query(verbs.statPaths([testPath('etc/theirs'), testPath('etc/new.d'), testPath('etc/link')]))).toMatchObject([
         { type: 'file', mode: 0o640 },
         { type: 'missing' },
         { type: 'missing' },
@@ -121,39 +124,39 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
         verbs.run(5, ['sh', '-c', 'mkdir -p "$0" && printf old >"$0/theirs" && chmod 640 "$0/theirs"', testPath('shared')]),
       );
       const digest = async (path: string) => {
-        const [state] = await query(verbs.paths([testPath(path)]));
+        const [state] = await query(verbs.statPaths([testPath(path)]));
         return state?.type === 'file' ? state.digest : undefined;
       };
-      await node.ask([put('shared/settings', 'ours', 'keep'), put('shared/settings', 'theirs')], signal);
+      await node.request([put('shared/settings', 'ours', 'keep'), put('shared/settings', 'theirs')], signal);
       await query(
         verbs.put(testPath('shared/theirs'), 0o640, Buffer.from('old and our block'), 'keep', await digest('shared/theirs')),
       );
       // a file that contained only this block, which was removed
       await query(put('shared/block', 'our block', 'keep'));
       await query(verbs.put(testPath('shared/block'), 0o644, Buffer.alloc(0), 'keep', await digest('shared/block')));
-      expect(await query(left('others', []))).toEqual([testPath('shared/settings')]);
-      await query(clear('files', []));
+      expect(await query(queryLeftovers('others', []))).toEqual([testPath('shared/settings')]);
+      await query(removeLeftovers('files', []));
       expect([await readText('shared/settings'), await readText('shared/theirs')]).toEqual(['theirs', 'old and our block']);
-      expect(await query(verbs.paths([testPath('shared/block')]))).toEqual([{ type: 'missing' }]);
+      expect(await query(verbs.statPaths([testPath('shared/block')]))).toEqual([{ type: 'missing' }]);
     });
 
     it('uncomments the lines that Barque commented out, and keeps lines that were added since', async () => {
       const lineArgs = ['# off (x): ', testPath('lines/absent.conf'), testPath('lines/sysctl.conf')];
       await query(put('lines/sysctl.conf', '# off (x): a=0\nadded=1\n'));
-      expect(await query(left('lines', lineArgs))).toEqual([testPath('lines/sysctl.conf')]);
-      await query(clear('lines', lineArgs));
+      expect(await query(queryLeftovers('lines', lineArgs))).toEqual([testPath('lines/sysctl.conf')]);
+      await query(removeLeftovers('lines', lineArgs));
       expect(await readText('lines/sysctl.conf')).toBe('a=0\nadded=1\n');
-      expect(await query(left('lines', lineArgs))).toEqual([]);
+      expect(await query(queryLeftovers('lines', lineArgs))).toEqual([]);
     });
 
     it('reports no leftovers if nothing was installed', async () => {
-      const found = await node.ask(
+      const found = await node.request(
         [
-          left('pods', [testPath('no/containerd.sock')]),
-          left('mounts', [testPath('nowhere')]),
-          left('cards', ['barque-none']),
-          left('settings', []),
-          left('swap', ['# no such mark: ']),
+          queryLeftovers('pods', [testPath('no/containerd.sock')]),
+          queryLeftovers('mounts', [testPath('nowhere')]),
+          queryLeftovers('cards', ['barque-none']),
+          queryLeftovers('settings', []),
+          queryLeftovers('swap', ['# no such mark: ']),
         ],
         signal,
       );

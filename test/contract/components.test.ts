@@ -1,7 +1,7 @@
 // The life cycle that every endpoint, CNI, runtime and firewall must support. A new component is picked up automatically, unless it has
 // a setting without a default. These hosts are simulated; the lab's scenarios `matrix-…` test real nodes.
 import { afterEach, describe, expect, test } from 'vitest';
-import { type Practice, practise } from '../../electron/engine/simulator/practise.fixture.ts';
+import { type Practice, startPractice } from '../../electron/engine/simulator/practice.fixture.ts';
 import { endpointChoices, networkChoices, runtimeChoices } from '../../shared/components/chosen.ts';
 import type { Component } from '../../shared/components/component.ts';
 import { balancers } from '../../shared/components/endpoint/keepalived/balancers.ts';
@@ -50,10 +50,10 @@ describe('a cluster', () => {
   test.each(cases)(
     'with $title can be deployed, scaled up, rebooted, scaled down and reset without leftovers',
     async ({ change, firewall }) => {
-      practice = await practise(3, 2, 1000, 'memory');
-      const hosts = practice.hosts.all.map(({ name }) => practice.harm(name));
-      if (firewall !== undefined) for (const host of hosts) host.raiseFirewall(firewall);
-      const disks = () => hosts.map((host) => host.disks());
+      practice = await startPractice(3, 2, 1000, 'memory');
+      const hosts = practice.hosts.all.map(({ name }) => practice.onHost(name));
+      if (firewall !== undefined) for (const host of hosts) host.enableFirewall(firewall);
+      const disks = () => hosts.map((host) => host.listDiskContents());
       const before = disks();
       const spec = clusterSpec.parse({ ...practice.spec, ...change?.(practice.spec) });
       const smaller = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'worker-2') };

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packApplication } from '../../build/packaged.ts';
 import { connectEngine } from '../../renderer/api/client.ts';
 import { electronRuntime, startApplication } from '../desktop/application.ts';
-import { pagePort } from '../desktop/page-port.ts';
+import { openPagePort } from '../desktop/page-port.ts';
 import { openScreen } from '../desktop/screen.ts';
-import { engineContract, followed, specIn } from './engine-contract.ts';
+import { describeEngine, followToEnd, readDraftSpec } from './engine-contract.ts';
 
 const runtime = electronRuntime();
 const screen = runtime === undefined ? undefined : await openScreen();
@@ -28,12 +28,12 @@ else {
     await rm(folder, { recursive: true, force: true, maxRetries: 20 });
   });
 
-  engineContract("over Electron's IPC", async (folders) => {
+  describeEngine("over Electron's IPC", async (folders) => {
     const desktop = await startApplication(program, { display, ...folders });
-    const connectClient = async () => connectEngine(await pagePort(desktop.page));
+    const connectClient = async () => connectEngine(await openPagePort(desktop.page));
     return {
       engine: await connectClient(),
-      again: connectClient,
+      reconnect: connectClient,
       close: async () => {
         desktop.kill();
         await desktop.ended;
@@ -68,9 +68,9 @@ else {
       const first = await launch('again');
       try {
         const signal = new AbortController().signal;
-        const { dir } = await connectEngine(await pagePort(first.page))['clusters.create']({ name: 'kept' }, signal);
+        const { dir } = await connectEngine(await openPagePort(first.page))['clusters.create']({ name: 'kept' }, signal);
         await first.page.reload();
-        const names = await connectEngine(await pagePort(first.page))['secrets.names']({ dir }, signal);
+        const names = await connectEngine(await openPagePort(first.page))['secrets.names']({ dir }, signal);
         expect(names).toEqual([]);
         await expect(launch('again')).rejects.toThrow();
         expect(first.page.context().pages()).toHaveLength(1);
@@ -84,9 +84,9 @@ else {
     test('shows an interrupted run after it was killed, and can resume it', async () => {
       const signal = new AbortController().signal;
       const first = await launch('killed');
-      const before = connectEngine(await pagePort(first.page));
+      const before = connectEngine(await openPagePort(first.page));
       const { dir } = await before['practice.start']({ masters: 3, workers: 0, speed: 100 }, signal);
-      const { run } = await before['runs.start']({ dir, spec: await specIn(before, dir), accepted: [] }, signal);
+      const { run } = await before['runs.start']({ dir, spec: await readDraftSpec(before, dir), accepted: [] }, signal);
       for await (const item of before['runs.follow']({ dir, run }, signal)) {
         if (item.type === 'question') await before['questions.answer']({ id: item.question.id, answers: [] }, signal);
         if (item.type === 'events' && item.events.some((event) => event.type === 'resource-changed')) break;
@@ -95,10 +95,10 @@ else {
       await first.ended;
       const second = await launch('killed');
       try {
-        const engine = connectEngine(await pagePort(second.page));
+        const engine = connectEngine(await openPagePort(second.page));
         expect((await engine['clusters.list']({}, signal)).clusters.map(({ stage }) => stage)).toEqual(['interrupted']);
         const resumed = await engine['runs.resume']({ dir }, signal);
-        expect((await followed(engine, dir, resumed.run)).state).toMatchObject({ status: 'success', problems: [] });
+        expect((await followToEnd(engine, dir, resumed.run)).state).toMatchObject({ status: 'success', problems: [] });
       } finally {
         second.kill();
       }

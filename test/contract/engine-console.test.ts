@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
-import { meaningOf } from '../../shared/cluster/status.ts';
-import { draftOf } from '../../shared/spec/draft/draft-of.ts';
+import { deriveDisplayState } from '../../shared/cluster/status.ts';
+import { specToDraft } from '../../shared/spec/draft/from-spec.ts';
 import type { Draft } from '../../shared/spec/draft/draft.ts';
-import { specOf } from '../../shared/spec/draft/spec.ts';
-import { followed, specIn } from './engine-contract.ts';
+import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
+import { followToEnd, readDraftSpec } from './engine-contract.ts';
 
 const signal = new AbortController().signal;
 const timeout = 3 * 60_000;
@@ -15,9 +15,9 @@ let folder: string;
 let engine: Engine;
 let dir: string;
 const expectSuccess = async (started: Promise<{ run: string }>) =>
-  expect((await followed(engine.api, dir, (await started).run)).state).toMatchObject({ status: 'success' });
+  expect((await followToEnd(engine.api, dir, (await started).run)).state).toMatchObject({ status: 'success' });
 const apply = async () =>
-  expectSuccess(engine.api['runs.start']({ dir, spec: await specIn(engine.api, dir), accepted: [] }, signal));
+  expectSuccess(engine.api['runs.start']({ dir, spec: await readDraftSpec(engine.api, dir), accepted: [] }, signal));
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'barque-console-'));
   engine = openEngine({ home: join(folder, 'home'), config: join(folder, 'config'), host: 'web', version: '0' });
@@ -33,7 +33,8 @@ const listPendingChanges = async () => (await engine.api['clusters.pending']({ d
 const edit = async (change: (draft: Draft) => Draft) =>
   engine.api['clusters.saveDraft']({ dir, draft: change(await engine.api['clusters.draft']({ dir }, signal)) }, signal);
 async function readClusterState() {
-  for await (const item of engine.api['status.look']({ dir }, signal)) if (item.type === 'status') return meaningOf(item.status);
+  for await (const item of engine.api['status.look']({ dir }, signal))
+    if (item.type === 'status') return deriveDisplayState(item.status);
   throw new Error('the stream ended without a result');
 }
 
@@ -49,11 +50,11 @@ test('discarding pending changes restores a deleted node, even if the draft is i
 
 test('apply stores a new certificate validity although it changes no host', { timeout }, async () => {
   await edit((draft) => {
-    const built = specOf(draft);
+    const built = draftToSpec(draft);
     if ('problems' in built) throw new Error(JSON.stringify(built.problems));
     const { certificates } = built.spec;
     const validity = { ...certificates.validity, leaves: 90 };
-    return { ...draftOf({ ...built.spec, certificates: { ...certificates, validity } }), bundle: draft.bundle };
+    return { ...specToDraft({ ...built.spec, certificates: { ...certificates, validity } }), bundle: draft.bundle };
   });
   expect(await listPendingChanges()).toMatchObject([{ path: 'certificates.validity.leaves' }]);
   await apply();

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { EngineApi, Output } from '../../shared/contract/engine-api.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
-import type { Followed } from '../../shared/contract/runs.ts';
-import { specOf } from '../../shared/spec/draft/spec.ts';
+import type { RunFollowEvent } from '../../shared/contract/runs.ts';
+import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { reduce } from '../../shared/operations/run/reduce.ts';
 import { counts } from '../../shared/operations/run/selectors.ts';
@@ -14,10 +14,10 @@ import { initialRunState, type RunState } from '../../shared/operations/run/stat
 export type Api = EngineApi<AbortSignal>;
 
 /** An engine and how to connect to it. */
-export interface Reached {
+export interface EngineConnection {
   readonly engine: Api;
   /** Another connection to the same engine, as after a reload of the page. */
-  readonly again: () => Promise<Api>;
+  readonly reconnect: () => Promise<Api>;
   readonly close: () => Promise<void>;
 }
 
@@ -29,15 +29,15 @@ const catchProblemCode = (work: Promise<unknown>) =>
   );
 
 /** The spec of a cluster's draft, built in the same way as by the UI. */
-export async function specIn(engine: Api, dir: string): Promise<string> {
-  const result = specOf(await engine['clusters.draft']({ dir }, noAbort));
+export async function readDraftSpec(engine: Api, dir: string): Promise<string> {
+  const result = draftToSpec(await engine['clusters.draft']({ dir }, noAbort));
   if ('problems' in result) throw new Error(JSON.stringify(result.problems));
   return result.text;
 }
 
 /** Follows a run to its end and accepts every new host key. */
-export async function followed(engine: Api, dir: string, run: string, signal: AbortSignal = noAbort) {
-  const seen: Followed[] = [];
+export async function followToEnd(engine: Api, dir: string, run: string, signal: AbortSignal = noAbort) {
+  const seen: RunFollowEvent[] = [];
   let state: RunState = initialRunState;
   for await (const item of engine['runs.follow']({ dir, run }, signal)) {
     seen.push(item);
@@ -50,10 +50,13 @@ export async function followed(engine: Api, dir: string, run: string, signal: Ab
 /**
  * Tests that the engine must pass over every transport. `open` starts an engine with these directories for clusters and settings.
  */
-export function engineContract(name: string, open: (folders: { home: string; config: string }) => Promise<Reached>): void {
+export function describeEngine(
+  name: string,
+  open: (folders: { home: string; config: string }) => Promise<EngineConnection>,
+): void {
   describe(`the engine, ${name}`, () => {
     let folder: string;
-    let connection: Reached;
+    let connection: EngineConnection;
     let engine: Api;
     beforeAll(async () => {
       folder = await mkdtemp(join(tmpdir(), 'barque-engine-'));
@@ -183,7 +186,7 @@ export function engineContract(name: string, open: (folders: { home: string; con
       beforeAll(async () => {
         cluster = await engine['practice.start']({ masters: 3, workers: 1, speed: 1000 }, noAbort);
         ({ dir } = cluster);
-        spec = await specIn(engine, dir);
+        spec = await readDraftSpec(engine, dir);
       });
 
       test('opens and verifies the bundle', async () => {
@@ -224,7 +227,7 @@ export function engineContract(name: string, open: (folders: { home: string; con
         const another = await engine['practice.start']({ masters: 1, workers: 0, speed: 1000 }, noAbort);
         expect(another.name).toMatch(/^practice-\d+$/);
         expect(another.name).not.toBe(cluster.name);
-        expect(await specIn(engine, another.dir)).toContain(`\nname: ${another.name}\n`);
+        expect(await readDraftSpec(engine, another.dir)).toContain(`\nname: ${another.name}\n`);
       });
 
       test('keeps the results of a survey after a restart', async () => {
@@ -236,7 +239,7 @@ export function engineContract(name: string, open: (folders: { home: string; con
           if (item.type === 'question') await engine['questions.answer']({ id: item.question.id, answers: [] }, noAbort);
           if (item.type === 'facts') machineIds.push(item.facts.machineId);
         }
-        const seen = await (await connection.again())['hosts.seen']({ dir: survey.dir }, noAbort);
+        const seen = await (await connection.reconnect())['hosts.seen']({ dir: survey.dir }, noAbort);
         const { nodes } = await engine['clusters.draft']({ dir: survey.dir }, noAbort);
         expect(seen.map(({ facts }) => facts.machineId)).toEqual(machineIds);
         expect(seen.map(({ address }) => address).sort()).toEqual(nodes.map(({ address }) => address).sort());
@@ -253,13 +256,13 @@ export function engineContract(name: string, open: (folders: { home: string; con
         expect(plans[0]).toHaveProperty('shell', expect.stringContaining('kubeadm init'));
         const { run } = await engine['runs.start']({ dir, spec, accepted: [] }, noAbort);
         expect(await catchProblemCode(engine['runs.start']({ dir, spec, accepted: [] }, noAbort))).toBe('workspace.held');
-        const other = await connection.again();
-        const [mine, theirs] = await Promise.all([followed(engine, dir, run), followed(other, dir, run)]);
+        const other = await connection.reconnect();
+        const [mine, theirs] = await Promise.all([followToEnd(engine, dir, run), followToEnd(other, dir, run)]);
         expect(mine.state.problems).toEqual([]);
         expect(mine.state.status).toBe('success');
         expect(counts(mine.state).done).toBe(mine.state.steps.length);
         expect(theirs.state.counts).toEqual(mine.state.counts);
-        expect((await followed(engine, dir, run)).state.counts).toEqual(mine.state.counts);
+        expect((await followToEnd(engine, dir, run)).state.counts).toEqual(mine.state.counts);
         expect(await engine['runs.list']({ dir }, noAbort)).toMatchObject([{ id: run, outcome: 'success', live: false }]);
         expect((await engine['clusters.open']({ dir }, noAbort)).stage).toBe('finished');
         const [init] = [...mine.state.steps].filter((step) => step.title === 'init');

@@ -6,8 +6,8 @@ import PizZip from 'pizzip';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { main } from '../../electron/cli/main.ts';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
-import { faultsIn } from '../../shared/cluster/health-report.ts';
-import { followed, specIn } from './engine-contract.ts';
+import { listFaults } from '../../shared/cluster/health-report.ts';
+import { followToEnd, readDraftSpec } from './engine-contract.ts';
 
 const signal = new AbortController().signal;
 const timeout = 3 * 60_000;
@@ -15,9 +15,9 @@ let folder: string;
 let engine: Engine;
 let dir: string;
 const waitForOutcome = async (started: Promise<{ run: string }>) =>
-  (await followed(engine.api, dir, (await started).run)).state.status;
+  (await followToEnd(engine.api, dir, (await started).run)).state.status;
 const apply = async () =>
-  waitForOutcome(engine.api['runs.start']({ dir, spec: await specIn(engine.api, dir), accepted: [] }, signal));
+  waitForOutcome(engine.api['runs.start']({ dir, spec: await readDraftSpec(engine.api, dir), accepted: [] }, signal));
 const repair = () => waitForOutcome(engine.api['repair.begin']({ dir, discardEdits: false }, signal));
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'barque-health-'));
@@ -145,7 +145,7 @@ test('a practice cluster takes its scheduled backups, so that it is still health
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 5 * 86_400_000, shouldAdvanceTime: true });
   const { scheduled, health } = await status();
   expect(scheduled).toMatchObject({ overdue: false, latest: { at: expect.any(Number) as number } });
-  expect(health && faultsIn(health)).toEqual([]);
+  expect(health && listFaults(health)).toEqual([]);
 });
 
 test(

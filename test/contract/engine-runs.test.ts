@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
-import { currentUser } from '../../electron/engine/hosts/reach.ts';
+import { currentUser } from '../../electron/engine/hosts/connection-context.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { stepOf } from '../../shared/operations/run/selectors.ts';
-import { followed, specIn } from './engine-contract.ts';
-import { service } from '../../electron/engine/reports/notify/service.fixture.ts';
+import { followToEnd, readDraftSpec } from './engine-contract.ts';
+import { startWebhookServer } from '../../electron/engine/reports/notify/service.fixture.ts';
 import { webhookSecret } from '../../shared/spec/draft/secret-names.ts';
 
 const signal = new AbortController().signal;
@@ -24,17 +24,17 @@ afterAll(async () => {
 });
 const startPractice = async () => {
   const { dir } = await engine.api['practice.start']({ masters: 3, workers: 0, speed: 1000 }, signal);
-  return { dir, spec: await specIn(engine.api, dir) };
+  return { dir, spec: await readDraftSpec(engine.api, dir) };
 };
 const readStage = async (dir: string) => (await engine.api['clusters.open']({ dir }, signal)).stage;
 
 test('a failed run reports why, also to the webhook, and can be resumed by another engine after the cause is removed', async () => {
   const { dir, spec } = await startPractice();
-  const { got, url } = await service(200);
+  const { got, url } = await startWebhookServer(200);
   await engine.api['secrets.set']({ dir, name: webhookSecret, value: url }, signal);
   await engine.api['practice.inject']({ dir, host: 'master-2', fault: 'join-fails' }, signal);
   const { run } = await engine.api['runs.start']({ dir, spec, accepted: [] }, signal);
-  const { state } = await followed(engine.api, dir, run);
+  const { state } = await followToEnd(engine.api, dir, run);
   expect(state.status).toBe('failed');
   expect(state.problems[0]?.host).toBe('master-2');
   expect(await readStage(dir)).toBe('failed');
@@ -42,10 +42,10 @@ test('a failed run reports why, also to the webhook, and can be resumed by anoth
   await engine.close();
   engine = open();
   expect((await engine.api['clusters.list']({}, signal)).clusters.map((c) => [c.dir, c.stage])).toContainEqual([dir, 'failed']);
-  expect((await followed(engine.api, dir, run)).state.problems).toEqual(state.problems);
+  expect((await followToEnd(engine.api, dir, run)).state.problems).toEqual(state.problems);
   await engine.api['practice.mend']({ dir, host: 'master-2', fault: 'join-fails' }, signal);
   const resumed = await engine.api['runs.resume']({ dir }, signal);
-  expect((await followed(engine.api, dir, resumed.run)).state).toMatchObject({ status: 'success', problems: [] });
+  expect((await followToEnd(engine.api, dir, resumed.run)).state).toMatchObject({ status: 'success', problems: [] });
   expect(await readStage(dir)).toBe('finished');
   await expect.poll(() => got, { timeout: 30_000 }).toHaveLength(2);
   expect(got.join('\n')).toMatch(/"outcome":"failed".*"host":"master-2".*\n.*"outcome":"success"/);
@@ -55,7 +55,7 @@ test('a failed optional step can be skipped; the journal, the report and resumed
   const { dir, spec } = await startPractice();
   const resume = async (...skip: string[]) => {
     const { run } = await engine.api['runs.resume']({ dir, skip }, signal);
-    return (await followed(engine.api, dir, run)).state;
+    return (await followToEnd(engine.api, dir, run)).state;
   };
   const trySkip = (step: string) =>
     engine.api['runs.resume']({ dir, skip: [step] }, signal).catch((error: unknown) =>
@@ -63,7 +63,7 @@ test('a failed optional step can be skipped; the journal, the report and resumed
     );
   await engine.api['practice.inject']({ dir, host: 'master-2', fault: 'helm-removed' }, signal);
   const { run } = await engine.api['runs.start']({ dir, spec, accepted: [] }, signal);
-  const { state: failed } = await followed(engine.api, dir, run);
+  const { state: failed } = await followToEnd(engine.api, dir, run);
   expect(failed).toMatchObject({ status: 'failed', counts: { failed: 1 }, speed: 1000 });
   expect(stepOf(failed, 'helm/master-2')).toMatchObject({ status: 'failed', skippable: true });
 
@@ -87,7 +87,7 @@ test('a failed optional step can be skipped; the journal, the report and resumed
 
   await engine.api['practice.mend']({ dir, host: 'master-2', fault: 'helm-removed' }, signal);
   const nextApply = await engine.api['runs.start']({ dir, spec, accepted: [] }, signal);
-  expect((await followed(engine.api, dir, nextApply.run)).state).toMatchObject({
+  expect((await followToEnd(engine.api, dir, nextApply.run)).state).toMatchObject({
     status: 'success',
     counts: { skipped: 0, changed: expect.any(Number) as number },
   });
@@ -121,7 +121,7 @@ test('a run that cannot start has a journal with the reason, and no journal cont
   const { dir, spec } = await startPractice();
   await engine.api['practice.inject']({ dir, host: 'master-1', fault: 'wrong-password' }, signal);
   const { run } = await engine.api['runs.start']({ dir, spec, accepted: [] }, signal);
-  const { state } = await followed(engine.api, dir, run);
+  const { state } = await followToEnd(engine.api, dir, run);
   expect(state).toMatchObject({ status: 'failed', steps: { length: 0 } });
   expect(state.problems[0]?.host).toBe('master-1');
   const vault = await readFile(join(dir, 'vault.json'), 'utf8');

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { look, start } from '../../electron/engine/node/command-verbs.ts';
-import { dropLease, showLease, takeLease } from '../../electron/engine/node/lease.ts';
+import { queryCommand, startCommand } from '../../electron/engine/node/command-verbs.ts';
+import { releaseHostLease, queryHostLease, takeLease } from '../../electron/engine/node/lease.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
 import type { Guard } from '../../shared/plan/resources/command.ts';
-import { codeOf, type ContractHost } from './node-contract.ts';
+import { catchProblemMessage, type ContractHost } from './node-contract.ts';
 
 const { signal } = new AbortController();
 
@@ -27,40 +27,38 @@ export function describeLeaseAndGuard(name: string, openHost: () => Promise<Cont
       const second = openNode(host.other, directories());
       await takeLease(node, 'ws-1', 'run-1', 'ann@laptop  "1"\nsince noon', signal);
       await takeLease(node, 'ws-1', 'run-1', 'ann', signal);
-      expect(await codeOf(takeLease(second, 'ws-2', 'run-2', 'bob', signal))).toContain('node.held');
-      expect(await second.ask([showLease(), dropLease('ws-2', 'run-2')], signal)).toMatchObject([
+      expect(await catchProblemMessage(takeLease(second, 'ws-2', 'run-2', 'bob', signal))).toContain('node.held');
+      expect(await second.request([queryHostLease(), releaseHostLease('ws-2', 'run-2')], signal)).toMatchObject([
         { owner: 'ws-1', run: 'run-1', who: 'ann', life: 'alive' },
         undefined,
       ]);
-      await node.ask([dropLease('ws-1', 'run-1')], signal);
+      await node.request([releaseHostLease('ws-1', 'run-1')], signal);
       await takeLease(second, 'ws-2', 'run-2', 'bob', signal);
-      expect(await second.ask([showLease(), dropLease('ws-2', 'run-2'), showLease()], signal)).toMatchObject([
-        { who: 'bob' },
-        undefined,
-        undefined,
-      ]);
+      expect(await second.request([queryHostLease(), releaseHostLease('ws-2', 'run-2'), queryHostLease()], signal)).toMatchObject(
+        [{ who: 'bob' }, undefined, undefined],
+      );
       second.close();
     });
 
     it('only the holder can release a lease, not another run of the same workspace', async () => {
       const second = openNode(host.other, directories());
       await takeLease(node, 'ws-1', 'run-1', 'ann', signal);
-      const [, lease] = await second.ask([dropLease('ws-1', 'run-2'), showLease()], signal);
+      const [, lease] = await second.request([releaseHostLease('ws-1', 'run-2'), queryHostLease()], signal);
       expect(lease).toMatchObject({ owner: 'ws-1', run: 'run-1', life: 'alive' });
-      await node.ask([dropLease('ws-1', 'run-1')], signal);
+      await node.request([releaseHostLease('ws-1', 'run-1')], signal);
       second.close();
     });
 
     it('a command is not started if its guard fails: a path exists, or a query prints something or fails', async () => {
       const testPath = (path: string) => `${host.directory}/${path}`;
-      await node.ask([verbs.put(testPath('completed'), 0o600, Buffer.from(''), 'own')], signal);
-      const startGuarded = (guard: Guard) => start('contract-guarded', 'c', ['true'], guard);
-      const answers = await node.ask(
+      await node.request([verbs.put(testPath('completed'), 0o600, Buffer.from(''), 'own')], signal);
+      const startGuarded = (guard: Guard) => startCommand('contract-guarded', 'c', ['true'], guard);
+      const answers = await node.request(
         [
           startGuarded({ absent: testPath('completed') }),
           startGuarded({ absent: testPath('never'), silent: ['printf', '%s %s', 'a  key', '$(id)'] }),
           startGuarded({ absent: testPath('never'), silent: ['no-such-program'] }),
-          look('contract-guarded'),
+          queryCommand('contract-guarded'),
         ],
         signal,
       );

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { clear, left } from '../../electron/engine/node/cleaning-verbs.ts';
+import { removeLeftovers, queryLeftovers } from '../../electron/engine/node/cleanup-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import type { ContractHost } from './node-contract.ts';
 
@@ -34,13 +34,13 @@ export function describeMounts(name: string, openHost: () => Promise<ContractHos
       writeFileSync(`${pods}/deep/state`, '');
     });
     afterEach(async () => {
-      await node.ask([clear('mounts', [host.directory])], signal);
+      await node.request([removeLeftovers('mounts', [host.directory])], signal);
       node.close();
       await host.close();
     });
 
     it('are never deleted, and neither are their mount points', async () => {
-      await node.ask([clear('tree', [`${host.directory}/kubelet`])], signal);
+      await node.request([removeLeftovers('tree', [`${host.directory}/kubelet`])], signal);
       expect(readFileSync(`${data}/orders`, 'utf8')).toBe('precious');
       expect([readdirSync(pods).sort(), readdirSync(`${pods}/deep`)]).toEqual([['a volume', 'deep'], ['below']]);
     });
@@ -53,16 +53,21 @@ export function describeMounts(name: string, openHost: () => Promise<ContractHos
       writeFileSync(network, '');
       expect(spawnSync('mount', ['--bind', network, network]).status).toBe(0);
       // there is no containerd that could stop the pod itself
-      await expect(node.ask([clear('pods', [`${runtime}/containerd.sock`])], signal)).rejects.toThrow();
+      await expect(node.request([removeLeftovers('pods', [`${runtime}/containerd.sock`])], signal)).rejects.toThrow();
       expect(readdirSync(`${host.directory}/netns`)).toEqual([]);
     });
 
     it('are unmounted, in reverse order, and then the directory can be deleted', async () => {
-      const [found] = await node.ask([left('mounts', [`${host.directory}/kubelet`])], signal);
+      const [found] = await node.request([queryLeftovers('mounts', [`${host.directory}/kubelet`])], signal);
       expect(found).toHaveLength(2);
       const tree = [`${host.directory}/kubelet`];
-      const [, mountsLeft, , filesLeft] = await node.ask(
-        [clear('mounts', tree), left('mounts', tree), clear('tree', tree), left('tree', tree)],
+      const [, mountsLeft, , filesLeft] = await node.request(
+        [
+          removeLeftovers('mounts', tree),
+          queryLeftovers('mounts', tree),
+          removeLeftovers('tree', tree),
+          queryLeftovers('tree', tree),
+        ],
         signal,
       );
       expect([mountsLeft, filesLeft]).toEqual([[], []]);

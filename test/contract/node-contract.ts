@@ -2,9 +2,9 @@ import { createHash, randomBytes } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Ask } from '../../electron/engine/node/ask.ts';
-import { okay } from '../../electron/engine/node/ask.ts';
-import { look } from '../../electron/engine/node/command-verbs.ts';
+import type { NodeRequest } from '../../electron/engine/node/request.ts';
+import { requireSuccess } from '../../electron/engine/node/request.ts';
+import { queryCommand } from '../../electron/engine/node/command-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
 import type { Transport } from '../../electron/engine/ssh/transport.ts';
@@ -26,7 +26,7 @@ const payload = (content: Buffer, chunk = 10_000) => ({
     for (let at = 0; at < content.length; at += chunk) yield await Promise.resolve(content.subarray(at, at + chunk));
   },
 });
-export const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
+export const catchProblemMessage = (promise: Promise<unknown>): Promise<unknown> =>
   promise.then(
     () => 'no problem',
     (error: unknown) => (error instanceof Error && 'problems' in error ? error.message : error),
@@ -48,7 +48,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       await host.close();
     });
     const directories = () => ({ state: `${host.directory}/state`, run: `${host.directory}/run` });
-    const query = async <T>(request: Ask<T>): Promise<T> => (await node.ask([request], signal))[0];
+    const query = async <T>(request: NodeRequest<T>): Promise<T> => (await node.request([request], signal))[0];
     const readText = async (path: string) => (await query(verbs.read(path, 1e6)))?.toString('utf8');
 
     it('passes every argument unchanged, whatever characters it has', async () => {
@@ -89,7 +89,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
 
     it('keeps stdout and stderr separate, and supports binary data', async () => {
       const script = 'printf "\\000\\377\\n.. - \\n"; printf "bad\\n\\n" >&2; exit 7';
-      const request: Ask<unknown> = { ...verbs.run(10, ['sh', '-c', script]), read: (answer) => answer };
+      const request: NodeRequest<unknown> = { ...verbs.run(10, ['sh', '-c', script]), read: (answer) => answer };
       expect(await query(request)).toMatchObject({
         status: 7,
         output: Buffer.from([0, 255, ...Buffer.from('\n.. - \n')]),
@@ -98,7 +98,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
     });
 
     it('does not let commands inherit its stdin or its protocol descriptors', async () => {
-      const [read, fds, after] = await node.ask(
+      const [read, fds, after] = await node.request(
         [verbs.run(10, ['cat']), verbs.run(10, ['sh', '-c', 'echo x >&3; echo x >&4']), verbs.run(10, ['echo', 'still here'])],
         signal,
       );
@@ -108,7 +108,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
     });
 
     it('kills a command after its timeout, and reports a missing binary', async () => {
-      const [slow, none] = await node.ask([verbs.run(1, ['sleep', '60']), verbs.run(5, ['no-such-program'])], signal);
+      const [slow, none] = await node.request([verbs.run(1, ['sleep', '60']), verbs.run(5, ['no-such-program'])], signal);
       expect(slow.status === 124 || slow.status === 143).toBe(true);
       expect(none.status).toBe(127);
     });
@@ -120,7 +120,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
         verbs.put(testPath('a/b/big'), 0o4755, big, 'own'),
         verbs.mkdir(testPath('a/dir'), 0o750),
         verbs.link(testPath('a/link'), 'b/big', 'own'),
-        verbs.paths([
+        verbs.statPaths([
           testPath('a/b/empty'),
           testPath('none'),
           testPath('a/b/big'),
@@ -131,7 +131,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
           '/dev/null',
         ]),
       ] as const;
-      const [, , , , found] = await node.ask(requests, signal);
+      const [, , , , found] = await node.request(requests, signal);
       const ownedByRoot = { uid: 0, gid: 0 };
       expect(found).toMatchObject([
         { type: 'file', mode: 0o600, size: 0, digest: sha256(''), ...ownedByRoot },
@@ -171,13 +171,13 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       await fc.assert(
         fc.asyncProperty(fc.oneof(name, specialNames), fc.uint8Array({ maxLength: 300 }), async (file, bytes) => {
           const path = testPath(`names/${file}`);
-          const [, found, readBack, , afterRemoval] = await node.ask(
+          const [, found, readBack, , afterRemoval] = await node.request(
             [
               verbs.put(path, 0o644, Buffer.from(bytes), 'keep'),
-              verbs.paths([path]),
+              verbs.statPaths([path]),
               verbs.read(path, 1000),
               verbs.remove(path, 'keep'),
-              verbs.paths([path]),
+              verbs.statPaths([path]),
             ],
             signal,
           );
@@ -194,7 +194,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
         verbs.run(5, ['sh', '-c', 'mkdir -p "$0" && printf old >"$0/theirs" && chmod 640 "$0/theirs"', testPath('before')]),
       );
       for (const text of ['first', 'second'])
-        await node.ask(
+        await node.request(
           [
             verbs.put(testPath('before/theirs'), 0o600, Buffer.from(text), 'keep'),
             verbs.put(testPath('before/ours'), 0o600, Buffer.from(text), 'keep'),
@@ -203,7 +203,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
         );
       const backupPath = `${host.directory}/state/before/kept${testPath('before/theirs')}`;
       const [backup, ours, none, directory] = await query(
-        verbs.paths([
+        verbs.statPaths([
           backupPath,
           `${host.directory}/state/before/kept${testPath('before/ours')}`,
           `${host.directory}/state/before/none${testPath('before/ours')}`,
@@ -217,24 +217,24 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
 
     it('makes no backup of files that may contain private keys', async () => {
       const path = testPath('keys/pki/ca.key');
-      await node.ask(
+      await node.request(
         [verbs.put(path, 0o600, Buffer.from('first'), 'secret'), verbs.put(path, 0o600, Buffer.from('second'), 'secret')],
         signal,
       );
       expect(await readText(path)).toBe('second');
-      await node.ask(
+      await node.request(
         [verbs.remove(path, 'secret'), verbs.link(path, '/dev/null', 'secret'), verbs.remove(path, 'secret')],
         signal,
       );
       const before = (which: string) => `${host.directory}/state/before/${which}${path}`;
-      expect(await query(verbs.paths([path, before('kept'), before('none')]))).toEqual(Array(3).fill({ type: 'missing' }));
+      expect(await query(verbs.statPaths([path, before('kept'), before('none')]))).toEqual(Array(3).fill({ type: 'missing' }));
     });
 
     it('replaces a file only if it has the expected digest', async () => {
       const path = testPath('expected');
       await query(verbs.put(path, 0o644, Buffer.from('one'), 'own'));
       await query(verbs.put(path, 0o644, Buffer.from('two'), 'own', sha256('one')));
-      expect(await codeOf(query(verbs.put(path, 0o644, Buffer.from('three'), 'own', sha256('one'))))).toContain(
+      expect(await catchProblemMessage(query(verbs.put(path, 0o644, Buffer.from('three'), 'own', sha256('one'))))).toContain(
         'node.verb-failed',
       );
       expect(await readText(path)).toBe('two');
@@ -251,20 +251,22 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
 
     it('refuses to replace a directory with a file or a link', async () => {
       await query(verbs.mkdir(testPath('solid'), 0o755));
-      expect(await codeOf(query(verbs.put(testPath('solid'), 0o644, Buffer.from('x'), 'own')))).toContain('node.verb-failed');
-      expect(await codeOf(query(verbs.link(testPath('solid'), '/x', 'own')))).toContain('node.verb-failed');
-      expect(await query(verbs.paths([testPath('solid')]))).toMatchObject([{ type: 'directory' }]);
+      expect(await catchProblemMessage(query(verbs.put(testPath('solid'), 0o644, Buffer.from('x'), 'own')))).toContain(
+        'node.verb-failed',
+      );
+      expect(await catchProblemMessage(query(verbs.link(testPath('solid'), '/x', 'own')))).toContain('node.verb-failed');
+      expect(await query(verbs.statPaths([testPath('solid')]))).toMatchObject([{ type: 'directory' }]);
     });
 
     it('accepts a large payload in chunks of any size, followed by more requests', async () => {
       const large = randomBytes(3_000_017);
       let sent = 0;
       const progress = (bytes: number) => (sent = bytes);
-      const [, , readBack] = await node.ask(
+      const [, , readBack] = await node.request(
         [
-          verbs.blob(sha256(large), 'none', { ...payload(large, 77_777), progress }),
+          verbs.uploadBlob(sha256(large), 'none', { ...payload(large, 77_777), progress }),
           verbs.install(testPath('bin/program'), sha256(large), 'own'),
-          verbs.paths([testPath('bin/program'), `${host.directory}/state/blobs/${sha256(large).slice(7)}`]),
+          verbs.statPaths([testPath('bin/program'), `${host.directory}/state/blobs/${sha256(large).slice(7)}`]),
         ],
         signal,
       );
@@ -279,10 +281,10 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       const [sent, delivered] = [randomBytes(1000), randomBytes(1000)];
       const packed = gzipSync(delivered);
       const store = testPath('programs/store');
-      await node.ask(
+      await node.request(
         [
-          verbs.blob(sha256(sent), 'none', payload(sent), store),
-          verbs.blob(sha256(packed), 'none', payload(packed)),
+          verbs.uploadBlob(sha256(sent), 'none', payload(sent), store),
+          verbs.uploadBlob(sha256(packed), 'none', payload(packed)),
           verbs.unpack(sha256(packed), 'gzip', sha256(delivered), store),
           verbs.install(testPath('programs/bin/sent'), sha256(sent), 'own', 0o755, store),
           verbs.install(testPath('programs/bin/delivered'), sha256(delivered), 'own', 0o755, store),
@@ -292,7 +294,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       const defaultStorePath = testPath(`state/blobs/${sha256(sent).slice(7)}`);
       expect(
         await query(
-          verbs.paths([
+          verbs.statPaths([
             testPath('programs/bin/sent'),
             testPath('programs/bin/delivered'),
             testPath('programs'),
@@ -310,11 +312,11 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
     it('reads a file in chunks, and installs one with the given mode', async () => {
       const large = randomBytes(200_003);
       const path = testPath('snapshots/one');
-      const [, , state, ...chunks] = await node.ask(
+      const [, , state, ...chunks] = await node.request(
         [
-          verbs.blob(sha256(large), 'none', payload(large)),
+          verbs.uploadBlob(sha256(large), 'none', payload(large)),
           verbs.install(path, sha256(large), 'own', 0o600),
-          verbs.paths([path]),
+          verbs.statPaths([path]),
           verbs.read(path, 100_000, 0),
           verbs.read(path, 100_000, 100_000),
           verbs.read(path, 100_000, 200_000),
@@ -333,26 +335,34 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       await query(verbs.move(testPath('moving/from'), testPath('moving/to')));
       expect(await readText(testPath('moving/to/file'))).toBe('one');
       await query(verbs.put(testPath('moving/from'), 0o600, Buffer.from('two'), 'own'));
-      expect(await codeOf(query(verbs.move(testPath('moving/from'), testPath('moving/to'))))).toContain('node.verb-failed');
-      expect(await codeOf(query(verbs.move(testPath('moving/none'), testPath('moving/new'))))).toContain('node.verb-failed');
+      expect(await catchProblemMessage(query(verbs.move(testPath('moving/from'), testPath('moving/to'))))).toContain(
+        'node.verb-failed',
+      );
+      expect(await catchProblemMessage(query(verbs.move(testPath('moving/none'), testPath('moving/new'))))).toContain(
+        'node.verb-failed',
+      );
       expect([await readText(testPath('moving/from')), await readText(testPath('moving/to/file'))]).toEqual(['two', 'one']);
     });
 
     it('decompresses a file, and verifies the digest of its content before renaming it', async () => {
       const plain = Buffer.alloc(500_000, 'barque');
-      await node.ask(
+      await node.request(
         [
-          verbs.blob(sha256(plain), 'gzip', payload(gzipSync(plain))),
+          verbs.uploadBlob(sha256(plain), 'gzip', payload(gzipSync(plain))),
           verbs.install(testPath('bin/unpacked'), sha256(plain), 'own'),
         ],
         signal,
       );
-      expect(await query(verbs.paths([testPath('bin/unpacked')]))).toMatchObject([{ digest: sha256(plain), size: 500_000 }]);
+      expect(await query(verbs.statPaths([testPath('bin/unpacked')]))).toMatchObject([{ digest: sha256(plain), size: 500_000 }]);
       const wrong = sha256('something else');
-      expect(await codeOf(query(verbs.blob(wrong, 'gzip', payload(gzipSync(plain)))))).toContain('node.verb-failed');
-      expect(await codeOf(query(verbs.blob(wrong, 'gzip', payload(randomBytes(100_000)))))).toContain('node.verb-failed');
-      const [, listing] = await node.ask(
-        [verbs.paths(['/']), verbs.run(5, ['ls', '-A', `${host.directory}/state/blobs`])],
+      expect(await catchProblemMessage(query(verbs.uploadBlob(wrong, 'gzip', payload(gzipSync(plain)))))).toContain(
+        'node.verb-failed',
+      );
+      expect(await catchProblemMessage(query(verbs.uploadBlob(wrong, 'gzip', payload(randomBytes(100_000)))))).toContain(
+        'node.verb-failed',
+      );
+      const [, listing] = await node.request(
+        [verbs.statPaths(['/']), verbs.run(5, ['ls', '-A', `${host.directory}/state/blobs`])],
         signal,
       );
       expect(listing.output.split('\n').filter((n) => n.startsWith('.') || n === wrong.slice(7))).toEqual([]);
@@ -360,25 +370,25 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
 
     it('notices that a large file has changed, although it caches digests', async () => {
       const large = randomBytes(1_500_000);
-      await node.ask(
-        [verbs.blob(sha256(large), 'none', payload(large)), verbs.install(testPath('bin/drifts'), sha256(large), 'own')],
+      await node.request(
+        [verbs.uploadBlob(sha256(large), 'none', payload(large)), verbs.install(testPath('bin/drifts'), sha256(large), 'own')],
         signal,
       );
       await query(verbs.run(5, ['sh', '-c', 'printf x >>"$0"', testPath('bin/drifts')]));
-      expect(await query(verbs.paths([testPath('bin/drifts')]))).toMatchObject([
+      expect(await query(verbs.statPaths([testPath('bin/drifts')]))).toMatchObject([
         { digest: sha256(Buffer.concat([large, Buffer.from('x')])) },
       ]);
     });
 
     it('removes files, and directories only below its own state directory', async () => {
-      await node.ask(
+      await node.request(
         [
           verbs.put(testPath('state/blobs/x'), 0o600, Buffer.from('x'), 'own'),
           verbs.put(testPath('gone'), 0o600, Buffer.from('x'), 'own'),
         ],
         signal,
       );
-      await node.ask(
+      await node.request(
         [
           verbs.remove(testPath('state/blobs'), 'own'),
           verbs.remove(testPath('gone'), 'own'),
@@ -386,41 +396,41 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
         ],
         signal,
       );
-      expect(await query(verbs.paths([testPath('state/blobs'), testPath('gone')]))).toEqual([
+      expect(await query(verbs.statPaths([testPath('state/blobs'), testPath('gone')]))).toEqual([
         { type: 'missing' },
         { type: 'missing' },
       ]);
       await query(verbs.mkdir(testPath('theirs'), 0o755));
-      expect(await codeOf(query(verbs.remove(testPath('theirs'), 'own')))).toContain('node.verb-failed');
+      expect(await catchProblemMessage(query(verbs.remove(testPath('theirs'), 'own')))).toContain('node.verb-failed');
     });
 
     it('reads kernel settings and modules', async () => {
-      const [settings, modules] = await node.ask(
+      const [settings, modules] = await node.request(
         [
-          verbs.sysctls(['kernel.ostype', 'kernel/ostype', 'no.such.setting', 'net.ipv4.ip_local_port_range']),
-          verbs.modules(['no-such-module']),
+          verbs.readSysctls(['kernel.ostype', 'kernel/ostype', 'no.such.setting', 'net.ipv4.ip_local_port_range']),
+          verbs.queryModules(['no-such-module']),
         ],
         signal,
       );
       expect(settings.slice(0, 3)).toEqual(['Linux', 'Linux', undefined]);
       expect(settings[3]).toMatch(/^\d+ \d+$/);
       expect(modules).toEqual(['missing']);
-      expect(() => verbs.sysctls(['../../etc/passwd'])).toThrow(TypeError);
+      expect(() => verbs.readSysctls(['../../etc/passwd'])).toThrow(TypeError);
     });
 
     it('reports no state for a command that was never started', async () => {
-      expect(await query(look('never-started'))).toEqual({ state: 'none' });
+      expect(await query(queryCommand('never-started'))).toEqual({ state: 'none' });
     });
 
     it('answers an unknown request with an error and continues', async () => {
-      const unknown: Ask<Buffer> = { verb: 'rm', args: ['-rf', host.directory], seconds: 5, read: okay };
-      expect(await codeOf(query(unknown))).toContain('node.verb-failed');
+      const unknown: NodeRequest<Buffer> = { verb: 'rm', args: ['-rf', host.directory], seconds: 5, read: requireSuccess };
+      expect(await catchProblemMessage(query(unknown))).toContain('node.verb-failed');
       expect((await query(verbs.run(5, ['echo', 'on']))).output).toBe('on\n');
     });
 
     it('closes the channel when a request is aborted, and answers the next one', async () => {
       const abort = new AbortController();
-      const sleeping = node.ask([verbs.run(50, ['sh', '-c', 'echo $$ >"$0"; sleep 50', testPath('sleeper')])], abort.signal);
+      const sleeping = node.request([verbs.run(50, ['sh', '-c', 'echo $$ >"$0"; sleep 50', testPath('sleeper')])], abort.signal);
       await expect.poll(() => readText(testPath('sleeper')), { timeout: 20_000 }).toMatch(/^\d+\n$/);
       abort.abort(new Error('enough'));
       await expect(sleeping).rejects.toThrow('enough');

@@ -2,7 +2,7 @@ import { fastClock } from '../../electron/engine/simulator/machine/clock.ts';
 import { PracticeCluster } from '../../electron/engine/simulator/cluster/cluster.ts';
 import { Machine } from '../../electron/engine/simulator/machine/machine.ts';
 import { memoryTransport } from '../../electron/engine/simulator/connection/memory-transport.ts';
-import { type Call, type Program, takes } from '../../electron/engine/simulator/program/program.ts';
+import { type Call, type Program, simulateDelay } from '../../electron/engine/simulator/program/program.ts';
 import { practicePrograms } from '../../electron/engine/simulator/programs.ts';
 import { newKeyPair } from '../../electron/engine/ssh/ssh-key-pair.ts';
 import { openSshPort } from '../../electron/engine/simulator/connection/ssh-port.ts';
@@ -14,13 +14,13 @@ import type { ContractHost } from './node-contract.ts';
 
 /** Practice hosts have no shell, so the scripts of these tests are simulated. The keys are the exact texts of the scripts. */
 const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => number | Promise<number>>> = {
-  'printf "\\000\\377\\n.. - \\n"; printf "bad\\n\\n" >&2; exit 7': ({ print, complain }) => {
+  'printf "\\000\\377\\n.. - \\n"; printf "bad\\n\\n" >&2; exit 7': ({ print, printError }) => {
     print(Buffer.from([0, 255, ...Buffer.from('\n.. - \n')]));
-    complain('bad\n\n');
+    printError('bad\n\n');
     return 7;
   },
-  'echo x >&3; echo x >&4': ({ complain }) => {
-    complain('sh: 3: Bad file descriptor\n');
+  'echo x >&3; echo x >&4': ({ printError }) => {
+    printError('sh: 3: Bad file descriptor\n');
     return 2;
   },
   'mkdir -p "$0" && printf old >"$0/theirs" && chmod 640 "$0/theirs"': ({ machine }, [directory = '']) => {
@@ -33,21 +33,21 @@ const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => 
   },
   'echo $$ >"$0"; sleep 50': async (call, [path = '']) => {
     call.machine.files.write(path, 0o644, '4711\n');
-    await takes(call, 50_000);
+    await simulateDelay(call, 50_000);
     return 0;
   },
-  'printf "[%s]" "$@"; echo; echo bad >&2; exit 3': ({ print, complain }, [, ...args]) => {
+  'printf "[%s]" "$@"; echo; echo bad >&2; exit 3': ({ print, printError }, [, ...args]) => {
     print(`${args.map((arg) => `[${arg}]`).join('')}\n`);
-    complain('bad\n');
+    printError('bad\n');
     return 3;
   },
   'head -c 200000 /dev/zero | tr "\\0" x; sleep 1': async (call) => {
     call.print('x'.repeat(200_000));
-    await takes(call, 1_000);
+    await simulateDelay(call, 1_000);
     return 0;
   },
   'sleep 1; echo done': async (call) => {
-    await takes(call, 1_000);
+    await simulateDelay(call, 1_000);
     call.print('done\n');
     return 0;
   },
@@ -68,7 +68,7 @@ function newHost() {
   // ten times faster, since some tests wait for seconds
   const clock = fastClock(10);
   const cluster = new PracticeCluster(clock);
-  const size = { cpus: 4, memoryKib: 8_000_000, diskKib: 100_000_000, card: 'eth0', prefix: 16, gateway: '10.90.0.1' };
+  const size = { cpus: 4, memoryKib: 8_000_000, diskKib: 100_000_000, nic: 'eth0', prefix: 16, gateway: '10.90.0.1' };
   const machine = new Machine({ ...size, name: 'contract', role: 'master', address: '10.90.0.11' }, clock);
   cluster.add(machine);
   const programs = { ...practicePrograms, system: new Map([...practicePrograms.system, ['sh', sh]]) };
@@ -97,7 +97,7 @@ export async function openPracticeHost(): Promise<ContractHost> {
     secrets: () => Promise.resolve('practice'),
     gate: new CredentialGate(),
     bastions: new Bastions(),
-    hostKeys: { check: () => 'known', types: () => [], pin: () => Promise.resolve(), inTurn: (_, work) => work() },
+    hostKeys: { check: () => 'known', types: () => [], pin: () => Promise.resolve(), withHostLock: (_, work) => work() },
     onFirstContact: () => true,
     ask: () => Promise.reject(new Error('unexpected prompt')),
   };

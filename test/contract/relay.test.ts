@@ -4,12 +4,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { itemList } from '../../electron/engine/hosts/distribution/hop-documents.ts';
-import { relay, stored } from '../../electron/engine/hosts/distribution/relay-verbs.ts';
-import type { Ask } from '../../electron/engine/node/ask.ts';
+import { renderTransferList } from '../../electron/engine/hosts/distribution/relay-files.ts';
+import { relay, queryBlobStore } from '../../electron/engine/hosts/distribution/relay-verbs.ts';
+import type { NodeRequest } from '../../electron/engine/node/request.ts';
 import { type Node, openNode } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
-import type { Item } from '../../shared/bundle/distribution/chain.ts';
+import type { ChainTransfer } from '../../shared/bundle/distribution/chain.ts';
 import { shellTransport } from './shell-transport.ts';
 
 // Tests the first host of a relay chain, which receives blobs from the operator's machine, with each shell and only in a temporary
@@ -38,8 +38,8 @@ function defineTests(shell: string): void {
     await transport.close();
     await rm(directory, { recursive: true, force: true });
   });
-  const query = async <T>(request: Ask<T>): Promise<T> => (await node.ask([request], signal))[0];
-  const buildItem = (content: Buffer, from = 0): Item => ({
+  const query = async <T>(request: NodeRequest<T>): Promise<T> => (await node.request([request], signal))[0];
+  const buildItem = (content: Buffer, from = 0): ChainTransfer => ({
     digest: digestOf(content),
     from,
     size: content.length,
@@ -48,9 +48,9 @@ function defineTests(shell: string): void {
     onward: false,
   });
   /** Announces these items to the host, sends `bytes` as their data, and then closes the input. */
-  const receive = async (items: readonly Item[], bytes: Buffer) => {
+  const receive = async (items: readonly ChainTransfer[], bytes: Buffer) => {
     const token = `${'0'.repeat(15)}${++tokens}`;
-    await query(verbs.put(`${directory}/run/relay.${token}/items`, 0o600, Buffer.from(itemList(items)), 'own'));
+    await query(verbs.put(`${directory}/run/relay.${token}/items`, 0o600, Buffer.from(renderTransferList(items)), 'own'));
     const all = Buffer.concat([Buffer.from('.'), bytes]);
     const payload = {
       size: all.length,
@@ -60,7 +60,7 @@ function defineTests(shell: string): void {
     };
     return query(relay(token, undefined, payload));
   };
-  const listStoredBlobs = async () => (await query(stored())).held;
+  const listStoredBlobs = async () => (await query(queryBlobStore())).held;
 
   it('stores received data under its digest, and leaves no other files', async () => {
     const contents = [randomBytes(200_001), Buffer.alloc(0), randomBytes(5_000_000)];
@@ -97,7 +97,9 @@ function defineTests(shell: string): void {
   it('keeps the partial blob and exits when the operator disconnects', async () => {
     const content = randomBytes(500_000);
     const token = `${'f'.repeat(15)}${++tokens}`;
-    await query(verbs.put(`${directory}/run/relay.${token}/items`, 0o600, Buffer.from(itemList([buildItem(content)])), 'own'));
+    await query(
+      verbs.put(`${directory}/run/relay.${token}/items`, 0o600, Buffer.from(renderTransferList([buildItem(content)])), 'own'),
+    );
     const abort = new AbortController();
     const payload = {
       size: content.length + 1,
@@ -107,7 +109,7 @@ function defineTests(shell: string): void {
         abort.abort();
       },
     };
-    await expect(node.ask([relay(token, undefined, payload)], abort.signal)).rejects.toThrow();
+    await expect(node.request([relay(token, undefined, payload)], abort.signal)).rejects.toThrow();
     const waitForCleanup = ['sh', '-c', 'while [ -e "$0" ]; do sleep 0.05; done', `${directory}/run/relay.${token}`];
     expect((await query(verbs.run(20, waitForCleanup))).status).toBe(0);
     const part = (await listStoredBlobs()).get(digestOf(content));
@@ -131,7 +133,7 @@ function defineTests(shell: string): void {
           yield await Promise.resolve(content);
         },
       };
-      const blob = await query(verbs.blob(digestOf(content), 'none', payload)).catch((error: unknown) => error);
+      const blob = await query(verbs.uploadBlob(digestOf(content), 'none', payload)).catch((error: unknown) => error);
       expect(JSON.stringify(blob)).toContain('No space left');
       expect((await receive([buildItem(content)], content)).said).toContain('No space left');
     } finally {
@@ -144,7 +146,7 @@ function defineTests(shell: string): void {
     await receive([buildItem(content)], content);
     await query(verbs.unpack(digestOf(content), 'none', digestOf(content)));
     await query(verbs.install(`${directory}/program`, digestOf(content), 'own'));
-    const [state] = await query(verbs.paths([`${directory}/program`]));
+    const [state] = await query(verbs.statPaths([`${directory}/program`]));
     expect(state).toMatchObject({ type: 'file', mode: 0o755, digest: digestOf(content) });
   });
 }

@@ -3,18 +3,18 @@ import { once } from 'node:events';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { dropLease, showLease, takeLease } from '../../electron/engine/node/lease.ts';
+import { releaseHostLease, queryHostLease, takeLease } from '../../electron/engine/node/lease.ts';
 import { type Node, openNode } from '../../electron/engine/node/node.ts';
-import { Pace } from '../../electron/engine/node/pace.ts';
+import { HostSpeed } from '../../electron/engine/node/host-speed.ts';
 import type { Transport } from '../../electron/engine/ssh/transport.ts';
 import { autoRenewal } from '../../shared/templates/auto-renewal.ts';
-import { type RenewingMaster, renewingMaster } from '../fixtures/renewing-master.ts';
+import { type RenewingMaster, createRenewingMaster } from '../fixtures/renewing-master.ts';
 import { shellTransport } from './shell-transport.ts';
 
 const { signal } = new AbortController();
 const shells = process.env['BARQUE_SHELLS']?.split(' ') ?? ['dash', 'bash', 'busybox'];
 
-class WithoutPauses extends Pace {
+class WithoutPauses extends HostSpeed {
   override pauseMs(): number {
     return 0;
   }
@@ -25,7 +25,7 @@ function describeRenewalLease(shell: string): void {
   let transport: Transport;
   let node: Node;
   beforeEach(async () => {
-    master = await renewingMaster();
+    master = await createRenewingMaster();
     const { dir } = master;
     const real = shellTransport(shell);
     // the helper has a PATH of its own
@@ -35,8 +35,8 @@ function describeRenewalLease(shell: string): void {
       startRoot: (script, abort) => real.startRoot({ ...script, text: `${systemctl}; ${script.text}` }, abort),
     };
     node = openNode(transport, { state: `${dir}/var/lib/barque`, run: `${dir}/run/barque` }, new WithoutPauses());
-    await master.program('systemctl', 'echo inactive; exit 3');
-    await master.program(
+    await master.installStub('systemctl', 'echo inactive; exit 3');
+    await master.installStub(
       'sh',
       `PATH=/usr/bin:/bin; real=$(command -v ${shell}); PATH=${dir}/bin:$PATH; exec "$real" ${shell.endsWith('busybox') ? 'sh ' : ''}"$@"`,
     );
@@ -69,15 +69,18 @@ function describeRenewalLease(shell: string): void {
       script.stdin?.end();
     }
     expect(await ended).toEqual([0, null]);
-    expect(await node.ask([showLease()], signal)).toEqual([undefined]);
+    expect(await node.request([queryHostLease()], signal)).toEqual([undefined]);
     await acquireLease();
-    expect(await node.ask([showLease()], signal)).toMatchObject([{ who: 'ann' }]);
+    expect(await node.request([queryHostLease()], signal)).toMatchObject([{ who: 'ann' }]);
   });
 
   it('a renewal does not start while a run holds the lease, and does not remove that lease', async () => {
     await acquireLease();
     expect(await renew()).toBe('Barque is changing this master');
-    expect(await node.ask([showLease(), dropLease('ws-1', 'run-1')], signal)).toMatchObject([{ who: 'ann' }, undefined]);
+    expect(await node.request([queryHostLease(), releaseHostLease('ws-1', 'run-1')], signal)).toMatchObject([
+      { who: 'ann' },
+      undefined,
+    ]);
     expect(await renew()).toBe('no certificate is due');
   });
 
@@ -85,18 +88,21 @@ function describeRenewalLease(shell: string): void {
     // the lease's PID was reused by another process
     await master.put('run/barque/leases/7', `ws-1\nrun-1\nann\n${process.pid}\n1\n`);
     await master.put('var/lib/barque/commands/kubeadm/argv', '');
-    await master.program('systemctl', '[ "$*" = "-q is-active barque-kubeadm.service" ]');
+    await master.installStub('systemctl', '[ "$*" = "-q is-active barque-kubeadm.service" ]');
     expect(await renew()).toBe('Barque is changing this master');
-    await master.program('systemctl', 'exit 3');
+    await master.installStub('systemctl', 'exit 3');
     expect(await renew()).toBe('no certificate is due');
   });
 
   it('a run waits for the renewal unit of an earlier release, which takes no lease, and is refused if it stays active', async () => {
     await master.put('run/barque/renewal/reason', '');
-    await master.program('systemctl', '[ "$*" = "is-active barque-renewal.service" ] && echo activating');
+    await master.installStub('systemctl', '[ "$*" = "is-active barque-renewal.service" ] && echo activating');
     await expect(acquireLease()).rejects.toMatchObject(renewing);
     const queriedMarker = join(master.dir, 'asked');
-    await master.program('systemctl', `[ -e ${queriedMarker} ] && echo inactive || { touch ${queriedMarker}; echo activating; }`);
+    await master.installStub(
+      'systemctl',
+      `[ -e ${queriedMarker} ] && echo inactive || { touch ${queriedMarker}; echo activating; }`,
+    );
     await acquireLease();
   });
 }

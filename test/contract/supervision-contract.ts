@@ -1,8 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Ask } from '../../electron/engine/node/ask.ts';
-import { look, start, stop, wait, type CommandState } from '../../electron/engine/node/command-verbs.ts';
+import type { NodeRequest } from '../../electron/engine/node/request.ts';
+import {
+  queryCommand,
+  startCommand,
+  stopCommand,
+  waitForCommand,
+  type CommandState,
+} from '../../electron/engine/node/command-verbs.ts';
 import { probe } from '../../electron/engine/node/facts.ts';
-import { dropLease, showLease, takeLease } from '../../electron/engine/node/lease.ts';
+import { releaseHostLease, queryHostLease, takeLease } from '../../electron/engine/node/lease.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
 import type { ContractHost } from './node-contract.ts';
@@ -20,15 +26,15 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
       node = openNode(host.transport, directories());
     });
     afterAll(async () => {
-      await node.ask([stop('contract-stopped'), stop('contract-lease')], signal);
+      await node.request([stopCommand('contract-stopped'), stopCommand('contract-lease')], signal);
       node.close();
       await host.close();
     });
-    const query = async <T>(request: Ask<T>): Promise<T> => (await node.ask([request], signal))[0];
+    const query = async <T>(request: NodeRequest<T>): Promise<T> => (await node.request([request], signal))[0];
     const waitForExit = async (unit: string) => {
       let output = '';
       for (;;) {
-        const state: CommandState = await query(wait(unit, Buffer.byteLength(output), 5));
+        const state: CommandState = await query(waitForCommand(unit, Buffer.byteLength(output), 5));
         if ('output' in state) output += state.output.toString();
         if (state.state !== 'running' && (state.state === 'none' || state.output.length === 0)) return { ...state, output };
       }
@@ -37,7 +43,7 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
     it('runs a command to completion and stores its exit status and output, whatever its arguments contain', async () => {
       const specialArgs = ['$HOME', '%n %i', '${x}', '"', "'", '\\', 'a\nb', '', '-n', '漢'];
       const argv = ['sh', '-c', 'printf "[%s]" "$@"; echo; echo bad >&2; exit 3', 'name', ...specialArgs];
-      expect(await query(start('contract-odd', 'cluster-1', argv))).toBe('started');
+      expect(await query(startCommand('contract-odd', 'cluster-1', argv))).toBe('started');
       expect(await waitForExit('contract-odd')).toMatchObject({
         state: 'finished',
         status: 3,
@@ -47,24 +53,24 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
     });
 
     it('waits for completion without polling, and returns output in chunks', async () => {
-      await query(start('contract-long', 'c', ['sh', '-c', 'head -c 200000 /dev/zero | tr "\\0" x; sleep 1']));
+      await query(startCommand('contract-long', 'c', ['sh', '-c', 'head -c 200000 /dev/zero | tr "\\0" x; sleep 1']));
       const { output, state } = await waitForExit('contract-long');
       expect([state, output.length]).toEqual(['finished', 200_000]);
     });
 
     it('starts a command only once, and reports a stopped one as lost', async () => {
-      expect(await query(start('contract-stopped', 'c', ['sleep', '1000']))).toBe('started');
-      expect(await query(start('contract-stopped', 'c', ['sleep', '1000']))).toBe('running');
-      expect(await query(look('contract-stopped'))).toMatchObject({ state: 'running' });
-      await query(stop('contract-stopped'));
-      expect(await query(look('contract-stopped'))).toMatchObject({ state: 'lost', cluster: 'c' });
-      expect(await query(start('contract-stopped', 'c', ['true']))).toBe('started');
+      expect(await query(startCommand('contract-stopped', 'c', ['sleep', '1000']))).toBe('started');
+      expect(await query(startCommand('contract-stopped', 'c', ['sleep', '1000']))).toBe('running');
+      expect(await query(queryCommand('contract-stopped'))).toMatchObject({ state: 'running' });
+      await query(stopCommand('contract-stopped'));
+      expect(await query(queryCommand('contract-stopped'))).toMatchObject({ state: 'lost', cluster: 'c' });
+      expect(await query(startCommand('contract-stopped', 'c', ['true']))).toBe('started');
       expect(await waitForExit('contract-stopped')).toMatchObject({ state: 'finished', status: 0 });
     });
 
     it('keeps a command running after its connection has ended', async () => {
       const other = openNode(host.other, directories());
-      await other.ask([start('contract-outlives', 'c', ['sh', '-c', 'sleep 1; echo done'])], signal);
+      await other.request([startCommand('contract-outlives', 'c', ['sh', '-c', 'sleep 1; echo done'])], signal);
       other.close();
       expect(await waitForExit('contract-outlives')).toMatchObject({ state: 'finished', status: 0, output: 'done\n' });
     });
@@ -72,15 +78,15 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
     it('keeps the lease while commands of a lost connection are running, but lets the same workspace take it over', async () => {
       const other = openNode(host.other, directories());
       await takeLease(other, 'ws-1', 'run-1', 'ann', signal);
-      await other.ask([start('contract-lease', 'c', ['sleep', '1000'])], signal);
+      await other.request([startCommand('contract-lease', 'c', ['sleep', '1000'])], signal);
       other.close();
       await host.other.close();
-      await expect.poll(() => query(showLease()), { timeout: 20_000 }).toMatchObject({ life: 'busy' });
+      await expect.poll(() => query(queryHostLease()), { timeout: 20_000 }).toMatchObject({ life: 'busy' });
       await expect(takeLease(node, 'ws-2', 'run-2', 'bob', signal)).rejects.toThrow('node.held');
       await takeLease(node, 'ws-1', 'run-3', 'ann', signal);
-      await node.ask([stop('contract-lease'), dropLease('ws-1', 'run-3')], signal);
+      await node.request([stopCommand('contract-lease'), releaseHostLease('ws-1', 'run-3')], signal);
       await takeLease(node, 'ws-2', 'run-2', 'bob', signal);
-      await query(dropLease('ws-2', 'run-2'));
+      await query(releaseHostLease('ws-2', 'run-2'));
     });
 
     it('starts a service, records a stamp of its configuration, and reloads a changed unit', async () => {
@@ -88,18 +94,18 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
       const text = (seconds: number) => `[Service]\nExecStart=/bin/sleep ${seconds}\n[Install]\nWantedBy=multi-user.target\n`;
       const path = `/etc/systemd/system/${unit}`;
       const put = (seconds: number) => verbs.put(path, 0o644, Buffer.from(text(seconds)), 'own');
-      expect(await query(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
+      expect(await query(verbs.queryUnits([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
       /** The states of the unit, after systemd has finished its jobs. */
       const waitForJobs = async (name: string) => {
-        await expect.poll(async () => (await query(verbs.units([name])))[0]?.job, { timeout: 20_000 }).toBe(false);
-        return query(verbs.units([name]));
+        await expect.poll(async () => (await query(verbs.queryUnits([name])))[0]?.job, { timeout: 20_000 }).toBe(false);
+        return query(verbs.queryUnits([name]));
       };
-      await node.ask([put(1000), verbs.service(unit, 'start', 'stamp-1')], signal);
+      await node.request([put(1000), verbs.service(unit, 'start', 'stamp-1')], signal);
       await waitForJobs(unit);
-      const [before] = await query(verbs.units([unit, 'no-such.service']));
+      const [before] = await query(verbs.queryUnits([unit, 'no-such.service']));
       expect(before).toMatchObject({ load: 'loaded', active: 'active', sub: 'running', enabled: 'enabled', stamp: 'stamp-1' });
       expect(Math.abs((before?.since ?? 0) - Date.now() / 1000)).toBeLessThan(60);
-      await node.ask([put(2000), verbs.service(unit, 'start', 'stamp-2')], signal);
+      await node.request([put(2000), verbs.service(unit, 'start', 'stamp-2')], signal);
       await waitForJobs(unit);
       const ps = await query(verbs.run(5, ['systemctl', 'show', '-p', 'ExecStart', unit]));
       expect(ps.output).toContain('sleep 2000');
@@ -109,13 +115,13 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
         Buffer.from('[Service]\nExecStart=/bin/sh -c "echo because; exit 1"\nType=oneshot\n'),
         'own',
       );
-      await node.ask([failing, verbs.service(unit, 'start', 'stamp-3')], signal);
+      await node.request([failing, verbs.service(unit, 'start', 'stamp-3')], signal);
       expect(await waitForJobs(unit)).toMatchObject([{ active: 'failed', stamp: 'stamp-3' }]);
       const journal = await query(verbs.run(5, ['journalctl', '--unit', unit, '--lines', '20', '--no-pager', '--output', 'cat']));
       expect(journal.output.split('\n')).toContain('because');
       await query(verbs.removeService(unit));
-      expect(await query(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
-      expect(await query(verbs.paths([path]))).toEqual([{ type: 'missing' }]);
+      expect(await query(verbs.queryUnits([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
+      expect(await query(verbs.statPaths([path]))).toEqual([{ type: 'missing' }]);
     });
 
     it('stops a service and removes it completely, whether or not its unit file still exists', async () => {
@@ -123,12 +129,14 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
       const path = `/etc/systemd/system/${unit}`;
       const text = Buffer.from('[Service]\nExecStart=/bin/sleep 1000\n[Install]\nWantedBy=multi-user.target\n');
       for (const before of [[], [verbs.remove(path, 'own')]]) {
-        await node.ask([verbs.put(path, 0o644, text, 'own'), verbs.service(unit, 'start', 'stamp'), ...before], signal);
+        await node.request([verbs.put(path, 0o644, text, 'own'), verbs.service(unit, 'start', 'stamp'), ...before], signal);
         await expect
-          .poll(() => query(verbs.units([unit])), { timeout: 20_000 })
+          .poll(() => query(verbs.queryUnits([unit])), { timeout: 20_000 })
           .toMatchObject([{ active: 'active', job: false }]);
         await query(verbs.removeService(unit));
-        expect(await query(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
+        expect(await query(verbs.queryUnits([unit]))).toMatchObject([
+          { load: 'not-found', active: 'inactive', stamp: undefined },
+        ]);
       }
     });
 

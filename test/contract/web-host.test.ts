@@ -7,8 +7,8 @@ import { openEngine } from '../../electron/engine/api/engine.ts';
 import { jsonPort } from '../../shared/contract/json-port.ts';
 import { serveWeb, type WebHost } from '../../electron/web/server.ts';
 import { connectEngine } from '../../renderer/api/client.ts';
-import { engineWith } from '../fixtures/engine.ts';
-import { engineContract } from './engine-contract.ts';
+import { stubEngine } from '../fixtures/engine.ts';
+import { describeEngine } from './engine-contract.ts';
 
 const assets = new Map([
   ['index.html', Buffer.from('<!doctype html>')],
@@ -44,12 +44,12 @@ async function connectClient(web: WebHost) {
   );
 }
 
-engineContract('over a WebSocket', async (folders) => {
+describeEngine('over a WebSocket', async (folders) => {
   const engine = openEngine({ ...folders, host: 'web', version: '0.0.0' });
-  const web = await serveWeb(engine.api, { face: assets, port: 0 });
+  const web = await serveWeb(engine.api, { uiFiles: assets, port: 0 });
   return {
     engine: await connectClient(web),
-    again: () => connectClient(web),
+    reconnect: () => connectClient(web),
     close: async () => {
       await engine.close();
       await web.close();
@@ -58,11 +58,11 @@ engineContract('over a WebSocket', async (folders) => {
 });
 
 test('on a fixed port, each launch of the web server uses a new .localhost host name', async () => {
-  const free = await serveWeb(engineWith({}), { face: assets, port: 0 });
+  const free = await serveWeb(stubEngine({}), { uiFiles: assets, port: 0 });
   await free.close();
   const names = [];
   for (let launch = 1; launch <= 2; launch++) {
-    const web = await serveWeb(engineWith({}), { face: assets, port: free.port });
+    const web = await serveWeb(stubEngine({}), { uiFiles: assets, port: free.port });
     const { host, hostname, origin } = new URL(web.address);
     names.push(hostname);
     const socket = await open(web, { host, origin });
@@ -76,7 +76,7 @@ test('on a fixed port, each launch of the web server uses a new .localhost host 
 describe('the web server', () => {
   let web: WebHost;
   beforeAll(async () => {
-    web = await serveWeb(engineWith({}), { face: assets, port: 0 });
+    web = await serveWeb(stubEngine({}), { uiFiles: assets, port: 0 });
   });
   afterAll(async () => {
     await web.close();

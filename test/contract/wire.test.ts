@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { serve } from '../../electron/engine/api/serve.ts';
 import { connectEngine } from '../../renderer/api/client.ts';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
-import { itemsUnderWay } from '../../shared/contract/wire.ts';
+import { maxUnacknowledgedItems } from '../../shared/contract/wire.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
-import { engineWith, portPair } from '../fixtures/engine.ts';
+import { stubEngine, portPair } from '../fixtures/engine.ts';
 
 const noAbort = new AbortController().signal;
 const missing = () => new ProblemError(problem('workspace.missing', { path: '/x' }));
@@ -13,7 +13,7 @@ const codes = (error: unknown) => (error instanceof ProblemError ? error.problem
 
 function connectStub(handlers: Partial<EngineApi<AbortSignal>>) {
   const [uiPort, enginePort] = portPair();
-  serve(engineWith(handlers), enginePort);
+  serve(stubEngine(handlers), enginePort);
   return { engine: connectEngine(uiPort), face: uiPort, hands: enginePort };
 }
 
@@ -87,7 +87,7 @@ test('a slow UI applies backpressure to a stream from the engine', async () => {
   const items = engine['bundles.verify']({ path: '/b' }, noAbort)[Symbol.asyncIterator]();
   await items.next();
   await new Promise((resolve) => setImmediate(resolve));
-  expect(produced).toBeLessThanOrEqual(itemsUnderWay + 3);
+  expect(produced).toBeLessThanOrEqual(maxUnacknowledgedItems + 3);
   await items.return?.();
 });
 
@@ -113,7 +113,7 @@ test('any invalid message closes the channel without an exception', async () => 
   await fc.assert(
     fc.asyncProperty(fc.jsonValue(), async (message) => {
       const [uiPort, enginePort] = portPair();
-      serve(engineWith({}), enginePort);
+      serve(stubEngine({}), enginePort);
       let closed = false;
       uiPort.onClose(() => (closed = true));
       uiPort.send(message);

@@ -18,7 +18,7 @@ const relay = `new Promise((resolve) => {
 let relays = 0;
 
 /** A channel to the engine through a page of the desktop application, like the page's own. */
-export async function pagePort(page: Page): Promise<Port> {
+export async function openPagePort(page: Page): Promise<Port> {
   const name = `relay${relays++}`;
   const listeners: ((text: string) => void)[] = [];
   await page.exposeFunction(name, (text: string) => {

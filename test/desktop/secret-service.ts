@@ -13,7 +13,7 @@ export interface SecretService {
 const programs = { bus: '/usr/bin/dbus-daemon', keyring: '/usr/bin/gnome-keyring-daemon' };
 
 /** Whether GNOME's keyring and a session bus are installed. */
-export const secretServiceHere = (): boolean => Object.values(programs).every((program) => existsSync(program));
+export const hasSecretService = (): boolean => Object.values(programs).every((program) => existsSync(program));
 
 /**
  * Starts a session bus with an unlocked GNOME keyring, as after logging in to a desktop.

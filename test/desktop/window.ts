@@ -5,7 +5,7 @@ import type { BaseWindow, MessageBoxOptions } from 'electron';
 import { _electron, type ElectronApplication, type Page } from 'playwright';
 
 /** How to start the application. */
-export interface Start {
+export interface LaunchOptions {
   /** The packaged application; its main process can be inspected. */
   readonly program: string;
   readonly display: string;
@@ -19,7 +19,7 @@ export interface Start {
 }
 
 const args = [...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), '--lang=en-GB'];
-const buildEnv = ({ display, home, config, env }: Start) => ({
+const buildEnv = ({ display, home, config, env }: LaunchOptions) => ({
   ...Object.fromEntries(Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]))),
   DISPLAY: display,
   BARQUE_HOME: home,
@@ -29,20 +29,20 @@ const buildEnv = ({ display, home, config, env }: Start) => ({
 
 /** The application with its window. Playwright can control its main process, which is needed for dialogs. */
 export class DesktopWindow {
-  readonly #start: Start;
+  readonly #start: LaunchOptions;
   readonly #application: ElectronApplication;
   readonly #process: ChildProcess;
   /** Resolves with the exit code. */
   readonly ended: Promise<number | null>;
 
-  private constructor(start: Start, application: ElectronApplication) {
+  private constructor(start: LaunchOptions, application: ElectronApplication) {
     this.#start = start;
     this.#application = application;
     this.#process = application.process();
     this.ended = new Promise((resolve) => this.#process.once('exit', resolve));
   }
 
-  static async open(start: Start): Promise<DesktopWindow> {
+  static async open(start: LaunchOptions): Promise<DesktopWindow> {
     const application = await _electron.launch({
       executablePath: start.program,
       args: [...args, ...(start.file === undefined ? [] : [start.file])],
@@ -84,7 +84,7 @@ export class DesktopWindow {
   }
 
   /** Starts the application again; the first one is notified and opens a window if it has none. */
-  async startAgain(): Promise<Page> {
+  async startSecondInstance(): Promise<Page> {
     const opened = this.#application.waitForEvent('window');
     spawn(this.#start.program, args, { env: buildEnv(this.#start), stdio: 'ignore' });
     const page = await opened;
@@ -113,7 +113,7 @@ export class DesktopWindow {
   }
 
   /** Returns the file that the page downloads after a click, without showing the save dialog. */
-  async saved(click: () => Promise<void>): Promise<{ name: string; content: Buffer }> {
+  async captureDownload(click: () => Promise<void>): Promise<{ name: string; content: Buffer }> {
     const folder = await mkdtemp(join(this.#start.home, 'saved-'));
     const downloadHandle = await this.#application.evaluateHandle(({ session }, directory) => {
       const name = new Promise<string>((resolve) => {

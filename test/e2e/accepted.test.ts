@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { confirm, finish, practise } from './walk.ts';
+import { openUi, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { confirmDeployment, finishDeployment, startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -12,9 +12,9 @@ describe.skipIf(browser === undefined)('accepting a preflight blocker in practic
   test(
     'requires a name and a reason, unblocks the wizard, can be revoked, and is listed in the saved and printed report',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await page.getByRole('textbox', { name: 'Address', exact: true }).first().fill('10.200.0.10');
         await page.getByRole('link', { name: 'Checks' }).click();
@@ -36,26 +36,26 @@ describe.skipIf(browser === undefined)('accepting a preflight blocker in practic
           await dialog.getByLabel('Deadline').fill('2031-02-01');
         };
         await fillAcceptDialog();
-        await photograph(page, 'accept', '[role=dialog]');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'accept', '[role=dialog]');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
         await dialog.getByRole('button', { name: 'Accept' }).click();
         await card.getByText(`${by}: ${reason}`).waitFor();
-        await photograph(page, 'accepted', '.problem');
+        await captureScreen(page, 'accepted', '.problem');
         await card.getByRole('button', { name: 'Revoke' }).click();
         await blockedHint.waitFor();
         await fillAcceptDialog();
         await dialog.getByRole('button', { name: 'Accept' }).click();
         await blockedHint.waitFor({ state: 'detached' });
 
-        await confirm(page);
-        await finish(page);
+        await confirmDeployment(page);
+        await finishDeployment(page);
         await page.locator('.report', { hasText: by }).filter({ hasText: reason }).waitFor();
         await page.getByLabel('Customer', { exact: true }).fill('华东电力');
         await page.getByLabel('Project').fill('Billing');
         await page.getByLabel('Who renews the certificates').fill('Wang Fang');
         await page.keyboard.press('Tab');
         await page.locator('.report', { hasText: 'Wang Fang' }).waitFor();
-        const { content } = await savedBy(page, () => page.getByRole('button', { name: 'Save as HTML' }).click());
+        const { content } = await captureDownload(page, () => page.getByRole('button', { name: 'Save as HTML' }).click());
         for (const text of [by, 'Li Lei', 'CHG-17', '2031-02-01', 'Wang Fang', '华东电力', 'Billing'])
           expect(content.toString()).toContain(text);
         await page.getByRole('button', { name: 'Print or save as PDF…' }).click();

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hashOf } from '../../renderer/router/route.ts';
-import { openFace, type OpenFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { clicksOf, next } from './walk.ts';
+import { routeToHash } from '../../renderer/router/route.ts';
+import { openUi, type UiSession, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { countClicks, primaryAction } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -14,7 +14,7 @@ async function goToConfirm(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Accept all/ }).click();
   await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
   for (const title of ['Cluster settings', 'Checks', 'Confirm']) {
-    await next(page).click();
+    await primaryAction(page).click();
     await page.getByRole('heading', { level: 1, name: title }).waitFor();
   }
   await page.locator('.planned').first().waitFor();
@@ -23,7 +23,7 @@ async function goToConfirm(page: Page): Promise<void> {
 async function deploy(page: Page): Promise<void> {
   await page.getByRole('textbox', { name: "Cluster's name" }).click();
   await page.keyboard.type(await page.locator('.header .name').innerText());
-  await next(page).click();
+  await primaryAction(page).click();
 }
 
 /** Makes the page appear hidden, and records its notifications. */
@@ -32,9 +32,9 @@ const hidePageScript = `window.notices = [];
   void Object.defineProperty(document, 'hidden', { value: true, configurable: true });`;
 
 describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', { timeout: 6 * minute }, () => {
-  let ui: OpenFace;
+  let ui: UiSession;
   beforeAll(async () => {
-    ui = await openFace(browser ?? '');
+    ui = await openUi(browser ?? '');
     ui.page.setDefaultTimeout(2 * minute);
   }, minute);
   afterAll(() => ui.close());
@@ -43,11 +43,11 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
     const { page } = ui;
     const icon = async () => decodeURIComponent((await page.locator('link[rel=icon]').getAttribute('href')) ?? '');
     const title = expect.poll(() => page.title(), { timeout: minute });
-    const clicks = await clicksOf(page, async () => {
+    const clicks = await countClicks(page, async () => {
       await page.getByRole('link', { name: 'Start practice' }).click();
       await page.getByRole('button', { name: 'Start practice' }).click();
       await page.getByText('Verified: every file').waitFor();
-      await next(page).click();
+      await primaryAction(page).click();
       await goToConfirm(page);
       await deploy(page);
       await page.evaluate(hidePageScript);
@@ -64,8 +64,8 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
 
     await page.getByText(/^took [1-9]/).waitFor();
     await page.getByText('Timeline').click();
-    await photograph(page, 'timeline', '.timeline [data-tone]');
-    expect(await seriousFaults(page)).toEqual([]);
+    await captureScreen(page, 'timeline', '.timeline [data-tone]');
+    expect(await findSeriousA11yViolations(page)).toEqual([]);
   });
 
   test('is 7 from an inventory file to Confirm, and 2 at most from a failure to its cause and the whole log', async () => {
@@ -78,8 +78,8 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
       ({ name, address, port, nodeAddress, roles }) =>
         `[${roles === 'worker' ? 'kube_node' : 'kube_control_plane'}]\n${name} ansible_host=${address} ansible_port=${port} ip=${nodeAddress}\n`,
     );
-    await page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step: 'nodes' }))}`);
-    const clicksToPlan = await clicksOf(page, async () => {
+    await page.evaluate(`location.hash = ${JSON.stringify(routeToHash({ page: 'cluster', dir, step: 'nodes' }))}`);
+    const clicksToPlan = await countClicks(page, async () => {
       await page.getByRole('button', { name: 'Import' }).click();
       const [chooser] = await Promise.all([
         page.waitForEvent('filechooser'),
@@ -91,11 +91,11 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
     });
     expect(clicksToPlan).toBe(7);
     await page.locator('.heading button').click();
-    const script = await savedBy(page, () => page.getByRole('menuitem').nth(1).click());
+    const script = await captureDownload(page, () => page.getByRole('menuitem').nth(1).click());
     expect(script.content.toString('utf8')).toMatch(/^#!.*step_join_worker_1/s);
 
     await deploy(page);
-    const clicksToCause = await clicksOf(page, async () => {
+    const clicksToCause = await countClicks(page, async () => {
       await page.getByRole('alert').getByText('The kubelet uses the cgroup driver cgroupfs').waitFor();
       await page.getByRole('button', { name: 'Maximise' }).click();
       await page.locator('.log .telling.current').waitFor();
@@ -103,7 +103,7 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
     expect(clicksToCause).toBe(1);
     await page.locator('.matrix').waitFor({ state: 'hidden' });
     expect(await page.evaluate("((log) => log.scrollWidth - log.clientWidth)(document.querySelector('[role=log]'))")).toBe(0);
-    await photograph(page, 'log-maximised', '.log .telling');
-    expect(ui.complaints).toEqual([]);
+    await captureScreen(page, 'log-maximised', '.log .telling');
+    expect(ui.pageErrors).toEqual([]);
   });
 });

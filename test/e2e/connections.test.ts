@@ -1,29 +1,31 @@
 import { describe, expect, test } from 'vitest';
 import { readWorkbook } from '../../electron/engine/reports/documents/read-workbook.ts';
-import { specIn } from '../../electron/engine/workspace/spec-text.ts';
-import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { check, practise } from './walk.ts';
+import { parseSpecOrThrow } from '../../electron/engine/workspace/spec-text.ts';
+import { openUi, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { openChecks, startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 
 describe.skipIf(browser === undefined)('the Checks page (needs chromium)', () => {
   test('shows the connectivity matrix after the test, and saves cluster.yaml and the allowlist', async () => {
-    const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+    const { page, pageErrors, close } = await openUi(browser ?? '');
     try {
-      await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
-      await check(page);
+      await startPracticeCluster(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
+      await openChecks(page);
       await page.getByText('Not tried yet', { exact: true }).waitFor();
       await page.getByRole('button', { name: 'Test connectivity' }).click();
-      await photograph(page, 'connections', '.connection-matrix');
+      await captureScreen(page, 'connections', '.connection-matrix');
       await expect.poll(() => page.getByRole('img', { name: 'all gets through' }).count()).toBe(5 * 4);
-      const { name, content } = await savedBy(page, () => page.getByRole('button', { name: 'Save for use on the site' }).click());
-      expect([name, specIn(content.toString('utf8')).nodes.length]).toEqual(['cluster.yaml', 5]);
-      expect(await seriousFaults(page)).toEqual([]);
+      const { name, content } = await captureDownload(page, () =>
+        page.getByRole('button', { name: 'Save for use on the site' }).click(),
+      );
+      expect([name, parseSpecOrThrow(content.toString('utf8')).nodes.length]).toEqual(['cluster.yaml', 5]);
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
       await page.getByRole('link', { name: /Cluster settings/ }).click();
-      const allowlist = await savedBy(page, () => page.getByRole('button', { name: 'Save the allowlist' }).click());
+      const allowlist = await captureDownload(page, () => page.getByRole('button', { name: 'Save the allowlist' }).click());
       expect(JSON.stringify(await readWorkbook(allowlist.content, new AbortController().signal))).toContain('/kubelet');
-      expect([await seriousFaults(page), pageErrors]).toEqual([[], []]);
+      expect([await findSeriousA11yViolations(page), pageErrors]).toEqual([[], []]);
     } finally {
       await close();
     }

@@ -8,21 +8,21 @@ import { electronRuntime } from '../desktop/application.ts';
 import { openScreen } from '../desktop/screen.ts';
 import { openSecretService } from '../desktop/secret-service.ts';
 import { DesktopWindow } from '../desktop/window.ts';
-import { photograph } from './face.ts';
-import { provideSecretService } from './needs.ts';
+import { captureScreen } from './browser.ts';
+import { provideSecretService } from './prerequisites.ts';
 import {
-  beginAndPause,
-  expectLost,
+  startAndPause,
+  expectDisconnected,
   expectPaused,
-  goOn,
-  lookAtPaused,
-  type Look,
+  continueRun,
+  openPausedRun,
+  type ScreenVisitor,
   openPage,
-  practise,
+  startPracticeCluster,
   replaceLostMaster,
   resumeInterrupted,
-  walk,
-} from './walk.ts';
+  visitAllScreens,
+} from './page-actions.ts';
 
 const runtime = electronRuntime();
 const screen = runtime === undefined ? undefined : await openScreen();
@@ -50,9 +50,9 @@ else
       return DesktopWindow.open({ program: executable, display: screen.display, home, config: join(home, 'config'), env });
     };
     const screenshotsOf =
-      (window: DesktopWindow): Look =>
+      (window: DesktopWindow): ScreenVisitor =>
       async (name, readySelector) =>
-        photograph(await window.page(), name, readySelector, 'desktop');
+        captureScreen(await window.page(), name, readySelector, 'desktop');
 
     test(
       'deploys a cluster and replaces a master, with a screenshot of every screen',
@@ -62,7 +62,11 @@ else
           const page = await window.page();
           const pageErrors: string[] = [];
           page.on('pageerror', (error) => pageErrors.push(String(error)));
-          await walk({ page, saved: (click) => window.saved(click) }, { speed: 'Fifty times as fast' }, screenshotsOf(window));
+          await visitAllScreens(
+            { page, saved: (click) => window.captureDownload(click) },
+            { speed: 'Fifty times as fast' },
+            screenshotsOf(window),
+          );
           await replaceLostMaster(page, screenshotsOf(window));
           await page.getByRole('heading', { level: 1, name: 'Node replaced: master-1' }).waitFor({ timeout: 2 * minute });
           expect(pageErrors).toEqual([]);
@@ -81,7 +85,7 @@ else
         let window = await open('back');
         try {
           let page = await window.page();
-          const before = await beginAndPause(page);
+          const before = await startAndPause(page);
           await page.reload();
           await expectPaused(page, before);
 
@@ -94,15 +98,15 @@ else
           await expect.poll(() => window.closeWindow(page, 'stay'), { timeout: minute / 2 }).toBe('A run is in progress');
           await expectPaused(page, before);
           expect(await window.closeWindow(page, 'background')).toBe('A run is in progress');
-          page = await window.startAgain();
-          await lookAtPaused(page);
+          page = await window.startSecondInstance();
+          await openPausedRun(page);
           await expectPaused(page, before);
 
-          await goOn(page);
+          await continueRun(page);
           await window.kill();
           window = await open('back');
           page = await window.page();
-          await resumeInterrupted(page, before, (name, readySelector) => photograph(page, name, readySelector, 'desktop'));
+          await resumeInterrupted(page, before, (name, readySelector) => captureScreen(page, name, readySelector, 'desktop'));
           // cells of the interrupted run still appear as running, but only a run in progress can be paused
           await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
 
@@ -160,7 +164,7 @@ else
         const expectLocked = (vault: Locator) => vault.getByText('encrypted and locked').waitFor();
         let window = await open('keyring', service.env);
         try {
-          await practise(await window.page(), { masters: '1', workers: '0', speed: 'Fifty times as fast' });
+          await startPracticeCluster(await window.page(), { masters: '1', workers: '0', speed: 'Fifty times as fast' });
           await (await window.page()).getByRole('link', { name: 'Barque' }).click();
           let vault = await openVault(window);
           await press(vault, /^Protect with a passphrase/);
@@ -210,11 +214,11 @@ else
         let window = await open('stop');
         try {
           let page = await window.page();
-          await beginAndPause(page);
-          await goOn(page);
+          await startAndPause(page);
+          await continueRun(page);
           await window.killEngine();
-          await expectLost(page);
-          await photograph(page, 'engine-gone', '.problem', 'desktop');
+          await expectDisconnected(page);
+          await captureScreen(page, 'engine-gone', '.problem', 'desktop');
           await page.getByRole('button', { name: 'Reload the page' }).click();
           await page.getByRole('heading', { level: 1, name: 'Interrupted' }).waitFor();
           await page.getByRole('button', { name: 'Resume', exact: true }).click();

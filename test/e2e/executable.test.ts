@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildExecutable, fuse } from '../../build/executable.ts';
-import { serving } from './web-process.ts';
+import { waitUntilServing } from './web-process.ts';
 
 const isPossible = process.platform === 'linux' && (await readFile(process.execPath)).includes(fuse);
 let folder: string;
@@ -17,7 +17,7 @@ test.skipIf(!isPossible)(
   'the single executable embeds the UI and the helper for hosts',
   async () => {
     const executable = await buildExecutable(join(folder, 'built'), process.execPath);
-    const web = await serving(
+    const web = await waitUntilServing(
       spawn(executable, ['web', '--no-browser'], { env: { HOME: folder, PATH: '' }, stdio: ['ignore', 'pipe', 'pipe'] }),
     );
     const page = await fetch(new URL('/', web.address));

@@ -1,8 +1,16 @@
 import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { openFace, photograph, seriousFaults, type OpenFace } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, exercise, finish, practise, openPage } from './walk.ts';
+import { openUi, captureScreen, findSeriousA11yViolations, type UiSession } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import {
+  openChecks,
+  selectOption,
+  confirmDeployment,
+  startExercise,
+  finishDeployment,
+  startPracticeCluster,
+  openPage,
+} from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -28,8 +36,8 @@ async function injectFault(page: Page, fault: string, ...hosts: string[]): Promi
   await page.getByRole('button', { name: 'Inject a fault…' }).click();
   const dialog = page.getByRole('dialog');
   for (const host of hosts) {
-    await choose(page, 'Fault', fault);
-    await choose(page, 'Host', host);
+    await selectOption(page, 'Fault', fault);
+    await selectOption(page, 'Host', host);
     await dialog.getByRole('button', { name: 'Inject' }).click();
     await dialog.getByRole('cell', { name: host }).waitFor();
   }
@@ -51,7 +59,7 @@ async function clearFault(page: Page): Promise<void> {
 
 /** Starts a run, pauses it after the hosts are prepared and before they receive files, and then adds a fault to a host. */
 async function injectFaultDuringRun(page: Page, fault: string, host: string): Promise<void> {
-  await Promise.all([confirm(page), button(page, 'Pause').click()]);
+  await Promise.all([confirmDeployment(page), button(page, 'Pause').click()]);
   await button(page, 'Continue').click();
   await button(page, 'Pause').click();
   await page.getByText('Paused: running steps finish').waitFor();
@@ -92,8 +100,8 @@ async function readCard(card: Locator): Promise<Card> {
  */
 async function readCardInBothLanguages(page: Page, card: Locator, name: string): Promise<Card> {
   await card.waitFor({ timeout: 3 * minute });
-  await photograph(page, `fault-${name}`, '.problem');
-  expect(await seriousFaults(page)).toEqual([]);
+  await captureScreen(page, `fault-${name}`, '.problem');
+  expect(await findSeriousA11yViolations(page)).toEqual([]);
   await page.locator('.header label', { hasText: '中文' }).click();
   await card.locator('h3', { hasText: /[\u4e00-\u9fff]/ }).waitFor();
   const chinese = await readCard(card);
@@ -112,9 +120,9 @@ async function readCardInBothLanguages(page: Page, card: Locator, name: string):
 const cards = (page: Page) => page.getByRole('article');
 
 describe.skipIf(browser === undefined)('simulated faults in the browser UI (needs chromium)', () => {
-  let ui: OpenFace;
+  let ui: UiSession;
   beforeAll(async () => {
-    ui = await openFace(browser ?? '');
+    ui = await openUi(browser ?? '');
   }, minute);
   afterAll(() => ui.close());
   beforeEach(async () => {
@@ -128,7 +136,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'a wrong password is refused by one host and tried on no other; the right one can be typed on the card',
     async () => {
       const { page } = ui;
-      await practise(page, practice);
+      await startPracticeCluster(page, practice);
       const password = await injectFault(page, 'The password is wrong', ...hosts);
       await button(page, 'Connect again').click();
       await page.getByText('not tried', { exact: true }).nth(1).waitFor();
@@ -151,9 +159,9 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await button(page, 'Save').click();
       await button(page, 'Save').waitFor({ state: 'hidden' });
       await button(page, 'Connect again').click();
-      await check(page);
-      await confirm(page);
-      await finish(page);
+      await openChecks(page);
+      await confirmDeployment(page);
+      await finishDeployment(page);
     },
     6 * minute,
   );
@@ -162,8 +170,8 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'a changed host key can only be accepted after comparing both fingerprints',
     async () => {
       const { page } = ui;
-      await practise(page, practice);
-      await check(page);
+      await startPracticeCluster(page, practice);
+      await openChecks(page);
       const newFingerprint = await injectFault(page, 'The host key has changed', 'master-3');
       await button(page, 'Check all again').click();
       const card = cards(page).filter({ hasText: 'ssh.host-key-changed' });
@@ -179,8 +187,8 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await page.screenshot({ path: 'coverage/screens/compare-keys.png' });
       await accept.click();
       await page.getByText('No problems found').waitFor();
-      await confirm(page);
-      await finish(page);
+      await confirmDeployment(page);
+      await finishDeployment(page);
     },
     6 * minute,
   );
@@ -189,8 +197,8 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'a disk that becomes full during a run is reported with the file that did not fit, and the run can be continued',
     async () => {
       const { page } = ui;
-      await practise(page, slowPractice);
-      await check(page);
+      await startPracticeCluster(page, slowPractice);
+      await openChecks(page);
       await injectFaultDuringRun(page, 'The disk is full', 'master-3');
       const card = page.getByRole('alert').getByRole('article').first();
       const full = await readCardInBothLanguages(page, card, 'disk-full');
@@ -203,7 +211,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await editSetting(page, 'Service CIDR', '');
       await clearFault(page);
       await card.getByRole('button', { name: 'Resume' }).click();
-      await finish(page);
+      await finishDeployment(page);
     },
     6 * minute,
   );
@@ -212,10 +220,10 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'a kubeadm failure is explained from the kubelet log: the card starts with the cause, and the log opens at that line',
     async () => {
       const { page } = ui;
-      await practise(page, practice);
+      await startPracticeCluster(page, practice);
       await injectFault(page, 'kubeadm fails during the join', 'master-2');
-      await check(page);
-      await confirm(page);
+      await openChecks(page);
+      await confirmDeployment(page);
       const card = cards(page).first();
       await page.locator('.log .telling.current').waitFor(uiTimeout);
       const edge = (selector: string, side: string) => `document.querySelector('${selector}').getBoundingClientRect().${side}`;
@@ -233,8 +241,8 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await card.locator('.evidence mark', { hasText: line }).waitFor();
       await page.getByRole('gridcell', { name: /^master-2, control plane/ }).click();
       await page.locator('.log .telling.current').waitFor();
-      await photograph(page, 'explained-log', '.log .telling');
-      expect(await seriousFaults(page)).toEqual([]);
+      await captureScreen(page, 'explained-log', '.log .telling');
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
     },
     6 * minute,
   );
@@ -243,11 +251,11 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'the failed-join exercise is repaired from its problem card, and finished steps stay done after the resume',
     async () => {
       const { page } = ui;
-      await practise(page, practice);
-      await exercise(page, 'A join fails');
+      await startPracticeCluster(page, practice);
+      await startExercise(page, 'A join fails');
       await page.getByText('The join of master-3 will fail.').waitFor();
-      await check(page);
-      await confirm(page);
+      await openChecks(page);
+      await confirmDeployment(page);
       await cards(page).getByText('A command failed: /opt/barque/bin/kubeadm join', { exact: true }).waitFor(uiTimeout);
       // this also resumes
       await button(page, 'Repair the simulated fault').click();
@@ -262,17 +270,17 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'an optional step can be skipped from its problem card, and the matrix, the summary and the report show that',
     async () => {
       const { page } = ui;
-      await practise(page, practice);
+      await startPracticeCluster(page, practice);
       await injectFault(page, 'Security software deletes Helm', 'master-2', 'master-3');
-      await check(page);
-      await confirm(page);
+      await openChecks(page);
+      await confirmDeployment(page);
       const card = page.getByRole('alert').getByRole('article').first();
       await card.getByText('2 hosts').waitFor({ timeout: 3 * minute });
-      await photograph(page, 'fault-helm-removed', '.problem');
+      await captureScreen(page, 'fault-helm-removed', '.problem');
       const what = await card.locator('h3').innerText();
       await card.getByRole('button', { name: 'QR code…' }).click();
       await page.getByRole('dialog').getByText(what).waitFor();
-      await photograph(page, 'qr', '.qr img');
+      await captureScreen(page, 'qr', '.qr img');
       await page.keyboard.press('Escape');
       await card.locator('button:focus', { hasText: 'QR code…' }).waitFor();
       // only the card has the button to continue
@@ -282,14 +290,14 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       const dialog = page.getByRole('dialog');
       await dialog.getByText('There is no Helm on this master.').waitFor();
       await dialog.getByRole('checkbox', { name: 'On all 2 hosts where it failed' }).check();
-      await photograph(page, 'skip', '[role=dialog]');
-      expect(await seriousFaults(page)).toEqual([]);
+      await captureScreen(page, 'skip', '[role=dialog]');
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
       await dialog.getByRole('button', { name: 'Skip and continue' }).click();
       await page.getByRole('heading', { name: 'Cluster deployed' }).waitFor({ timeout: 3 * minute });
       await page.getByText('Skipped: Helm (master-2), Helm (master-3)').waitFor();
       await page.getByRole('gridcell', { name: /^master-2, add-ons: skipped/ }).waitFor();
-      await photograph(page, 'skipped', '.matrix');
-      await finish(page);
+      await captureScreen(page, 'skipped', '.matrix');
+      await finishDeployment(page);
       await page.locator('.report').getByText('Skipped steps').waitFor();
 
       // the failed run can still be viewed, but has no actions
@@ -297,14 +305,14 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       const runs = page.getByRole('row');
       await runs.filter({ hasText: 'success' }).getByText('2 skipped').waitFor();
       await runs.last().scrollIntoViewIfNeeded();
-      await photograph(page, 'runs', '.plain');
+      await captureScreen(page, 'runs', '.plain');
       await runs.filter({ hasText: 'failed' }).getByRole('link').click();
       await page.getByText('There is a later run.').waitFor();
       await cards(page).first().waitFor();
       await page.getByRole('log').waitFor();
       await expect.poll(() => page.locator('.problem .do').count(), uiTimeout).toBe(0);
-      await photograph(page, 'past-run', '.matrix');
-      expect(await seriousFaults(page)).toEqual([]);
+      await captureScreen(page, 'past-run', '.matrix');
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
     },
     6 * minute,
   );
@@ -314,15 +322,15 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     async () => {
       const { page } = ui;
       await page.evaluate(mockWakeLockScript);
-      await practise(page, slowPractice);
-      await check(page);
+      await startPracticeCluster(page, slowPractice);
+      await openChecks(page);
       expect(await wakeLockCount(page)).toBe(0);
       await injectFaultDuringRun(page, 'The connection is lost', 'master-3');
       // the computer is kept awake meanwhile
       await expect.poll(() => wakeLockCount(page), uiTimeout).toBe(1);
       await page.getByText('the connection to master-3 is lost').first().waitFor();
       await clearFault(page);
-      await finish(page);
+      await finishDeployment(page);
       await expect.poll(() => wakeLockCount(page), uiTimeout).toBe(0);
     },
     6 * minute,
@@ -332,16 +340,16 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
     'a connection that does not come back is reported; after it is repaired the run can be continued',
     async () => {
       const { page } = ui;
-      await practise(page, slowPractice);
-      await check(page);
+      await startPracticeCluster(page, slowPractice);
+      await openChecks(page);
       await injectFaultDuringRun(page, 'The connection is lost', 'master-3');
       const card = page.getByRole('alert').getByRole('article').first();
       const lost = await readCardInBothLanguages(page, card, 'connection-lost');
       expect(lost).toMatchObject({ host: 'master-3', found: expect.stringMatching(/attempts to connect again/) as unknown });
       await clearFault(page);
       await card.getByRole('button', { name: 'Resume' }).click();
-      await finish(page);
-      expect(ui.complaints).toEqual([]);
+      await finishDeployment(page);
+      expect(ui.pageErrors).toEqual([]);
     },
     6 * minute,
   );

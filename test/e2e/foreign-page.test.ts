@@ -1,8 +1,8 @@
 import { createServer, type Server } from 'node:http';
 import type { Browser, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launch, openFace, type OpenFace } from './face.ts';
-import { provideBrowser } from './needs.ts';
+import { launchBrowser, openUi, type UiSession } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
 
@@ -20,20 +20,20 @@ const originOf = (server: Server) => {
 };
 
 describe.skipIf(browser === undefined)('requests from a real page of another origin (needs chromium)', () => {
-  let ui: OpenFace;
+  let ui: UiSession;
   let uiUrl: URL;
   let token: string;
   let foreign: Server;
   let other: Browser;
   let page: Page;
   beforeAll(async () => {
-    ui = await openFace(browser ?? '');
+    ui = await openUi(browser ?? '');
     await ui.page.getByRole('heading', { level: 1 }).waitFor();
     uiUrl = new URL(ui.page.url());
     token = await ui.page.evaluate<string>("sessionStorage.getItem('barque-token')");
     foreign = await serveForeign();
     // a foreign name that resolves to this machine, as in DNS rebinding
-    other = await launch(browser ?? '', ['--host-resolver-rules=MAP rebound.example 127.0.0.1']);
+    other = await launchBrowser(browser ?? '', ['--host-resolver-rules=MAP rebound.example 127.0.0.1']);
     page = await other.newPage();
     await page.goto(originOf(foreign));
   }, 60_000);

@@ -1,10 +1,10 @@
 import PizZip from 'pizzip';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { deployed, openStep } from './deployed.ts';
-import { openFace, type OpenFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { exercise, openPage } from './walk.ts';
+import { deployPracticeCluster, openStep } from './deployed.ts';
+import { openUi, type UiSession, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { startExercise, openPage } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const { signal } = new AbortController();
@@ -13,17 +13,17 @@ describe.skipIf(browser === undefined)(
   'the health of a practice cluster, in a browser (needs chromium)',
   { timeout: 480_000 },
   () => {
-    let ui: OpenFace;
+    let ui: UiSession;
     let page: Page;
     let dir: string;
     beforeAll(async () => {
-      ui = await openFace(browser ?? '');
+      ui = await openUi(browser ?? '');
       ({ page } = ui);
-      dir = await deployed(ui.api, 3, 2);
+      dir = await deployPracticeCluster(ui.api, 3, 2);
     }, 300_000);
     afterAll(async () => {
       await ui.close();
-      expect(ui.complaints).toEqual([]);
+      expect(ui.pageErrors).toEqual([]);
     });
 
     const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -33,15 +33,15 @@ describe.skipIf(browser === undefined)(
     const finding = (text: string) => page.getByRole('table', { name: 'Findings' }).getByRole('row').filter({ hasText: text });
     const goToWelcome = () => page.getByRole('link', { name: /^Barque/ }).click();
     async function checkScreen(name: string, readySelector: string): Promise<void> {
-      await photograph(page, name, readySelector);
-      expect(await seriousFaults(page)).toEqual([]);
+      await captureScreen(page, name, readySelector);
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
     }
 
     test('reports lost redundancy with the affected hosts, and Repair makes the cluster healthy again', async () => {
       await openStep(page, dir);
       await waitForVerdict('.ok', 'healthy');
       await checkScreen('health-good', '.gauges');
-      await exercise(page, 'Lose redundancy unnoticed');
+      await startExercise(page, 'Lose redundancy unnoticed');
       await waitForVerdict('.warn', 'at risk');
       await expect
         .poll(() => page.locator('.seen-state').innerText())
@@ -67,7 +67,7 @@ describe.skipIf(browser === undefined)(
       await goToWelcome();
       await waitForChip('.clusters', '.ok', 'healthy');
       await openStep(page, dir);
-      await exercise(page, 'Full disk');
+      await startExercise(page, 'Full disk');
       await waitForVerdict('.bad', 'unhealthy');
       await page.locator('.topology').getByText('not healthy', { exact: true }).waitFor();
       await openPage(page, 'Nodes');
@@ -91,13 +91,13 @@ describe.skipIf(browser === undefined)(
         .locator('.report')
         .getByText(/^Health check at .*: unhealthy\.$/)
         .waitFor();
-      const { content } = await savedBy(page, () => button('Create the document').click());
+      const { content } = await captureDownload(page, () => button('Create the document').click());
       const [cover = '', rest = ''] = new PizZip(content).file('word/document.xml')?.asText().split('w:type="page"') ?? [];
       expect(cover).toMatch(/: unhealthy\..*Does the cluster work\? No\./);
       expect(rest.replace(/<[^>]*>/g, '')).toMatch(/Open points.*worker-2.*Renewal dates/);
 
       await ui.api['practice.mend']({ dir, host: 'worker-2', fault: 'disk-full' }, signal);
-      const saved = await savedBy(page, () => button('Save as Markdown').click());
+      const saved = await captureDownload(page, () => button('Save as Markdown').click());
       expect(saved.content.toString('utf8')).toMatch(/Health check at .*: healthy\./);
     });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openFace, photograph, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { practise } from './walk.ts';
+import { openUi, captureScreen, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -30,9 +30,9 @@ describe.skipIf(browser === undefined)('the node table with the mouse (needs chr
   test(
     'keeps what was typed when another cell or a field outside is clicked',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Nodes/ }).click();
         const cell = (column: string) => page.locator(`[aria-rowindex="3"] .c-${column}`);
         await cell('name').click();
@@ -58,9 +58,9 @@ describe.skipIf(browser === undefined)('importing nodes (needs chromium)', () =>
   test(
     'previews imported and skipped entries side by side in both languages, and rejects input that is not a node list',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Nodes/ }).click();
         await page.getByRole('button', { name: 'Import' }).click();
         await page.getByRole('menuitem', { name: 'Paste a list…' }).click();
@@ -72,8 +72,8 @@ describe.skipIf(browser === undefined)('importing nodes (needs chromium)', () =>
         await text.fill(inventory);
         await dialog.getByText('This is a kubeasz hosts file.').waitFor();
         await dialog.locator('.not-taken').getByText('192.0.2.41').waitFor();
-        await photograph(page, 'import', '.not-taken');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'import', '.not-taken');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
         await dialog.getByRole('button', { name: 'Add 2 nodes' }).click();
         await page.getByText('worker-01').first().waitFor();
         expect(pageErrors).toEqual([]);

@@ -1,9 +1,9 @@
 import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openFace, type OpenFace } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { listen, treeFaults } from './screen-reader.ts';
-import { next } from './walk.ts';
+import { openUi, type UiSession } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { recordAnnouncements, findA11yTreeProblems } from './screen-reader.ts';
+import { primaryAction } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -42,7 +42,7 @@ async function tabTo(page: Page, target: Locator, marked = target): Promise<void
 /** Presses a control, after checking what a screen reader gets of the page. */
 async function press(page: Page, target: Locator): Promise<void> {
   await tabTo(page, target);
-  expect.soft(await treeFaults(page)).toEqual([]);
+  expect.soft(await findA11yTreeProblems(page)).toEqual([]);
   await page.keyboard.press('Enter');
 }
 
@@ -75,9 +75,9 @@ async function editNodes(page: Page): Promise<void> {
 }
 
 describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)', () => {
-  let ui: OpenFace;
+  let ui: UiSession;
   beforeAll(async () => {
-    ui = await openFace(browser ?? '');
+    ui = await openUi(browser ?? '');
   }, minute);
   afterAll(() => ui.close());
 
@@ -85,7 +85,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
     'works by keyboard alone, from the welcome page through a practice deployment to the handover and the overview',
     async () => {
       const { page } = ui;
-      const announced = await listen(page);
+      const announced = await recordAnnouncements(page);
       await press(page, page.getByRole('link', { name: 'Start practice' }));
       await page.getByRole('heading', { name: 'Practice mode' }).waitFor();
       const speed = page.getByRole('combobox', { name: 'Speed' });
@@ -93,28 +93,28 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
       await page.getByRole('option', { name: 'Fifty times as fast', exact: true }).waitFor();
       await page.keyboard.press('End');
       await page.keyboard.press('Enter');
-      await press(page, next(page));
+      await press(page, primaryAction(page));
 
       await page.getByText('Verified: every file').waitFor();
-      await press(page, next(page));
+      await press(page, primaryAction(page));
 
       await press(page, page.getByRole('button', { name: /^Accept all/ }));
       await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
       await editNodes(page);
-      await press(page, next(page));
+      await press(page, primaryAction(page));
 
       await tabTo(page, page.getByRole('textbox', { name: 'Service CIDR', exact: true }));
       await page.keyboard.type('10.112.0.0/12');
       await page.locator('.topology', { hasText: '10.112.0.0/12' }).waitFor();
-      await press(page, next(page));
+      await press(page, primaryAction(page));
 
       await page.getByText('No problems found').waitFor();
-      await press(page, next(page));
+      await press(page, primaryAction(page));
 
       await page.locator('.planned').first().waitFor();
       await tabTo(page, page.getByRole('textbox', { name: "Cluster's name" }));
       await page.keyboard.type(await page.locator('.header .name').innerText());
-      await press(page, next(page));
+      await press(page, primaryAction(page));
 
       const matrix = page.locator('.matrix [tabindex="0"]').first();
       await tabTo(page, matrix);
@@ -150,7 +150,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
         /healthy/,
       ])
         expect(announcements).toMatch(pattern);
-      expect(ui.complaints).toEqual([]);
+      expect(ui.pageErrors).toEqual([]);
     },
     6 * minute,
   );

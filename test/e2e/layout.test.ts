@@ -1,22 +1,22 @@
 import type { Browser } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launch, misfits, newPage } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { treeFaults } from './screen-reader.ts';
+import { launchBrowser, findLayoutProblems, newPage } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { findA11yTreeProblems } from './screen-reader.ts';
 
 const browser = await provideBrowser();
 
 describe.skipIf(browser === undefined)('detecting layout problems (needs chromium)', () => {
   let instance: Browser;
   beforeAll(async () => {
-    instance = await launch(browser ?? '');
+    instance = await launchBrowser(browser ?? '');
   });
   afterAll(() => instance.close());
   const layoutProblemsIn = async (html: string) => {
     const page = await newPage(instance);
     try {
       await page.setContent(`<!doctype html><main style="font: 16px/1.5 sans-serif">${html}</main>`);
-      return await misfits(page);
+      return await findLayoutProblems(page);
     } finally {
       await page.close();
     }
@@ -62,7 +62,7 @@ describe.skipIf(browser === undefined)('detecting layout problems (needs chromiu
   test('reports controls without an accessible name', async () => {
     const page = await newPage(instance);
     await page.setContent('<!doctype html><main><button>×</button><button aria-label="Close">×</button></main>');
-    expect(await treeFaults(page)).toEqual(['button without a name: <button>×</button>', '0 titles and 1 main parts']);
+    expect(await findA11yTreeProblems(page)).toEqual(['button without a name: <button>×</button>', '0 titles and 1 main parts']);
     await page.close();
   });
 
@@ -70,7 +70,7 @@ describe.skipIf(browser === undefined)('detecting layout problems (needs chromiu
     const page = await newPage(instance);
     await page.setViewportSize({ width: 3840, height: 2160 });
     await page.setContent('<!doctype html><main><span>Left</span><span style="float: right">Right</span></main>');
-    expect(await misfits(page)).toEqual([expect.stringMatching(/^a column 38\d\d px wide$/)]);
+    expect(await findLayoutProblems(page)).toEqual([expect.stringMatching(/^a column 38\d\d px wide$/)]);
     await page.close();
   });
 });

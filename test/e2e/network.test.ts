@@ -1,8 +1,8 @@
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import { openFace, photograph, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { choose, practise } from './walk.ts';
+import { openUi, captureScreen, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { selectOption, startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -59,12 +59,12 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   test(
     'shows errors beside their fields in both languages, keeps all input, and understands Chinese input methods',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await page.getByRole('heading', { level: 1, name: 'Cluster settings' }).waitFor();
-        await choose(page, 'Time source', 'NTP servers');
+        await selectOption(page, 'Time source', 'NTP servers');
         await page.locator('details.advanced summary').click();
         const fillFields = async (inputs: readonly (readonly [string, string, ...string[]])[]) => {
           for (const [name, text] of inputs) await field(page, name).fill(text);
@@ -83,10 +83,10 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
         await page.reload();
         for (const [name, text] of formatErrors) await expect.poll(() => field(page, name).inputValue()).toBe(text);
         await expectErrors(formatErrors);
-        await photograph(page, 'network-wrong', '.screen h1');
+        await captureScreen(page, 'network-wrong', '.screen h1');
         await field(page, 'network.nodePorts').scrollIntoViewIfNeeded();
-        await photograph(page, 'network-wrong-advanced', '.screen h1');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'network-wrong-advanced', '.screen h1');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
 
         await fillFields(validInputs);
         await fillFields(conflicts);
@@ -125,9 +125,9 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   test(
     'LVS requires directors, and rejects a node as a director',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await field(page, 'endpoint.kind').getByText('LVS').click();
         for (const [text, message] of [
@@ -143,7 +143,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
           .getByText(/needs? attention$/)
           .first()
           .waitFor({ state: 'detached' });
-        await photograph(page, 'network-lvs', '.screen h1');
+        await captureScreen(page, 'network-lvs', '.screen h1');
         // practice connects to no real address
         await page.locator('.rail a[href$="/nodes"]').click();
         await page.getByRole('button', { name: /^Connect/ }).click();
@@ -161,9 +161,9 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   test(
     'offers automatic certificate renewal for short validity periods, and reports when the period is too short',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         const autoRenew = page.getByLabel('The masters renew their certificates by themselves');
         expect(await autoRenew.isChecked()).toBe(true);

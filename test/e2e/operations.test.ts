@@ -1,9 +1,18 @@
 import type { Page } from 'playwright';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { deployed, openStep } from './deployed.ts';
-import { openFace, type OpenFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { choose, clicksOf, exercise, lookAtStatus, next, openPage, replaceLostMaster, trustHost } from './walk.ts';
+import { deployPracticeCluster, openStep } from './deployed.ts';
+import { openUi, type UiSession, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import {
+  selectOption,
+  countClicks,
+  startExercise,
+  openOverview,
+  primaryAction,
+  openPage,
+  replaceLostMaster,
+  trustHost,
+} from './page-actions.ts';
 
 const browser = await provideBrowser();
 const { signal } = new AbortController();
@@ -14,18 +23,18 @@ const waitForState = (page: Page, name: string) =>
   page.locator('.seen-state .said .chip').getByText(name, { exact: true }).waitFor();
 
 async function checkScreen(page: Page, name: string, readySelector: string): Promise<void> {
-  await photograph(page, name, readySelector);
-  expect(await seriousFaults(page)).toEqual([]);
+  await captureScreen(page, name, readySelector);
+  expect(await findSeriousA11yViolations(page)).toEqual([]);
 }
 
 /** Deploys a practice cluster and opens its overview. */
-async function openDeployedCluster(masters: number, workers: number): Promise<OpenFace & { readonly dir: string }> {
-  const ui = await openFace(browser ?? '');
+async function openDeployedCluster(masters: number, workers: number): Promise<UiSession & { readonly dir: string }> {
+  const ui = await openUi(browser ?? '');
   onTestFinished(async () => {
     await ui.close();
-    expect(ui.complaints).toEqual([]);
+    expect(ui.pageErrors).toEqual([]);
   });
-  const dir = await deployed(ui.api, masters, workers);
+  const dir = await deployPracticeCluster(ui.api, masters, workers);
   await openStep(ui.page, dir);
   await waitForState(ui.page, 'healthy');
   return { ...ui, dir };
@@ -51,7 +60,7 @@ async function expectSuccess(page: Page, headline: string, entry: string, finalS
   await page.locator('.actions a').waitFor();
   await openPage(page, 'History');
   await expect.poll(() => page.locator('tbody tr').first().innerText()).toMatch(new RegExp(`^${entry}\\t.*\\tsuccess`));
-  await lookAtStatus(page);
+  await openOverview(page);
   await waitForState(page, finalState);
 }
 
@@ -67,15 +76,15 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByText('Practice hosts have no traffic to measure.').waitFor();
     await page.getByRole('checkbox', { name: 'Keepalived frozen' }).waitFor();
     await checkScreen(page, 'drill-choice', '.banner');
-    await lookAtStatus(page);
-    const clicksToBackup = await clicksOf(page, async () => {
+    await openOverview(page);
+    const clicksToBackup = await countClicks(page, async () => {
       await click(page, 'Back up…');
       await confirmOperation(page, 'Back up');
     });
     expect(clicksToBackup).toBe(2);
     await page.getByText(/^\d.* encrypted, passed a test restore\. Saved in .*backups.\d{8}-/).waitFor();
     await checkScreen(page, 'result-backup', '.banner.ok');
-    await expect.poll(() => next(page).innerText()).toBe('To the backups');
+    await expect.poll(() => primaryAction(page).innerText()).toBe('To the backups');
     await expectSuccess(page, 'Backup made', 'Backup', 'healthy');
 
     await openPage(page, 'Backups');
@@ -114,7 +123,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByRole('link', { name: 'Shutdown', exact: true }).click();
     await waitForHeading(page, 'Cluster shut down');
 
-    await lookAtStatus(page);
+    await openOverview(page);
     await click(page, 'Delete this cluster…');
     await confirmOperation(page, 'Delete cluster', 'practice');
     await waitForHeading(page, 'Cluster deleted');
@@ -147,7 +156,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await confirmOperation(page, 'Reboot');
     await expectSuccess(page, 'Nodes rebooted: worker-1', 'Reboot: worker-1', 'healthy');
 
-    const clicksToUpgrade = await clicksOf(page, async () => {
+    const clicksToUpgrade = await countClicks(page, async () => {
       await openPage(page, 'Upgrade');
       await click(page, 'Plan the upgrade…');
       await page.getByText('Kubernetes: 1.34.4 → 1.35.12 → 1.36.8 → 1.37.3').waitFor();
@@ -157,9 +166,9 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.locator('.matrix .cell.changed').first().waitFor();
     await api['runs.cancel']({ dir, run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' }, signal);
     await waitForHeading(page, 'Upgrade cancelled');
-    await lookAtStatus(page);
+    await openOverview(page);
     await click(page, 'Resume the upgrade…');
-    const { content } = await savedBy(page, () => click(page, 'Save as a change request'));
+    const { content } = await captureDownload(page, () => click(page, 'Save as a change request'));
     expect(content.toString()).toContain('# 变更申请');
     await page.getByPlaceholder("Cluster's name").focus();
     await confirmOperation(page, 'Upgrade', 'practice');
@@ -187,13 +196,13 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     const bar = page.locator('.pending-bar');
     const schedule = async () => {
       await openPage(page, 'Settings');
-      await choose(page, 'The masters back up etcd', 'every 2 hours');
+      await selectOption(page, 'The masters back up etcd', 'every 2 hours');
       await bar.getByText(/^\d changes? not applied$/).waitFor();
     };
     await schedule();
     await openPage(page, 'Backups');
     await page.getByText(/^The masters back up etcd (?!every 2 hours)/).waitFor();
-    await lookAtStatus(page);
+    await openOverview(page);
     await checkScreen(page, 'status-pending', '.pending-bar');
     expect(await page.locator('.seen-state').textContent()).not.toContain('nothing to do');
     await click(page, 'Discard…');
@@ -209,7 +218,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expectSuccess(page, 'Settings applied', 'Reconfiguration', 'healthy');
     await expect.poll(() => bar.count()).toBe(0);
 
-    await exercise(page, 'Scale out');
+    await startExercise(page, 'Scale out');
     await page.getByRole('combobox', { name: 'Spare host' }).waitFor();
     await page.getByRole('dialog').getByRole('textbox', { name: 'Name', exact: true }).fill('worker-2');
     await checkScreen(page, 'operation-add', '[role=dialog]');
@@ -221,7 +230,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await click(page, 'Apply');
     await expectSuccess(page, 'Nodes added: worker-2', 'Scale-out: worker-2', 'healthy');
 
-    await exercise(page, 'Full disk');
+    await startExercise(page, 'Full disk');
     await waitForState(page, 'unhealthy');
     await click(page, 'Repair the simulated fault');
     await waitForState(page, 'healthy');
@@ -242,12 +251,12 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByText('The new host could not join, so nothing was removed').first().waitFor();
     await api['practice.mend']({ dir, host: 'spare-1', fault: 'disk-full' }, signal);
     await api['practice.inject']({ dir, host: 'spare-1', fault: 'join-fails' }, signal);
-    await lookAtStatus(page);
+    await openOverview(page);
     await click(page, 'Replace…');
     await page.getByRole('dialog').getByPlaceholder("Node's name").fill('master-1');
     await page.getByRole('dialog').getByRole('button', { name: 'Replace node' }).click();
     await waitForHeading(page, 'The replacement stopped: master-1');
-    await lookAtStatus(page);
+    await openOverview(page);
     await waitForState(page, 'replacement unfinished');
     await checkScreen(page, 'status-replacement', '.to-do');
     await expect.poll(() => page.locator('.pending-bar').count()).toBe(0);

@@ -3,23 +3,23 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { WebSocketRoute } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import { launch, newPage, openFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
+import { launchBrowser, newPage, openUi, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
 import {
   awaitHandOver,
-  beginAndPause,
-  check,
-  confirm,
-  expectLost,
-  expectNothingComparedBeside,
+  startAndPause,
+  openChecks,
+  confirmDeployment,
+  expectDisconnected,
+  expectConfirmLinksToRun,
   expectPaused,
-  goOn,
-  lookAtPaused,
-  type Look,
-  practise,
+  continueRun,
+  openPausedRun,
+  type ScreenVisitor,
+  startPracticeCluster,
   resumeInterrupted,
-  walk,
-} from './walk.ts';
+  visitAllScreens,
+} from './page-actions.ts';
 import { buildWebHost, startWebHost } from './web-process.ts';
 
 const browser = await provideBrowser();
@@ -29,14 +29,18 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
   test(
     'works from the first click to the report, with screenshots of every screen and without serious accessibility problems',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
         const faults: string[] = [];
-        const checkScreen: Look = async (screen, readySelector) => {
-          await photograph(page, screen, readySelector);
-          faults.push(...(await seriousFaults(page)).map((fault) => `${screen}: ${fault}`));
+        const checkScreen: ScreenVisitor = async (screen, readySelector) => {
+          await captureScreen(page, screen, readySelector);
+          faults.push(...(await findSeriousA11yViolations(page)).map((fault) => `${screen}: ${fault}`));
         };
-        await walk({ page, saved: (click) => savedBy(page, click) }, { speed: 'Ten times as fast' }, checkScreen);
+        await visitAllScreens(
+          { page, saved: (click) => captureDownload(page, click) },
+          { speed: 'Ten times as fast' },
+          checkScreen,
+        );
         expect(faults).toEqual([]);
         expect(pageErrors).toEqual([]);
       } finally {
@@ -49,19 +53,19 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
   test(
     'shows the problem of a failed join with its remedy, and finishes after trying again',
     async () => {
-      const { page, close } = await openFace(browser ?? '');
+      const { page, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { speed: 'Fifty times as fast' });
         await page.getByRole('button', { name: 'Inject a fault…' }).click();
         const dialog = page.getByRole('dialog');
         await dialog.getByRole('combobox', { name: 'Host' }).click();
         await page.getByRole('option', { name: 'master-2' }).click();
         await dialog.getByRole('button', { name: 'Inject' }).click();
         await dialog.getByRole('cell', { name: 'master-2' }).waitFor();
-        await photograph(page, 'faults', '[role=dialog]');
+        await captureScreen(page, 'faults', '[role=dialog]');
         await page.keyboard.press('Escape');
-        await check(page);
-        await confirm(page);
+        await openChecks(page);
+        await confirmDeployment(page);
         const card = page.getByRole('alert').getByRole('article').first();
         await card.waitFor({ timeout: 3 * minute });
         await expect.poll(() => card.locator('.host').innerText()).toBe('master-2');
@@ -71,7 +75,7 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
         await page.locator('#cell-detail', { hasText: /^master-2/ }).waitFor();
         await page.locator('.matrix .cell.failed').first().click();
         await page.getByRole('region', { name: /^master-2/ }).waitFor();
-        await photograph(page, 'problem', '.problem');
+        await captureScreen(page, 'problem', '.problem');
         await expect.poll(() => card.locator('h3').innerText()).toMatch(/kubeadm join$/);
         const etcdTicks = () => page.locator('.matrix .cell[aria-label*=", etcd: "]:is(.changed, .satisfied)').count();
         expect(await etcdTicks()).toBe(3);
@@ -89,7 +93,7 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
   test(
     'reports a disconnected engine without other errors, and shows the run again at the printed URL',
     async () => {
-      const { page, address, close } = await openFace(browser ?? '');
+      const { page, address, close } = await openUi(browser ?? '');
       try {
         const sockets: WebSocketRoute[] = [];
         await page.routeWebSocket(/\/engine$/, (socket) => {
@@ -97,10 +101,10 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
           sockets.push(socket);
         });
         await page.reload();
-        const before = await beginAndPause(page);
+        const before = await startAndPause(page);
         await page.context().setOffline(true);
         await sockets.at(-1)?.close();
-        await expectLost(page);
+        await expectDisconnected(page);
         await page.context().setOffline(false);
         await page.goto('about:blank');
         await page.goto(address);
@@ -130,10 +134,10 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
       const folders = { home: join(folder, 'home'), config: join(folder, 'config') };
       await buildWebHost(programDir);
       let web = await startWebHost(programDir, folders);
-      const browsers = [await launch(browser ?? '')];
+      const browsers = [await launchBrowser(browser ?? '')];
       const openNewBrowser = async () => {
         await browsers.at(-1)?.close();
-        const opened = await launch(browser ?? '');
+        const opened = await launchBrowser(browser ?? '');
         browsers.push(opened);
         const page = await newPage(opened);
         await page.goto(web.address);
@@ -141,24 +145,24 @@ describe.skipIf(browser === undefined)('the browser UI in practice mode (needs c
       };
       try {
         let page = await openNewBrowser();
-        const before = await beginAndPause(page);
+        const before = await startAndPause(page);
         await page.reload();
         await expectPaused(page, before);
-        await expectNothingComparedBeside(page);
+        await expectConfirmLinksToRun(page);
         await expectPaused(page, before);
 
         // Another browser needs the access token, and then shows the run.
         page = await openNewBrowser();
-        await lookAtPaused(page, (screen, readySelector) => photograph(page, screen, readySelector));
+        await openPausedRun(page, (screen, readySelector) => captureScreen(page, screen, readySelector));
         await expectPaused(page, before);
 
-        await goOn(page);
+        await continueRun(page);
         await web.end('SIGKILL');
-        await expectLost(page);
-        await photograph(page, 'engine-gone', '.problem');
+        await expectDisconnected(page);
+        await captureScreen(page, 'engine-gone', '.problem');
         web = await startWebHost(programDir, folders);
         page = await openNewBrowser();
-        await resumeInterrupted(page, before, (screen, readySelector) => photograph(page, screen, readySelector));
+        await resumeInterrupted(page, before, (screen, readySelector) => captureScreen(page, screen, readySelector));
         await awaitHandOver(page);
       } finally {
         await browsers.at(-1)?.close();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { practiceRegistry } from '../../shared/bundle/practice/registry.ts';
-import { openFace, photograph, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { check, practise } from './walk.ts';
+import { openUi, captureScreen, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { openChecks, startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -11,9 +11,9 @@ describe.skipIf(browser === undefined)('an external registry in practice mode (n
   test(
     'is tested from every host, and tested again after each correction',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         const panel = page.getByRole('region', { name: 'Image registry' });
         const field = (name: string) => panel.getByRole('textbox', { name, exact: true });
@@ -28,13 +28,13 @@ describe.skipIf(browser === undefined)('an external registry in practice mode (n
         await field('Robot account').fill(practiceRegistry.user);
         await panel.getByText('The password of the robot account is missing').waitFor();
         await panel.scrollIntoViewIfNeeded();
-        await photograph(page, 'network-registry', '.screen h1');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'network-registry', '.screen h1');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
 
         await page.getByRole('link', { name: 'Checks' }).click();
         await page.getByRole('button', { name: 'Check the hosts' }).click();
         await page.getByText('the password of the login is missing').first().waitFor();
-        await photograph(page, 'checks-registry', '.counts');
+        await captureScreen(page, 'checks-registry', '.counts');
         const card = page.getByRole('article');
         await expect
           .poll(() => card.locator('.hosts').allInnerTexts())
@@ -58,7 +58,7 @@ describe.skipIf(browser === undefined)('an external registry in practice mode (n
         await field('Project').fill(practiceRegistry.project);
         await page.getByRole('link', { name: 'Checks' }).click();
         await page.getByRole('button', { name: 'Check the hosts' }).click();
-        await check(page);
+        await openChecks(page);
         expect(pageErrors).toEqual([]);
       } finally {
         await close();

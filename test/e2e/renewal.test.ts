@@ -1,8 +1,8 @@
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import { openFace, photograph, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, finish, openPage, practise } from './walk.ts';
+import { openUi, captureScreen, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { openChecks, selectOption, confirmDeployment, finishDeployment, openPage, startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -24,25 +24,25 @@ describe.skipIf(browser === undefined)('renewing certificates in practice mode (
   test(
     'previews its changes, and can be cancelled after the first master and then resumed',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
-        await check(page);
-        await confirm(page);
-        await finish(page);
+        await startPracticeCluster(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
+        await openChecks(page);
+        await confirmDeployment(page);
+        await finishDeployment(page);
         await openPage(page, 'Certificates');
         await readCertificates(page);
-        await photograph(page, 'certificates-on-nodes', '.screen h2');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'certificates-on-nodes', '.screen h2');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
         expect(await page.evaluate(nestedScrollBarsScript)).toEqual([]);
 
         await button(page, 'Renew now…').click();
         const dialog = page.getByRole('dialog');
         const rows = dialog.getByRole('table', { name: 'What will change' }).locator('tbody tr');
         await expect.poll(() => rows.count()).toBe(3);
-        await photograph(page, 'renew', '[role=dialog] table');
-        expect(await seriousFaults(page)).toEqual([]);
-        await choose(page, 'Nodes', 'worker-1');
+        await captureScreen(page, 'renew', '[role=dialog] table');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
+        await selectOption(page, 'Nodes', 'worker-1');
         await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringMatching(/^worker-1\s+2\s+kubelet$/) as string]);
         await dialog.getByRole('checkbox', { name: 'kubelets' }).uncheck();
         await dialog.getByText('This selection renews nothing').waitFor();
@@ -56,7 +56,7 @@ describe.skipIf(browser === undefined)('renewing certificates in practice mode (
         // the changes on the first master are completed before the cancellation takes effect
         await page.getByRole('button', { name: 'Pause', exact: true }).click();
         await page.getByText('Paused: running steps finish').waitFor(restartTimeout);
-        await photograph(page, 'renewing', '.matrix');
+        await captureScreen(page, 'renewing', '.matrix');
         await button(page, 'Cancel the run').click();
         await dialog.getByRole('button', { name: 'Cancel the run' }).click();
         await page.getByRole('heading', { name: 'Renewal cancelled' }).waitFor(restartTimeout);
@@ -69,11 +69,11 @@ describe.skipIf(browser === undefined)('renewing certificates in practice mode (
         await openPage(page, 'Certificates');
         await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
         await page.getByText('is not finished').waitFor(restartTimeout);
-        await photograph(page, 'renewal-unfinished', '.banner.warn');
+        await captureScreen(page, 'renewal-unfinished', '.banner.warn');
         await button(page, 'Resume the renewal').click();
         await dialog.getByRole('button', { name: 'Resume the renewal' }).click();
         await page.getByRole('heading', { name: 'Certificates renewed' }).waitFor(restartTimeout);
-        await photograph(page, 'renewed', '.matrix');
+        await captureScreen(page, 'renewed', '.matrix');
         await openPage(page, 'Certificates');
         await readCertificates(page);
         await page.getByText('is not finished').waitFor({ state: 'detached' });

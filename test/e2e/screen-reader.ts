@@ -5,7 +5,7 @@ const needsName =
   /^(button|link|textbox|searchbox|combobox|checkbox|radio|radiogroup|switch|menuitem|grid|log|dialog|navigation|progressbar|heading)$/;
 
 /** Checks the accessibility tree for controls without a name, and for exactly one h1 and one main landmark. */
-export async function treeFaults(page: Page): Promise<string[]> {
+export async function findA11yTreeProblems(page: Page): Promise<string[]> {
   const session = await page.context().newCDPSession(page);
   const { nodes } = await session.send('Accessibility.getFullAXTree');
   const exposed = nodes.filter(({ ignored }) => !ignored);
@@ -27,7 +27,7 @@ export async function treeFaults(page: Page): Promise<string[]> {
 }
 
 /** Starts recording live region announcements; the returned function gives all of them so far. */
-export async function listen(page: Page): Promise<() => Promise<string[]>> {
+export async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>> {
   await page.evaluate(`window.announced = new Set();
     new MutationObserver(() => {
       for (const region of document.querySelectorAll(':is([role=status], [role=alert]):not([aria-live=off], [aria-hidden=true] *)'))

@@ -1,13 +1,20 @@
 import type { Browser, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addOnIds } from '../../shared/components/chosen.ts';
-import { settingsIn } from '../../renderer/components/settings.ts';
+import { listSettings } from '../../renderer/components/settings.ts';
 import { gridColumns } from '../../renderer/features/nodes/grid-model.ts';
-import { hashOf, type Route } from '../../renderer/router/route.ts';
-import { complaintsOf, launch, newPage, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { treeFaults } from './screen-reader.ts';
-import { serveStage, type StagePage } from './stage-page.ts';
+import { routeToHash, type Route } from '../../renderer/router/route.ts';
+import {
+  collectPageErrors,
+  launchBrowser,
+  newPage,
+  captureScreen,
+  captureDownload,
+  findSeriousA11yViolations,
+} from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { findA11yTreeProblems } from './screen-reader.ts';
+import { serveMockUi, type MockUiServer } from './mock-ui-server.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -38,14 +45,14 @@ const screens: readonly (readonly [name: string, route: Route, settled: string])
 
 describe.skipIf(browser === undefined)('the screens with a mock engine (needs chromium)', () => {
   let instance: Browser;
-  let server: StagePage;
+  let server: MockUiServer;
   let page: Page;
   let pageErrors: readonly string[];
   beforeAll(async () => {
-    server = await serveStage();
-    instance = await launch(browser ?? '');
+    server = await serveMockUi();
+    instance = await launchBrowser(browser ?? '');
     page = await newPage(instance);
-    pageErrors = complaintsOf(page);
+    pageErrors = collectPageErrors(page);
     await page.goto(`${server.url}?nodes=30&begin&steps=2&rate=4000`);
     await page.locator('.clusters').waitFor();
   }, 2 * minute);
@@ -53,16 +60,16 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await instance.close();
     await server.close();
   });
-  const open = (route: Route) => page.evaluate(`window.location.hash = ${JSON.stringify(hashOf(route))}`);
+  const open = (route: Route) => page.evaluate(`window.location.hash = ${JSON.stringify(routeToHash(route))}`);
 
   test.each(screens)(
     '%s fits into the window in both languages and themes, and has no serious accessibility problem',
     async (name, route, readySelector) => {
       await open(route);
       await page.locator(readySelector).first().waitFor();
-      await photograph(page, name, readySelector, 'stage');
-      expect(await seriousFaults(page)).toEqual([]);
-      expect(await treeFaults(page)).toEqual([]);
+      await captureScreen(page, name, readySelector, 'stage');
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
+      expect(await findA11yTreeProblems(page)).toEqual([]);
       expect(pageErrors).toEqual([]);
     },
     3 * minute,
@@ -80,7 +87,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       await dialog.getByLabel('Discard manual edits').check();
       await dialog.getByRole('list', { name: 'Manual edits, which will be discarded' }).waitFor();
       expect(await dialog.getByRole('button', { name: 'Repair and discard the edits' }).isEnabled()).toBe(true);
-      await photograph(page, 'repair-edit', '.diff', 'stage');
+      await captureScreen(page, 'repair-edit', '.diff', 'stage');
       await dialog.getByRole('button', { name: 'Cancel' }).click();
     },
     3 * minute,
@@ -138,7 +145,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     'every setting that a problem can name leads to its field',
     async () => {
       const unfocused: string[] = [];
-      for (const { step, field, label } of Object.values(settingsIn('en'))) {
+      for (const { step, field, label } of Object.values(listSettings('en'))) {
         if (field === undefined) continue;
         await open({ page: 'cluster', dir, step, field });
         // a column leads to the table, and a field that another choice hides to that choice
@@ -164,7 +171,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await other.locator('.clusters').waitFor();
     await other.context().setOffline(true);
     for (const route of [{ page: 'handbook' }, { page: 'cluster', dir }] as const) {
-      await other.evaluate(`window.location.hash = ${JSON.stringify(hashOf(route))}`);
+      await other.evaluate(`window.location.hash = ${JSON.stringify(routeToHash(route))}`);
       await other.getByText('This page could not be loaded').waitFor();
       await other.getByRole('link', { name: /^Barque/ }).click();
       await other.locator('.clusters').waitFor();
@@ -180,10 +187,12 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
         get() { if (window.isBroken) throw new RangeError('planted'); return format.call(this); },
       });
     }`);
-    await other.goto(`${server.url}?nodes=4&begin&steps=2&rate=4000${hashOf({ page: 'cluster', dir, step: 'nodes' })}`);
+    await other.goto(`${server.url}?nodes=4&begin&steps=2&rate=4000${routeToHash({ page: 'cluster', dir, step: 'nodes' })}`);
     await other.locator('[role=grid]').waitFor();
     const show = (step: 'backups' | 'nodes') =>
-      other.evaluate(`window.isBroken = true; window.location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
+      other.evaluate(
+        `window.isBroken = true; window.location.hash = ${JSON.stringify(routeToHash({ page: 'cluster', dir, step }))}`,
+      );
     const crashed = other.getByRole('alert').filter({ hasText: 'RangeError: planted' });
     await show('backups');
     await crashed.waitFor();
@@ -208,7 +217,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await open({ page: 'cluster', dir, step: 'drill' });
     await page.getByText(/^w1: An outage exceeded its budget: Cluster DNS/).waitFor();
     await expect.poll(() => page.locator('tbody .chip').allInnerTexts()).toEqual(['passed', 'FAILED']);
-    const { name, content } = await savedBy(page, () => page.getByRole('button', { name: 'Save the report' }).click());
+    const { name, content } = await captureDownload(page, () => page.getByRole('button', { name: 'Save the report' }).click());
     expect([name, content.toString().match(/<svg/g)?.length]).toEqual(['demo-drill.en.html', 2]);
     await page.getByRole('link', { name: 'Show the run' }).click();
     await page.getByRole('heading', { level: 1, name: 'The drill failed' }).waitFor();
@@ -234,7 +243,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
     await page.locator('.panel table').waitFor();
     await page.locator('.rail a[href$="/checks"][data-state=attention]').waitFor();
-    await photograph(page, 'findings', '.problem', 'stage');
+    await captureScreen(page, 'findings', '.problem', 'stage');
     await page.locator('.heading input[value=host] + label').click();
     await page.locator('.column > .filter input').fill('w27');
     await expect.poll(() => page.locator('.problem .host').allInnerTexts(), { timeout: minute / 2 }).toEqual(['w27']);
@@ -269,7 +278,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       await login.getByRole('textbox', { name: 'Jump host' }).fill('no address');
       await login.locator('[data-field="bastion.via.address"][aria-invalid=true]').waitFor();
       await expect.poll(() => login.locator('.hop input[type=password]').count()).toBe(2);
-      await photograph(page, 'bastion', '.hop', 'stage');
+      await captureScreen(page, 'bastion', '.hop', 'stage');
       await login.getByRole('checkbox', { name: 'Through a bastion' }).uncheck();
     },
     minute,
@@ -287,7 +296,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       await pool.fill('10.0.0.220-10.0.0.200');
       await pool.and(page.locator('[aria-invalid=true]')).scrollIntoViewIfNeeded();
       await page.locator('.rail a[href$="/network"][data-state=attention]').waitFor();
-      await photograph(page, 'add-ons', '[aria-invalid=true]', 'stage');
+      await captureScreen(page, 'add-ons', '[aria-invalid=true]', 'stage');
       await pool.fill('10.0.0.200-10.0.0.220');
       await pool.and(page.locator(':not([aria-invalid=true])')).waitFor();
       for (const box of boxes) await box.uncheck();

@@ -3,9 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { fromRenderer } from '../../shared/contract/wire.ts';
 import { problem } from '../../shared/problems/problem.ts';
 import { titlesOf } from '../../shared/operations/requests.ts';
-import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, finish, lookAtStatus, openPage, practise } from './walk.ts';
+import { openUi, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import {
+  openChecks,
+  selectOption,
+  confirmDeployment,
+  finishDeployment,
+  openOverview,
+  openPage,
+  startPracticeCluster,
+} from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -28,8 +36,8 @@ async function inFaultDialog(page: Page, act: (dialog: ReturnType<Page['getByRol
 
 const injectFault = (page: Page, fault: string, host: string) =>
   inFaultDialog(page, async (dialog) => {
-    await choose(page, 'Fault', fault);
-    await choose(page, 'Host', host);
+    await selectOption(page, 'Fault', fault);
+    await selectOption(page, 'Host', host);
     await dialog.getByRole('button', { name: 'Inject' }).click();
     await dialog.getByRole('cell', { name: host }).waitFor();
   });
@@ -59,30 +67,30 @@ describe.skipIf(browser === undefined)('the status of a practice cluster in the 
   test(
     'turns from healthy to degraded while a master is unreachable, without reporting its components as missing, and recovers',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
+        await startPracticeCluster(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: 'Overview' }).waitFor({ state: 'detached' });
-        await check(page);
-        await confirm(page);
+        await openChecks(page);
+        await confirmDeployment(page);
         await page.locator('.matrix .cell.changed').first().waitFor(hostTimeout);
         await button(page, 'Pause').click();
         await page.getByText('Paused: running steps finish').waitFor(hostTimeout);
-        await lookAtStatus(page);
+        await openOverview(page);
         const pausedBanner = page.getByRole('status').filter({ hasText: 'Deployment paused' });
         await headline(page)
           .getByText(/^(no cluster yet|started, not finished)$/)
           .waitFor();
-        await photograph(page, 'status-begun', '.seen-state');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'status-begun', '.seen-state');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
         await pausedBanner.getByRole('link', { name: 'Open the run' }).click();
         await button(page, 'Continue').click();
-        await finish(page);
-        const kubeconfig = await savedBy(page, () => page.getByRole('button', { name: /kubeconfig/ }).click());
+        await finishDeployment(page);
+        const kubeconfig = await captureDownload(page, () => page.getByRole('button', { name: /kubeconfig/ }).click());
         expect(kubeconfig.content.toString('utf8')).toContain('https://10.90.0.10:6443');
         await page.getByText(/cluster-info.*get nodes.*get pods/s).waitFor();
 
-        await lookAtStatus(page);
+        await openOverview(page);
         await headline(page).locator('.chip.ok', { hasText: 'healthy' }).waitFor(hostTimeout);
         await page.locator('.to-do').getByText('No recent backup').waitFor();
         await expect.poll(() => page.locator('.seen-state').innerText()).toMatch(/Checked \d.* \(\d+ seconds? ago\)/);
@@ -96,33 +104,33 @@ describe.skipIf(browser === undefined)('the status of a practice cluster in the 
           .waitFor();
         await page.getByText(/^Virtual IP \(VIP\) 10\.90\.0\.10 held by master-\d$/).waitFor();
         await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);
-        await photograph(page, 'status-standing', '.seen-state');
+        await captureScreen(page, 'status-standing', '.seen-state');
         await page.getByRole('meter', { name: /^Certificates: \d/ }).waitFor();
         await page.getByRole('meter', { name: /^etcd disk: \d/ }).waitFor();
-        expect(await seriousFaults(page)).toEqual([]);
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
 
         await openPage(page, 'Security');
         await button(page, 'Scan now').click();
         const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
         await differing.getByText('Load balancers ask for the health').waitFor(hostTimeout);
         await differing.scrollIntoViewIfNeeded();
-        await photograph(page, 'scan', 'table');
+        await captureScreen(page, 'scan', 'table');
 
-        await lookAtStatus(page);
+        await openOverview(page);
         await injectFault(page, 'The connection is lost', 'master-3');
         // the page follows the cluster by itself
         await headline(page).locator('.chip:is(.warn, .bad)').waitFor(hostTimeout);
         await row(page, 'Findings', 'master-3').getByText('The host is unreachable').waitFor();
         await openPage(page, 'Nodes');
         await row(page, 'All nodes', 'master-3').getByText('Unreachable').waitFor();
-        await lookAtStatus(page);
+        await openOverview(page);
         await row(page, 'Control plane', 'master-3').getByText('host unreachable').nth(1).waitFor();
         await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
         const card = page.getByRole('article');
         await expect.poll(() => card.locator('.host').innerText()).toBe('master-3');
         await page.locator('h1').scrollIntoViewIfNeeded();
-        await photograph(page, 'status-degraded', '.seen-state');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'status-degraded', '.seen-state');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
 
         await clearFault(page);
         // the longer a host was unreachable, the later it is tried again
@@ -140,11 +148,11 @@ describe.skipIf(browser === undefined)('the status of a practice cluster in the 
         const interceptor = await interceptStatusRequests(page);
         await page.reload();
         await page.getByText('Asking the hosts…').waitFor();
-        await photograph(page, 'status-asking', '.blank');
+        await captureScreen(page, 'status-asking', '.blank');
         await button(page, 'Cancel').click();
         await page.getByText('The hosts were not checked').waitFor();
-        await photograph(page, 'status-not-asked', '.blank');
-        expect(await seriousFaults(page)).toEqual([]);
+        await captureScreen(page, 'status-not-asked', '.blank');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
         interceptor.mode = 'answered';
         await button(page, 'Check again').click();
         await headline(page).locator('.chip.ok').waitFor(hostTimeout);
@@ -154,7 +162,7 @@ describe.skipIf(browser === undefined)('the status of a practice cluster in the 
         await page.getByRole('alert').getByText('The Kubernetes name of a node is not known').waitFor();
         await headline(page).getByText('healthy').waitFor();
         await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
-        await photograph(page, 'status-failed', '.problem');
+        await captureScreen(page, 'status-failed', '.problem');
         expect(pageErrors).toEqual([]);
       } finally {
         await close();

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import { openFace, photograph, seriousFaults } from './face.ts';
-import { provideBrowser } from './needs.ts';
-import { check, confirm, openPage, practise } from './walk.ts';
+import { openUi, captureScreen, findSeriousA11yViolations } from './browser.ts';
+import { provideBrowser } from './prerequisites.ts';
+import { openChecks, confirmDeployment, openPage, startPracticeCluster } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -23,11 +23,11 @@ describe.skipIf(browser === undefined)('the vault in practice mode (needs chromi
   test(
     'can be encrypted, locked, unlocked only with its passphrase, and handed over; its keys are erased after the cluster’s name was typed',
     async () => {
-      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      const { page, pageErrors, close } = await openUi(browser ?? '');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
-        await check(page);
-        await confirm(page);
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await openChecks(page);
+        await confirmDeployment(page);
         await page.getByRole('heading', { name: 'Cluster deployed' }).waitFor({ timeout: 3 * minute });
         const header = page.locator('.header a.name');
         await header.click();
@@ -37,7 +37,7 @@ describe.skipIf(browser === undefined)('the vault in practice mode (needs chromi
         await openPage(page, 'Security');
 
         await press(/^Protect with a passphrase/);
-        await photograph(page, 'vault-protect', '[role=dialog]');
+        await captureScreen(page, 'vault-protect', '[role=dialog]');
         const dialog = page.getByRole('dialog');
         // the rule is shown before anything is sent
         await dialog.getByText(/at least \d+ characters/i).waitFor();
@@ -59,14 +59,14 @@ describe.skipIf(browser === undefined)('the vault in practice mode (needs chromi
         await press(/^Unlock…$/);
         await submitDialog(page, { Passphrase: wrongPassphrase });
         await dialog.getByRole('article').waitFor();
-        expect(await seriousFaults(page)).toEqual([]);
-        await photograph(page, 'vault-unlock', '[role=dialog] .problem');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
+        await captureScreen(page, 'vault-unlock', '[role=dialog] .problem');
         await submitDialog(page, { Passphrase: passphrase });
         await vault.getByText('encrypted, and unlocked until').waitFor();
 
         await press(/^Hand over/);
         const copy = join(dirname(workspace), 'for the customer');
-        await photograph(page, 'vault-hand-over', '[role=dialog]');
+        await captureScreen(page, 'vault-hand-over', '[role=dialog]');
         await submitDialog(page, {
           'New folder for the copy': copy,
           'Passphrase of the copy': customerPassphrase,
@@ -79,11 +79,11 @@ describe.skipIf(browser === undefined)('the vault in practice mode (needs chromi
 
         await press(/^Erase the keys/);
         await dialog.getByRole('button', { name: 'Erase', exact: true }).and(page.locator(':disabled')).waitFor();
-        await photograph(page, 'vault-erase', '[role=dialog]');
+        await captureScreen(page, 'vault-erase', '[role=dialog]');
         const name = await header.innerText();
         await submitDialog(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
         await vault.getByText(/erased \d+ secrets here/).waitFor();
-        await photograph(page, 'vault-erased', '.screen h2');
+        await captureScreen(page, 'vault-erased', '.screen h2');
         await openPage(page, 'Hand-over');
         await page
           .getByRole('cell', { name: /\.crt$/ })

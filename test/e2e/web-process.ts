@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { buildRenderer } from '../../build/face.ts';
+import { buildRenderer } from '../../build/renderer.ts';
 import { buildPrograms } from '../../build/programs.ts';
 
 /** The web server in its own process, as `npm start` starts it. */
@@ -24,7 +24,7 @@ export function startWebHost(
   folder: string,
   { home, config }: { readonly home: string; readonly config: string },
 ): Promise<WebProcess> {
-  return serving(
+  return waitUntilServing(
     spawn(process.execPath, [join(folder, 'barque.mjs'), 'web', '--no-browser'], {
       env: { ...process.env, BARQUE_HOME: home, BARQUE_CONFIG: config },
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -33,7 +33,7 @@ export function startWebHost(
 }
 
 /** Waits until the server prints its address. @throws if it does not, with its output */
-export async function serving(child: ChildProcessByStdio<null, Readable, Readable>): Promise<WebProcess> {
+export async function waitUntilServing(child: ChildProcessByStdio<null, Readable, Readable>): Promise<WebProcess> {
   const ended = once(child, 'close').catch(() => undefined);
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4000)));

@@ -3,9 +3,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { run, type RunOptions } from './command.ts';
 import { inLab } from './network.ts';
 import { files, type Lab } from './settings.ts';
-import { nodeNamed } from './state.ts';
+import { findLabNode } from './state.ts';
 import type { LabNode } from './topology.ts';
-import { within, type Wait } from './within.ts';
+import { withTimeLimit, type WaitOptions } from './within.ts';
 
 /** The password of root and ops on every node. */
 export const password = 'lab';
@@ -28,7 +28,7 @@ export const sshArgv = (lab: Lab, node: LabNode): string[] => [
 
 /** Runs a shell command on a node as root and returns its output. @throws CommandError */
 export const onNode = async (lab: Lab, name: string, command: string, options: RunOptions = {}): Promise<string> =>
-  inLab(lab, [...sshArgv(lab, await nodeNamed(lab, name)), command], options);
+  inLab(lab, [...sshArgv(lab, await findLabNode(lab, name)), command], options);
 
 /** Writes the secrets that the lab's spec refers to; returns the path of the file (mode 0600). */
 export async function secretsFile(lab: Lab): Promise<string> {
@@ -45,7 +45,11 @@ const timeoutSeconds = { container: 90, vm: 600 } as const;
  * Waits until a node accepts logins over SSH. It does not wait for the end of the boot: a unit may be waiting for other nodes, as
  * etcd of earlier versions does. @throws after the time limit
  */
-export async function answers(lab: Lab, node: LabNode, { signal, tell }: Pick<Wait, 'signal' | 'tell'> = {}): Promise<void> {
+export async function waitForSsh(
+  lab: Lab,
+  node: LabNode,
+  { signal, tell }: Pick<WaitOptions, 'signal' | 'tell'> = {},
+): Promise<void> {
   const banner =
     'until { exec 3<>"/dev/tcp/$1/22"; } 2>/dev/null && read -r -t 5 line <&3 && [[ $line == SSH-* ]]; do sleep 0.1; done';
   // pam_nologin refuses the user ops while this file exists
@@ -56,11 +60,11 @@ export async function answers(lab: Lab, node: LabNode, { signal, tell }: Pick<Wa
     tell,
     hint: `see ${files.node(lab, node.name)}/log`,
   };
-  await within({ ...wait, what: `${node.name} to answer on SSH` }, async (deadline) =>
+  await withTimeLimit({ ...wait, what: `${node.name} to answer on SSH` }, async (deadline) =>
     // its input is a socket, so without --norc bash would read the operator's start-up files
     inLab(lab, ['bash', '--norc', '-c', banner, 'wait', node.addresses[0] ?? ''], { signal: deadline }),
   );
-  await within({ ...wait, what: `${node.name} to let users log in (/run/nologin)` }, async (deadline) =>
+  await withTimeLimit({ ...wait, what: `${node.name} to let users log in (/run/nologin)` }, async (deadline) =>
     inLab(lab, [...sshArgv(lab, node), loginsAllowed], { signal: deadline }),
   );
 }

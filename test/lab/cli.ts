@@ -1,15 +1,15 @@
 import { setMaxListeners } from 'node:events';
 import { parseArgs } from 'node:util';
-import { defaultVersion, releaseOf } from '../../shared/catalog/releases.ts';
-import { install, missing, provide } from './needs.ts';
+import { defaultVersion, findRelease } from '../../shared/catalog/releases.ts';
+import { installMissing, findMissingNeeds, installNeeds } from './needs.ts';
 import { secretsFile, sshArgv } from './access.ts';
-import { inLabHere } from './network.ts';
+import { inLabInteractive } from './network.ts';
 import { bundle } from './bundle/bundle.ts';
 import { kit } from './kit/kit.ts';
 import { cut, down, list, mend, off, on, shape, up } from './nodes.ts';
 import { labFromEnvironment, type Lab } from './settings.ts';
 import { labSpecYaml } from './spec.ts';
-import { nodeNamed, readState } from './state.ts';
+import { findLabNode, readState } from './state.ts';
 
 const usage = `npm run lab -- <verb>
   needs                                                what this machine lacks; installs what Debian has
@@ -54,7 +54,7 @@ const options = (args: string[], ...names: string[]) => {
   return parseArgs({ args, options: strings }).values;
 };
 function parseVersion(value = defaultVersion): string {
-  if (!releaseOf(value)) throw new UsageError(`--kubernetes: the catalogue does not have '${value}'`);
+  if (!findRelease(value)) throw new UsageError(`--kubernetes: the catalogue does not have '${value}'`);
   return value;
 }
 const printError = (line: string): void => void process.stderr.write(`${line}\n`);
@@ -62,12 +62,12 @@ const parseNic = (value: string | undefined): 1 | 2 => (parseChoice('card', valu
 
 const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<number>> => ({
   needs: async () => {
-    const stillMissing = await install(await missing(), signal);
+    const stillMissing = await installMissing(await findMissingNeeds(), signal);
     for (const need of stillMissing) say(`${need.what} is missing (for ${need.for === 'kit' ? 'building the kit' : 'nodes'})`);
     return stillMissing.length ? 1 : 0;
   },
   outdated: async () => {
-    const [{ whyOutdated }, { readResults }, { estimateSeconds, lastRun }, { forRelease, rotating }] = await Promise.all([
+    const [{ findOutdatedReason }, { readResults }, { estimateSeconds, lastRun }, { forRelease, rotating }] = await Promise.all([
       import('./covered.ts'),
       import('./results.ts'),
       import('./round.ts'),
@@ -77,7 +77,7 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
     const scenarios = [...rotating, ...forRelease];
     const found = scenarios.flatMap((scenario) => {
       const { name } = scenario;
-      const reason = whyOutdated(name, lastRun(name, results));
+      const reason = findOutdatedReason(name, lastRun(name, results));
       return reason === undefined ? [] : [{ name, reason, minutes: Math.ceil(estimateSeconds(scenario, results) / 60) }];
     });
     for (const { name, reason, minutes } of found) say(`${name.padEnd(34)} ${String(minutes).padStart(3)} min  ${reason}`);
@@ -98,7 +98,7 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
         selinux: { type: 'boolean' },
       },
     });
-    await provide(['nodes'], signal);
+    await installNeeds(['nodes'], signal);
     const nodes = await up(lab, {
       masters: parseCount('masters', values.masters, 3),
       workers: parseCount('workers', values.workers, 1),
@@ -118,11 +118,12 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
       say(`${node.name} ${node.role} ${node.addresses.join(',')} ${node.running ? 'on' : 'off'}`);
     return 0;
   },
-  ssh: async ([name, ...command]) => inLabHere(lab, [...sshArgv(lab, await nodeNamed(lab, name ?? '')), ...command], { signal }),
+  ssh: async ([name, ...command]) =>
+    inLabInteractive(lab, [...sshArgv(lab, await findLabNode(lab, name ?? '')), ...command], { signal }),
   exec: async (command) => {
     if (!command.length) throw new UsageError('give a command');
     await readState(lab);
-    return await inLabHere(lab, command, { signal });
+    return await inLabInteractive(lab, command, { signal });
   },
   off: async (args) => off(lab, singleArgument(args, 'a node')).then(() => 0),
   on: async (args) => on(lab, singleArgument(args, 'a node'), { signal, tell: printError }).then(() => 0),
@@ -151,13 +152,13 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
   },
   kit: async (args) => {
     const values = options(args, 'kubernetes');
-    await provide(['kit'], signal);
+    await installNeeds(['kit'], signal);
     for (const path of (await kit(lab, parseVersion(values['kubernetes']), printError, signal)).values()) say(path);
     return 0;
   },
   bundle: async (args) => {
     const values = options(args, 'kubernetes');
-    await provide(['kit', 'nodes'], signal);
+    await installNeeds(['kit', 'nodes'], signal);
     say(await bundle(lab, parseVersion(values['kubernetes']), printError, signal));
     return 0;
   },

@@ -45,7 +45,7 @@ export const succeeds = async (file: string, args: readonly string[], options: R
   );
 
 /** Runs a command on the terminal of this process and returns its exit status (128 + n after signal n). */
-export async function runHere(
+export async function runInteractive(
   file: string,
   args: readonly string[],
   options: Pick<RunOptions, 'signal' | 'env'> = {},

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { containerConfig } from './container.ts';
-import { nodesFor } from './topology.ts';
+import { buildLabNodes } from './topology.ts';
 
 const paths = { tree: '/cache/tree', directory: '/lab/nodes/m1', cgroup: 'lab', cgroupVersion: 1 } as const;
-const [m1] = nodesFor({ masters: 1, workers: 0, cards: 2 });
+const [m1] = buildLabNodes({ masters: 1, workers: 0, cards: 2 });
 if (!m1) throw new Error('no node');
 const lines = containerConfig(m1, paths).split('\n');
 

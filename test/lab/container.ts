@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { cable, hardwareAddress, networks, type LabNode } from './topology.ts';
+import { linkName, macAddress, networks, type LabNode } from './topology.ts';
 
-export interface ContainerPlaces {
+export interface ContainerPaths {
   /** The read-only file system that all nodes share. */
   readonly tree: string;
   /** The node's own directory: `upper` has its differences from the shared file system, `disks/*` its data disks. */
@@ -21,13 +21,13 @@ export const disks = ['var', 'data'] as const;
 export const cgroupVersion = (): 1 | 2 => (existsSync('/sys/fs/cgroup/cgroup.controllers') ? 2 : 1);
 
 /** The configuration of a privileged LXC system container that can run Kubernetes. */
-export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroupVersion: version }: ContainerPlaces): string {
+export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroupVersion: version }: ContainerPaths): string {
   const nics = node.addresses.flatMap((address, nic) => [
     `lxc.net.${nic}.type = veth`,
     `lxc.net.${nic}.link = br${nic}`,
-    `lxc.net.${nic}.veth.pair = ${cable(node.name, nic)}`,
+    `lxc.net.${nic}.veth.pair = ${linkName(node.name, nic)}`,
     `lxc.net.${nic}.name = eth${nic}`,
-    `lxc.net.${nic}.hwaddr = ${hardwareAddress(address)}`,
+    `lxc.net.${nic}.hwaddr = ${macAddress(address)}`,
     `lxc.net.${nic}.flags = up`,
     `lxc.net.${nic}.ipv4.address = ${address}/24`,
   ]);

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { covered, coveredBy, whyOutdated } from './covered.ts';
+import { covered, coveredBy, findOutdatedReason } from './covered.ts';
 import { scenarios } from './scenarios/all.ts';
 
 test('every scenario names the code that it covers, and that code exists', () => {
@@ -30,11 +30,11 @@ test('a result becomes outdated when covered code changes, but not when other co
 
   await commit('shared/other.ts');
   await commit('shared/reports/classic/first.test.ts');
-  expect(whyOutdated('classic', last, cwd)).toBeUndefined();
-  expect(whyOutdated('classic', { ...last, passed: false }, cwd)).toBe('failed');
-  expect(whyOutdated('classic', { ...last, commit: `${last.commit}+` }, cwd)).toMatch(/not committed/);
-  expect(whyOutdated('classic', { ...last, commit: '0123abcd' }, cwd)).toBe('this clone does not have 0123abcd');
+  expect(findOutdatedReason('classic', last, cwd)).toBeUndefined();
+  expect(findOutdatedReason('classic', { ...last, passed: false }, cwd)).toBe('failed');
+  expect(findOutdatedReason('classic', { ...last, commit: `${last.commit}+` }, cwd)).toMatch(/not committed/);
+  expect(findOutdatedReason('classic', { ...last, commit: '0123abcd' }, cwd)).toBe('this clone does not have 0123abcd');
 
   await commit('shared/reports/classic/second.ts');
-  expect(whyOutdated('classic', last, cwd)).toBe('changed: shared/reports/classic/second.ts');
+  expect(findOutdatedReason('classic', last, cwd)).toBe('changed: shared/reports/classic/second.ts');
 });

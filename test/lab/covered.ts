@@ -47,7 +47,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   applications: [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
   'add-ons': [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
   'company-ca': engine('secrets/pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
-  secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/hand-over.ts'),
+  secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/handover.ts'),
   killed: commands,
   'join-interrupted': [...commands, ...shared('operations/planner/control-plane.ts')],
   distribute: [
@@ -127,13 +127,13 @@ export const coveredBy = (name: string): readonly string[] | undefined =>
   covered[wholeName(name)] ?? Object.entries(covered).find(([prefix]) => name.startsWith(`${prefix}-`))?.[1];
 
 /** Git pathspecs for these paths, excluding tests, fixtures and golden files. */
-export const pathspecsOf = (paths: readonly string[]): string[] => [
+export const buildPathspecs = (paths: readonly string[]): string[] => [
   ...paths.map((path) => `:(top${path.includes('*') ? ',glob' : ''})${path}`),
   ...['*.test.ts', '*.test.tsx', '*.fixture.ts', '*/golden/*'].map((pattern) => `:(top,exclude)${pattern}`),
 ];
 
 /** Why a scenario has to run again; undefined if it has passed, and no covered file of this checkout has changed since. */
-export function whyOutdated(name: string, last: Result | undefined, repository = import.meta.dirname): string | undefined {
+export function findOutdatedReason(name: string, last: Result | undefined, repository = import.meta.dirname): string | undefined {
   if (last === undefined) return 'not recorded';
   if (!last.passed) return 'failed';
   if (last.commit.endsWith('+')) return 'recorded with changes that were not committed';
@@ -142,7 +142,7 @@ export function whyOutdated(name: string, last: Result | undefined, repository =
 
 /** Describes the covered files that differ from a commit; undefined if none does. If the commit is missing, all count as changed. */
 export function changedSince(name: string, commit: string, repository = import.meta.dirname): string | undefined {
-  const args = ['diff', '--name-only', commit, '--', ...pathspecsOf(coveredBy(name) ?? ['*'])];
+  const args = ['diff', '--name-only', commit, '--', ...buildPathspecs(coveredBy(name) ?? ['*'])];
   const { status, stdout } = spawnSync('git', args, { cwd: repository, encoding: 'utf8' });
   if (status !== 0) return `this clone does not have ${commit}`;
   const [first, ...more] = stdout.split('\n').filter((line) => line !== '');

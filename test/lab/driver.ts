@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { down, inLab, type Lab, labSpec, list, onNode } from './lab.ts';
 import { runScenario, say } from './play.ts';
-import { program, takeLatest } from './scenarios/barque.ts';
-import { deploy, succeeded } from './scenarios/deploy.ts';
-import { becomesHealthy } from './scenarios/health/status.ts';
-import { operatorOf } from './scenarios/operator.ts';
-import type { Cluster } from './scenarios/proofs.ts';
+import { program, takeRecentInvocations } from './scenarios/barque.ts';
+import { deploy, expectSuccess } from './scenarios/deploy.ts';
+import { waitForHealthyStatus } from './scenarios/health/status.ts';
+import { createOperator } from './scenarios/operator.ts';
+import type { Cluster } from './scenarios/verify-cluster.ts';
 import { openStage } from './scenarios/stage.ts';
 import type { LabDriver } from './sequence.ts';
 
@@ -33,7 +33,7 @@ export function labDriver(
       const file = logFile(scenario.name);
       mkdirSync(logs, { recursive: true });
       rmSync(file, { force: true });
-      takeLatest();
+      takeRecentInvocations();
       const log = (text: string) => appendFileSync(file, `${text}\n`);
       const onFailure = async () => {
         log(await collectEvidence(lab));
@@ -46,16 +46,16 @@ export function labDriver(
       return runScenario(scenario, { keep, signal, onFailure, print });
     },
     deploy: (stage, etcd) => deploy({ ...stage, directory }, { etcd }),
-    bind: (stage, cluster) => ({ ...cluster, operator: operatorOf(stage, cluster.operator) }),
+    bind: (stage, cluster) => ({ ...cluster, operator: createOperator(stage, cluster.operator) }),
     isHealthy: async ({ nodes, topology, operator: previousOperator }) => {
       const timeout = AbortSignal.timeout(180_000);
       const stage = openStage(AbortSignal.any([signal, timeout]), say);
-      const operator = operatorOf(stage, previousOperator);
+      const operator = createOperator(stage, previousOperator);
       await stage
         .check('the shared cluster is healthy, and has the standard spec', async () => {
-          await becomesHealthy(stage, operator, 60);
+          await waitForHealthyStatus(stage, operator, 60);
           await operator.writeSpec(labSpec(nodes, { etcd: topology }));
-          await succeeded(operator.run('apply'));
+          await expectSuccess(operator.run('apply'));
         })
         .catch(() => undefined);
       return stage.failures() === 0 && !timeout.aborted;
@@ -72,7 +72,7 @@ export function labDriver(
 async function collectEvidence(lab: Lab): Promise<string> {
   const signal = AbortSignal.timeout(45_000);
   const section = async (title: string, text: Promise<string>) => `\n==== ${title}\n${await text.catch(String)}`;
-  const latest = takeLatest();
+  const latest = takeRecentInvocations();
   const args = latest.at(-1)?.args ?? [];
   const access = ['-w', '--secrets', '--passphrase'].flatMap((flag) =>
     args.includes(flag) ? [flag, args[args.indexOf(flag) + 1] ?? ''] : [],

@@ -1,11 +1,11 @@
 // The figures in the tables of docs/handbook/operations.md and its translation. They come from the lines that scenarios record.
-import type { Language, Words } from '../../shared/model/language.ts';
+import type { Language, LocalizedText } from '../../shared/model/language.ts';
 import type { Results } from './result.ts';
 import { finishedAt, wholeName } from './round.ts';
 
 /** One way in which an operation is measured. */
 interface Case {
-  readonly label?: Words;
+  readonly label?: LocalizedText;
   /** Their parts count too. */
   readonly scenarios: readonly string[];
   /** The line that reports the operation, with its seconds in a group. The writing client's downtimes follow it. */
@@ -17,10 +17,10 @@ interface Case {
 /** A row of the table of operations. */
 interface OperationRow {
   /** The beginning of its first cell. */
-  readonly name: Words;
+  readonly name: LocalizedText;
   readonly cases: readonly Case[];
   /** Replaces the figure where a number would mislead. */
-  readonly downtime?: Words;
+  readonly downtime?: LocalizedText;
 }
 
 const members = ['members', 'members-stacked'];
@@ -138,7 +138,12 @@ export const operationRows: readonly OperationRow[] = [
 ];
 
 /** The rows of the table of failovers. `lacks` names the columns whose fault does not exist with that endpoint. */
-const endpointRows: readonly { name: Words; endpoint: string; scenarios: readonly string[]; lacks?: readonly Column[] }[] = [
+const endpointRows: readonly {
+  name: LocalizedText;
+  endpoint: string;
+  scenarios: readonly string[];
+  lacks?: readonly Column[];
+}[] = [
   { name: { en: 'Keepalived', zh: 'Keepalived' }, endpoint: 'keepalived', scenarios: ['drill', 'endpoints'], lacks: ['backend'] },
   { name: { en: 'with HAProxy', zh: '加 HAProxy' }, endpoint: 'haproxy', scenarios: ['drill', 'endpoints'] },
   { name: { en: 'with NGINX', zh: '加 NGINX' }, endpoint: 'nginx', scenarios: ['drill', 'endpoints'] },

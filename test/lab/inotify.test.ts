@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { inotifyWanted } from './inotify.ts';
+import { requiredInotifyLimit } from './inotify.ts';
 
 it('more than twelve nodes need more inotify instances than a kernel allows by default', () => {
-  expect(inotifyWanted(12, 128)).toBeUndefined();
-  expect(inotifyWanted(13, 128)).toBeGreaterThan(128);
-  expect(inotifyWanted(15, 1024)).toBeUndefined();
+  expect(requiredInotifyLimit(12, 128)).toBeUndefined();
+  expect(requiredInotifyLimit(13, 128)).toBeGreaterThan(128);
+  expect(requiredInotifyLimit(15, 1024)).toBeUndefined();
 });

@@ -9,13 +9,13 @@ const raisedLimit = 8192;
 /**
  * The number of inotify instances that root needs for this many nodes on one kernel; undefined if the present limit is enough.
  */
-export const inotifyWanted = (nodes: number, currentLimit: number): number | undefined =>
+export const requiredInotifyLimit = (nodes: number, currentLimit: number): number | undefined =>
   nodes > maxNodesAtDefault && currentLimit <= defaultLimit ? raisedLimit : undefined;
 
 /** Raises the limit of inotify instances for this many nodes, or reports that it is too low. All nodes of a lab share it. */
-export async function allowInotify(nodes: number, report: (line: string) => void): Promise<void> {
+export async function raiseInotifyLimit(nodes: number, report: (line: string) => void): Promise<void> {
   const currentLimit = Number(await readFile(setting, 'utf8'));
-  const required = inotifyWanted(nodes, currentLimit);
+  const required = requiredInotifyLimit(nodes, currentLimit);
   if (required === undefined) return;
   try {
     await writeFile(setting, `${required}\n`);

@@ -41,7 +41,7 @@ export async function thaw(lab: Lab, name: string): Promise<void> {
 }
 
 /** Kills every process in the lab's cgroups and removes the cgroups, after a crash or a power cut. */
-export async function endProcesses(lab: Lab): Promise<void> {
+export async function killLabProcesses(lab: Lab): Promise<void> {
   const labGroups = await groups(lab);
   for (let attempt = 0; attempt < 100; attempt++) {
     const alive = await processes(labGroups);

@@ -7,7 +7,7 @@ export interface Need {
   /** Whether it is needed for running nodes, for building programs (`kit`), or only for virtual machines. */
   readonly for: 'nodes' | 'kit' | 'vm';
   readonly package?: string;
-  readonly met: () => Promise<boolean>;
+  readonly isMet: () => Promise<boolean>;
 }
 
 export const hasCommand = async (name: string): Promise<boolean> => succeeds('sh', ['-c', 'command -v "$0" >/dev/null', name]);
@@ -21,34 +21,34 @@ async function isGoRecentEnough(): Promise<boolean> {
 }
 
 const needs: readonly Need[] = [
-  { what: 'Linux', for: 'nodes', met: async () => Promise.resolve(process.platform === 'linux') },
-  { what: 'root', for: 'nodes', met: async () => Promise.resolve(process.getuid?.() === 0) },
-  { what: 'LXC', for: 'nodes', package: 'lxc', met: async () => hasCommand('lxc-start') },
-  { what: 'iproute2', for: 'nodes', package: 'iproute2', met: async () => (await hasCommand('ip')) && hasCommand('tc') },
-  { what: 'mmdebstrap', for: 'nodes', package: 'mmdebstrap', met: async () => hasCommand('mmdebstrap') },
-  { what: "OpenSSH's client", for: 'nodes', package: 'openssh-client', met: async () => hasCommand('ssh-keygen') },
-  { what: 'QEMU', for: 'vm', package: 'qemu-system-x86', met: async () => hasCommand('qemu-system-x86_64') },
-  { what: 'mke2fs', for: 'vm', package: 'e2fsprogs', met: async () => hasCommand('mke2fs') },
-  { what: 'setfiles', for: 'vm', package: 'policycoreutils', met: async () => hasCommand('setfiles') },
-  { what: `Go ${oldestGo.major}.${oldestGo.minor} or later`, for: 'kit', met: isGoRecentEnough },
-  { what: 'a C compiler', for: 'kit', package: 'build-essential', met: async () => hasCommand('cc') },
-  { what: 'pkg-config', for: 'kit', package: 'pkg-config', met: async () => hasCommand('pkg-config') },
+  { what: 'Linux', for: 'nodes', isMet: async () => Promise.resolve(process.platform === 'linux') },
+  { what: 'root', for: 'nodes', isMet: async () => Promise.resolve(process.getuid?.() === 0) },
+  { what: 'LXC', for: 'nodes', package: 'lxc', isMet: async () => hasCommand('lxc-start') },
+  { what: 'iproute2', for: 'nodes', package: 'iproute2', isMet: async () => (await hasCommand('ip')) && hasCommand('tc') },
+  { what: 'mmdebstrap', for: 'nodes', package: 'mmdebstrap', isMet: async () => hasCommand('mmdebstrap') },
+  { what: "OpenSSH's client", for: 'nodes', package: 'openssh-client', isMet: async () => hasCommand('ssh-keygen') },
+  { what: 'QEMU', for: 'vm', package: 'qemu-system-x86', isMet: async () => hasCommand('qemu-system-x86_64') },
+  { what: 'mke2fs', for: 'vm', package: 'e2fsprogs', isMet: async () => hasCommand('mke2fs') },
+  { what: 'setfiles', for: 'vm', package: 'policycoreutils', isMet: async () => hasCommand('setfiles') },
+  { what: `Go ${oldestGo.major}.${oldestGo.minor} or later`, for: 'kit', isMet: isGoRecentEnough },
+  { what: 'a C compiler', for: 'kit', package: 'build-essential', isMet: async () => hasCommand('cc') },
+  { what: 'pkg-config', for: 'kit', package: 'pkg-config', isMet: async () => hasCommand('pkg-config') },
   {
     what: "libseccomp's headers",
     for: 'kit',
     package: 'libseccomp-dev',
-    met: async () => Promise.resolve(existsSync('/usr/include/seccomp.h')),
+    isMet: async () => Promise.resolve(existsSync('/usr/include/seccomp.h')),
   },
 ];
 
-export async function unmet(candidates: readonly Need[]): Promise<Need[]> {
-  const met = await Promise.all(candidates.map((need) => need.met()));
+export async function findUnmet(candidates: readonly Need[]): Promise<Need[]> {
+  const met = await Promise.all(candidates.map((need) => need.isMet()));
   return candidates.filter((_, i) => !met[i]);
 }
 
 /** The prerequisites that are missing on this machine. */
-export const missing = (wanted: readonly Need['for'][] = ['nodes', 'kit']): Promise<Need[]> =>
-  unmet(needs.filter((need) => wanted.includes(need.for)));
+export const findMissingNeeds = (wanted: readonly Need['for'][] = ['nodes', 'kit']): Promise<Need[]> =>
+  findUnmet(needs.filter((need) => wanted.includes(need.for)));
 
 /** Installs Debian packages if this process is allowed to; waits for other installations. @throws CommandError of apt */
 export async function installPackages(packages: readonly string[], signal?: AbortSignal): Promise<void> {
@@ -61,15 +61,15 @@ export async function installPackages(packages: readonly string[], signal?: Abor
 }
 
 /** Installs missing Debian packages if this process is allowed to; returns what is still missing. */
-export async function install(missingNeeds: readonly Need[], signal?: AbortSignal): Promise<Need[]> {
+export async function installMissing(missingNeeds: readonly Need[], signal?: AbortSignal): Promise<Need[]> {
   const packages = missingNeeds.flatMap((need) => need.package ?? []);
   if (!packages.length) return [...missingNeeds];
   await installPackages(packages, signal);
-  return await unmet(missingNeeds);
+  return await findUnmet(missingNeeds);
 }
 
 /** Installs everything for nodes or for the kit. @throws naming what cannot be installed */
-export async function provide(wanted: readonly Need['for'][], signal?: AbortSignal): Promise<void> {
-  const stillMissing = await install(await missing(wanted), signal);
+export async function installNeeds(wanted: readonly Need['for'][], signal?: AbortSignal): Promise<void> {
+  const stillMissing = await installMissing(await findMissingNeeds(wanted), signal);
   if (stillMissing.length) throw new Error(`this machine lacks ${stillMissing.map((need) => need.what).join(', ')}`);
 }

@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import { run, runHere, succeeds, type RunOptions } from './command.ts';
+import { run, runInteractive, succeeds, type RunOptions } from './command.ts';
 import type { Lab } from './settings.ts';
 import { networks } from './topology.ts';
 
@@ -10,7 +10,7 @@ const ip = async (lab: Lab, args: readonly string[]): Promise<string> => run('ip
 export const hasNetwork = async (lab: Lab): Promise<boolean> => succeeds('test', ['-e', namespace(lab)]);
 
 /** Creates a network namespace with a bridge for each network; the operator's machine is host 1 on each. */
-export async function makeNetwork(lab: Lab): Promise<void> {
+export async function createNetwork(lab: Lab): Promise<void> {
   await run('ip', ['netns', 'add', lab.net]);
   await ip(lab, ['link', 'set', 'lo', 'up']);
   for (const [nic, network] of networks.entries()) {
@@ -41,17 +41,17 @@ export async function inLab(lab: Lab, argv: readonly string[], options: RunOptio
 }
 
 /** Like `inLab`, on the terminal of this process; returns the exit status. */
-export async function inLabHere(
+export async function inLabInteractive(
   lab: Lab,
   argv: readonly string[],
   options: Pick<RunOptions, 'signal' | 'env'> = {},
 ): Promise<number> {
   const [file, ...args] = argvInLab(lab, argv);
-  return await runHere(file, args, options);
+  return await runInteractive(file, args, options);
 }
 
 /** Sets the bridge side of the nodes' links up or down. */
-export async function plug(lab: Lab, links: readonly string[], state: 'up' | 'down'): Promise<void> {
+export async function setLinkState(lab: Lab, links: readonly string[], state: 'up' | 'down'): Promise<void> {
   for (const link of links) await ip(lab, ['link', 'set', link, state]);
 }
 

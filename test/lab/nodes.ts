@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
-import { answers, ensureKey } from './access.ts';
+import { waitForSsh, ensureKey } from './access.ts';
 import { run } from './command.ts';
-import { allowInotify } from './inotify.ts';
-import { endProcesses } from './leftovers.ts';
+import { raiseInotifyLimit } from './inotify.ts';
+import { killLabProcesses } from './leftovers.ts';
 import { hostKeyLines, writeIdentity } from './identity.ts';
-import * as container from './machine.ts';
-import { hasNetwork, makeNetwork, plug, removeNetwork, shapePorts, type Shape } from './network.ts';
-import { provide } from './needs.ts';
-import { competeAs } from './processor-time.ts';
+import * as container from './lxc.ts';
+import { hasNetwork, createNetwork, setLinkState, removeNetwork, shapePorts, type Shape } from './network.ts';
+import { installNeeds } from './needs.ts';
+import { setLabCpuWeight } from './processor-time.ts';
 import { type NodeImage, nodeTree } from './rootfs.ts';
 import { files, type Lab } from './settings.ts';
-import { nodeNamed, readState, writeState } from './state.ts';
-import { cables, nodesFor, type LabNode, type Size } from './topology.ts';
+import { findLabNode, readState, writeState } from './state.ts';
+import { linkNames, buildLabNodes, type LabNode, type Size } from './topology.ts';
 import * as vm from './vm.ts';
-import { within } from './within.ts';
+import { withTimeLimit } from './within.ts';
 
 export interface UpOptions extends Partial<Size> {
   /** Nodes with systemd, sshd and sudo, and few other packages. */
@@ -52,41 +52,41 @@ export async function up(
     tell = () => undefined,
   }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = nodesFor({ masters, workers, cards: nics, vms, cpus });
+  const nodes = buildLabNodes({ masters, workers, cards: nics, vms, cpus });
   const image = bare ? 'node-bare' : 'node';
   const wait = { signal, tell };
-  if (vms.length > 0) await provide(['vm'], signal);
+  if (vms.length > 0) await installNeeds(['vm'], signal);
   const imageOf = (node: LabNode): NodeImage => (node.vm ? (selinux ? 'vm-selinux' : 'vm') : image);
   const trees = new Map<NodeImage, string>();
   for (const name of new Set(nodes.map(imageOf)))
     trees.set(
       name,
-      await within({ ...wait, what: `the file system of ${name}`, seconds: timeouts.tree }, (deadline) =>
+      await withTimeLimit({ ...wait, what: `the file system of ${name}`, seconds: timeouts.tree }, (deadline) =>
         nodeTree(lab, name, deadline),
       ),
     );
-  await allowInotify(nodes.length, tell);
+  await raiseInotifyLimit(nodes.length, tell);
   await mkdir(lab.root, { recursive: true });
   if (existsSync(files.nodes(lab)) || (await hasNetwork(lab)))
     throw new Error(`a lab is up already in ${lab.root} (or was, and has left its parts): npm run lab -- down`);
   await mkdir(files.nodes(lab));
   try {
     await writeState(lab, { image, nodes });
-    await within({ ...wait, what: "the lab's network", seconds: timeouts.network }, async () => makeNetwork(lab));
+    await withTimeLimit({ ...wait, what: "the lab's network", seconds: timeouts.network }, async () => createNetwork(lab));
     const publicKey = await ensureKey(lab);
     await Promise.all(
       nodes.map(async (node) => {
-        await within({ ...wait, what: `${node.name} to start`, seconds: timeouts.node }, async (deadline) => {
+        await withTimeLimit({ ...wait, what: `${node.name} to start`, seconds: timeouts.node }, async (deadline) => {
           await writeIdentity(lab, node, publicKey);
-          await (node.vm ? vm : container).make(lab, node, trees.get(imageOf(node)) ?? '');
+          await (node.vm ? vm : container).createNode(lab, node, trees.get(imageOf(node)) ?? '');
           await driverFor(lab, node.name).start(lab, node.name, deadline);
         });
       }),
     );
     const containers = nodes.length - vms.length;
-    if (containers > 0) await competeAs(lab, containers);
+    if (containers > 0) await setLabCpuWeight(lab, containers);
     await writeFile(files.knownHosts(lab), (await Promise.all(nodes.map((node) => hostKeyLines(lab, node)))).join(''));
-    await Promise.all(nodes.map((node) => answers(lab, node, wait)));
+    await Promise.all(nodes.map((node) => waitForSsh(lab, node, wait)));
     return nodes;
   } catch (error) {
     await down(lab, tell);
@@ -98,14 +98,14 @@ export async function up(
 export async function down(lab: Lab, tell: (line: string) => void = () => undefined): Promise<void> {
   const names = existsSync(files.nodes(lab)) ? await readdir(files.nodes(lab)) : [];
   if (await hasNetwork(lab)) await Promise.all(names.map((name) => killNode(lab, name, tell).catch(() => undefined)));
-  await endProcesses(lab);
+  await killLabProcesses(lab);
   await run('rm', ['-rf', '--one-file-system', files.nodes(lab), files.state(lab), files.knownHosts(lab)]);
   await rm(files.secrets(lab), { force: true });
   await removeNetwork(lab);
 }
 
 const killNode = async (lab: Lab, name: string, tell?: (line: string) => void): Promise<void> =>
-  within({ what: `${name} to end`, seconds: timeouts.node, tell }, async (deadline) =>
+  withTimeLimit({ what: `${name} to end`, seconds: timeouts.node, tell }, async (deadline) =>
     driverFor(lab, name).kill(lab, name, deadline),
   );
 
@@ -121,13 +121,13 @@ export async function on(
   name: string,
   options: { wait?: boolean } & Pick<UpOptions, 'signal' | 'tell'> = {},
 ): Promise<void> {
-  const node = await nodeNamed(lab, name);
+  const node = await findLabNode(lab, name);
   if (await isRunning(lab, name)) throw new Error(`${name} is on already`);
-  await within({ ...options, what: `${name} to start`, seconds: timeouts.node }, async (deadline) =>
+  await withTimeLimit({ ...options, what: `${name} to start`, seconds: timeouts.node }, async (deadline) =>
     driverFor(lab, name).start(lab, name, deadline),
   );
-  await shapePorts(lab, cables(node), (await readState(lab)).shape);
-  if (options.wait ?? true) await answers(lab, node, options);
+  await shapePorts(lab, linkNames(node), (await readState(lab)).shape);
+  if (options.wait ?? true) await waitForSsh(lab, node, options);
 }
 
 /**
@@ -135,21 +135,21 @@ export async function on(
  * @throws if the node is off: its links are removed with it, and created at the next start
  */
 async function runningNodeLinks(lab: Lab, name: string): Promise<string[]> {
-  const node = await nodeNamed(lab, name);
+  const node = await findLabNode(lab, name);
   if (!(await isRunning(lab, name))) throw new Error(`${name} is off`);
-  return cables(node);
+  return linkNames(node);
 }
 
 /** Disconnects a node from the network. */
-export const cut = async (lab: Lab, name: string): Promise<void> => plug(lab, await runningNodeLinks(lab, name), 'down');
+export const cut = async (lab: Lab, name: string): Promise<void> => setLinkState(lab, await runningNodeLinks(lab, name), 'down');
 
 /** Reconnects a node after `cut`. */
-export const mend = async (lab: Lab, name: string): Promise<void> => plug(lab, await runningNodeLinks(lab, name), 'up');
+export const mend = async (lab: Lab, name: string): Promise<void> => setLinkState(lab, await runningNodeLinks(lab, name), 'up');
 
 /** Limits the bandwidth to every node, or removes the limit. Also applies to nodes that are started later. */
 export async function shape(lab: Lab, how: Shape | undefined): Promise<void> {
   const state = await readState(lab);
-  for (const node of state.nodes) if (await isRunning(lab, node.name)) await shapePorts(lab, cables(node), how);
+  for (const node of state.nodes) if (await isRunning(lab, node.name)) await shapePorts(lab, linkNames(node), how);
   await writeState(lab, { ...state, shape: how });
 }
 

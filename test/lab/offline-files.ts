@@ -12,12 +12,12 @@ import type { Stage } from './scenarios/stage.ts';
  * A directory with everything that is needed without Barque (for `straight-line`, or a worker that is prepared by hand): the same
  * programs, images and Flannel manifest. The Keepalived image is left out, because the host's own package is used.
  */
-export async function pack(stage: Stage, version: string, bundle: string, spec: Spec): Promise<string> {
+export async function packOfflineFiles(stage: Stage, version: string, bundle: string, spec: Spec): Promise<string> {
   const directory = await stage.directory();
   for (const [name, path] of await kit(stage.lab, version, stage.say, stage.signal)) await symlink(path, join(directory, name));
   const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(bundle, 'barque.json'), 'utf8')));
   const images = parts.filter((part): part is ImagePart => part.kind === 'image' && !part.name.includes('keepalived'));
-  await archive(directory, bundle, images);
+  await writeImageArchive(directory, bundle, images);
   const findImageName = (fragment: string) => images.find(({ name }) => name.includes(fragment))?.name ?? '';
   const { network, endpoint } = clusterSpec.parse(spec);
   const manifest = flannelManifest({ podSubnet: network.podSubnet, endpoint }, 'vxlan', {
@@ -30,7 +30,7 @@ export async function pack(stage: Stage, version: string, bundle: string, spec: 
 }
 
 /** Writes images.tar in the OCI layout, for `ctr images import`. */
-export async function archive(directory: string, bundle: string, images: readonly ImagePart[]): Promise<void> {
+export async function writeImageArchive(directory: string, bundle: string, images: readonly ImagePart[]): Promise<void> {
   const manifests = images.map(({ name, digest, size }) => ({
     mediaType: 'application/vnd.oci.image.manifest.v1+json',
     digest,

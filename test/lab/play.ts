@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
-import { down, labFromEnvironment, missing, provide } from './lab.ts';
-import { openStage, type Scenario, Told } from './scenarios/stage.ts';
+import { down, labFromEnvironment, findMissingNeeds, installNeeds } from './lab.ts';
+import { openStage, type Scenario, ReportedFailure } from './scenarios/stage.ts';
 
 /** How a scenario ended. */
-export interface Played {
+export interface ScenarioOutcome {
   /** Whether all checks passed. */
   readonly passed: boolean;
   /** Whether the scenario was aborted before any check had failed. */
@@ -15,7 +15,7 @@ export interface Played {
   readonly measured: readonly string[];
 }
 
-export interface PlayOptions {
+export interface ScenarioOptions {
   /** Keeps the scenario's directories after a failure. */
   readonly keep: boolean;
   readonly signal: AbortSignal;
@@ -28,7 +28,7 @@ export interface PlayOptions {
 const graceMs = 30_000;
 
 /** Runs a scenario, and leaves its nodes as they are. */
-export async function runScenario({ name, shows, minutes, run }: Scenario, options: PlayOptions): Promise<Played> {
+export async function runScenario({ name, shows, minutes, run }: Scenario, options: ScenarioOptions): Promise<ScenarioOutcome> {
   const { keep, print = say, onFailure } = options;
   const startedAt = performance.now();
   print(`${name}: ${shows}`);
@@ -55,7 +55,8 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
     await Promise.race([run(stage), abandoned]);
     passed = stage.failures() === 0;
   } catch (error) {
-    if (!(error instanceof Told)) print(`  FAIL  ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    if (!(error instanceof ReportedFailure))
+      print(`  FAIL  ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     if (timeout.aborted) print(`  FAIL  not done within ${minutes} min`);
   }
   const interrupted = !passed && stop.isClean;
@@ -75,25 +76,25 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
 }
 
 /** Runs a scenario and removes its lab afterwards; with `keep`, a lab with a failure stays. */
-export async function play(scenario: Scenario, options: PlayOptions): Promise<Played> {
+export async function runAndCleanUp(scenario: Scenario, options: ScenarioOptions): Promise<ScenarioOutcome> {
   const played = await runScenario(scenario, options);
   if (played.passed || !options.keep) await down(labFromEnvironment());
   return played;
 }
 
 /** Installs missing Debian packages if possible, and lists the prerequisites that are still missing. */
-export async function lacking(signal: AbortSignal): Promise<string[]> {
+export async function listMissingPrerequisites(signal: AbortSignal): Promise<string[]> {
   const listMissing = async () =>
-    (await missing()).map(({ what, for: purpose }) => `${what} (for ${purpose === 'kit' ? 'the kit' : 'nodes'})`);
+    (await findMissingNeeds()).map(({ what, for: purpose }) => `${what} (for ${purpose === 'kit' ? 'the kit' : 'nodes'})`);
   if ((await listMissing()).length === 0) return [];
-  await provide(['nodes', 'kit'], signal).catch(() => undefined);
+  await installNeeds(['nodes', 'kit'], signal).catch(() => undefined);
   return await listMissing();
 }
 
 export const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** Returns a signal that is aborted on SIGINT or SIGTERM. */
-export function untilEnded(): AbortSignal {
+export function terminationSignal(): AbortSignal {
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM'] as const) process.once(name, () => abort.abort(new Error(`ended by ${name}`)));
   setMaxListeners(0, abort.signal);

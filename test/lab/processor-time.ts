@@ -15,7 +15,7 @@ async function setCpuWeight(group: string, factor: number): Promise<void> {
 }
 
 /** Gives the lab the CPU weight of that many machines, relative to the operator's processes. */
-export const competeAs = (lab: Lab, nodes: number): Promise<void> => setCpuWeight(lab.net, nodes);
+export const setLabCpuWeight = (lab: Lab, nodes: number): Promise<void> => setCpuWeight(lab.net, nodes);
 
 /** The programs that answer a request to the endpoint. */
 const prioritizedPrograms = ['etcd', 'kube-apiserver', 'keepalived', 'haproxy', 'nginx'];
@@ -25,7 +25,7 @@ const prioritizedPrograms = ['etcd', 'kube-apiserver', 'keepalived', 'haproxy', 
  * hardware a node that installs software takes no CPU from the other nodes; here all share the CPUs. Does nothing with cgroup v2,
  * where a process cannot leave its node's cgroup for a single controller.
  */
-export async function serveFirst(lab: Lab, extraPrograms: readonly string[] = []): Promise<() => Promise<void>> {
+export async function prioritizeControlPlane(lab: Lab, extraPrograms: readonly string[] = []): Promise<() => Promise<void>> {
   if (!existsSync(join(v1.in, v1.file))) return () => Promise.resolve();
   const group = join(lab.net, 'serving');
   await mkdir(join(v1.in, group), { recursive: true });

@@ -13,7 +13,7 @@ import {
   roundLimitSeconds,
   totalSeconds,
 } from './round.ts';
-import { areas, forRelease, rotating, scenarios, scenariosNamed } from './scenarios/all.ts';
+import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
 import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
 
 const run = () => Promise.resolve();
@@ -115,9 +115,9 @@ describe('the scenarios of the lab', () => {
   });
 
   test('are found by their name, or by its beginning', () => {
-    expect(names(scenariosNamed(['power/4-5', 'upgrade']))).toEqual(['power/4-5', 'upgrade']);
-    expect(names(scenariosNamed(['matrix']))).toEqual(['matrix-haproxy', 'matrix-nginx', 'matrix-node-local', 'matrix-external']);
-    expect(() => scenariosNamed(['none'])).toThrow("no scenario 'none'");
+    expect(names(findScenarios(['power/4-5', 'upgrade']))).toEqual(['power/4-5', 'upgrade']);
+    expect(names(findScenarios(['matrix']))).toEqual(['matrix-haproxy', 'matrix-nginx', 'matrix-node-local', 'matrix-external']);
+    expect(() => findScenarios(['none'])).toThrow("no scenario 'none'");
   });
 
   test('are in rounds, except virtual machines, conformance and classic', () => {

@@ -2,11 +2,11 @@
 import { parseArgs } from 'node:util';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { claimLab } from './claim.ts';
-import { changedSince, whyOutdated } from './covered.ts';
+import { changedSince, findOutdatedReason } from './covered.ts';
 import { labDriver, logFile } from './driver.ts';
 import { hasKits } from './kit/kit.ts';
 import { down, labFromEnvironment, list } from './lab.ts';
-import { lacking, type Played, say, untilEnded } from './play.ts';
+import { listMissingPrerequisites, type ScenarioOutcome, say, terminationSignal } from './play.ts';
 import { duration, type Result } from './result.ts';
 import { commitHere, describeRound, readResults, readRound, record, recordRound } from './results.ts';
 import { hasFileSystems } from './rootfs.ts';
@@ -22,10 +22,10 @@ import {
   roundLimitSeconds,
   totalSeconds,
 } from './round.ts';
-import { areas, forRelease, rotating, scenarios, scenariosNamed } from './scenarios/all.ts';
+import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
 import type { SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Scenario } from './scenarios/stage.ts';
-import { playSequence } from './sequence.ts';
+import { runSequence } from './sequence.ts';
 
 const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless scenarios are named; it is recorded, and can be resumed
 
@@ -67,7 +67,7 @@ async function roundAt(commit: string): Promise<SharingScenario[]> {
 async function changedAndCached(base: string | undefined): Promise<{ wanted: SharingScenario[]; cold: number }> {
   const results = readResults();
   const hasChanged = (name: string) =>
-    (base === undefined ? whyOutdated(name, lastRun(name, results)) : changedSince(name, base)) !== undefined;
+    (base === undefined ? findOutdatedReason(name, lastRun(name, results)) : changedSince(name, base)) !== undefined;
   const candidates = candidatesWithin(rotating, results, hasChanged);
   const unproven = rotating.filter(({ name }) => !hasPassedUnattended(lastRun(name, results))).map(({ name }) => name);
   if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
@@ -94,7 +94,7 @@ function printTable(wanted: readonly Scenario[], outcomes: ReadonlyMap<string, O
   say(`${duration([...outcomes.values()].reduce((total, { seconds }) => total + seconds, 0))} in all`);
 }
 
-function resultOf(commit: string, { passed, seconds, missed, measured }: Played, reusedCluster: boolean): Result {
+function resultOf(commit: string, { passed, seconds, missed, measured }: ScenarioOutcome, reusedCluster: boolean): Result {
   const finished = new Date().toISOString();
   return {
     ...{ commit, date: finished.slice(0, 10), finished, passed, seconds },
@@ -126,7 +126,7 @@ async function main(args: readonly string[]): Promise<number> {
           cold: 0,
           wanted: isResumable
             ? [...(round ?? inPlayingOrder(rotating)), ...(values.release || values.all ? forRelease : [])]
-            : inPlayingOrder(scenariosNamed(names)),
+            : inPlayingOrder(findScenarios(names)),
         }
       : await changedAndCached(values.base);
   const remaining = isResumable && commit !== undefined ? remainingAt(commit, wanted, before) : wanted;
@@ -138,12 +138,12 @@ async function main(args: readonly string[]): Promise<number> {
 
   const outcomes = new Map<string, Outcome>();
   for (const { name } of wanted.filter((one) => !remaining.includes(one))) if (before[name]) outcomes.set(name, before[name]);
-  const ended = untilEnded();
+  const ended = terminationSignal();
   const deadline = new AbortController();
   if (within !== undefined) setTimeout(() => deadline.abort(new Error('the time is over')), Math.max(0, secondsLeft() * 1000));
   const signal = AbortSignal.any([ended, deadline.signal]);
   const fits = (scenario: Scenario) => neededSeconds(scenario, before) <= secondsLeft();
-  const missing = remaining.some(fits) ? await lacking(signal) : [];
+  const missing = remaining.some(fits) ? await listMissingPrerequisites(signal) : [];
   for (const what of missing) say(`${skipUnable ? 'skipped' : 'cannot run'}: this machine has no ${what}`);
   let isUnable = missing.length > 0;
 
@@ -158,7 +158,7 @@ async function main(args: readonly string[]): Promise<number> {
     process.on('uncaughtException', (error) => say(`  error in the background: ${error.stack ?? String(error)}`));
     // nor must a closed terminal: the log files have the output
     process.stdout.on('error', () => undefined);
-    await playSequence(remaining, labDriver(lab, { keep, signal }), {
+    await runSequence(remaining, labDriver(lab, { keep, signal }), {
       ...{ keep, signal },
       skips: async (scenario) => {
         if (!fits(scenario)) return true;

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { type Played, runScenario } from './play.ts';
+import { type ScenarioOutcome, runScenario } from './play.ts';
 import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Stage } from './scenarios/stage.ts';
-import { type LabDriver, playSequence, type SequenceOptions } from './sequence.ts';
+import { type LabDriver, runSequence, type SequenceOptions } from './sequence.ts';
 
 const print = () => undefined;
 const { signal } = new AbortController();
@@ -25,7 +25,7 @@ async function recordEvents(
     };
     return { name, shows: '', minutes: 1, run, ...(etcd && { shares: { etcd, leaves, run } }) };
   });
-  await playSequence(
+  await runSequence(
     scenarios,
     {
       run: (scenario) => runScenario(scenario, { keep: false, signal, print }),
@@ -92,7 +92,11 @@ test('with --keep the sequence stops at the first failure and leaves the nodes r
   expect(await recordEvents([['fails', 'external'], ['b']], {}, { keep: true })).toBe('fails on 1');
 });
 
-const runFake = (run: (stage: Stage) => Promise<void>, until = signal, onFailure = () => Promise.resolve()): Promise<Played> =>
+const runFake = (
+  run: (stage: Stage) => Promise<void>,
+  until = signal,
+  onFailure = () => Promise.resolve(),
+): Promise<ScenarioOutcome> =>
   runScenario({ name: 'fake', shows: '', minutes: 1, run }, { keep: false, signal: until, print, onFailure });
 
 test('a missed time budget is reported, and does not fail a scenario', async () => {

@@ -1,11 +1,11 @@
-import type { Played } from './play.ts';
+import type { ScenarioOutcome } from './play.ts';
 import type { EtcdTopology, SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Scenario, Stage } from './scenarios/stage.ts';
 
 /** The lab operations that a sequence of scenarios needs. */
 export interface LabDriver<C> {
   /** Runs a scenario, and leaves its nodes as they are. */
-  readonly run: (scenario: Scenario) => Promise<Played>;
+  readonly run: (scenario: Scenario) => Promise<ScenarioOutcome>;
   /** Deploys the standard cluster, with a workspace that lasts until `clear`. */
   readonly deploy: (stage: Stage, etcd: EtcdTopology) => Promise<C>;
   /** Whether the next scenario can reuse a cluster. */
@@ -22,11 +22,11 @@ export interface SequenceOptions {
   readonly signal: AbortSignal;
   /** Whether to skip a scenario. Called just before it would run. */
   readonly skips: (scenario: Scenario) => Promise<boolean>;
-  readonly onPlayed: (scenario: Scenario, outcome: Played, reusedCluster: boolean) => void;
+  readonly onPlayed: (scenario: Scenario, outcome: ScenarioOutcome, reusedCluster: boolean) => void;
 }
 
 /** Runs scenarios in order. If one passes and leaves the standard cluster healthy, the next one reuses that cluster. */
-export async function playSequence<C>(
+export async function runSequence<C>(
   scenarios: readonly SharingScenario<C>[],
   lab: LabDriver<C>,
   { keep, signal, skips, onPlayed }: SequenceOptions,

@@ -2,9 +2,9 @@ import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { labSpec, labSpecYaml } from './spec.ts';
-import { nodesFor } from './topology.ts';
+import { buildLabNodes } from './topology.ts';
 
-const nodes = nodesFor({ masters: 3, workers: 1, cards: 1 });
+const nodes = buildLabNodes({ masters: 3, workers: 1, cards: 1 });
 
 describe("the lab's spec", () => {
   it('is valid, by default and with every option', () => {
@@ -21,7 +21,7 @@ describe("the lab's spec", () => {
   });
 
   it('uses the second NIC for the cluster, and the first for SSH', () => {
-    const spec = labSpec(nodesFor({ masters: 1, workers: 0, cards: 2 }), { card: 2 });
+    const spec = labSpec(buildLabNodes({ masters: 1, workers: 0, cards: 2 }), { card: 2 });
     expect(spec.nodes).toEqual([{ name: 'm1', address: '10.77.0.11', nodeAddress: '10.78.0.11', roles: ['master'] }]);
     expect(spec.endpoint).toEqual({ kind: 'keepalived', address: '10.78.0.5' });
   });
@@ -34,7 +34,7 @@ describe("the lab's spec", () => {
   });
 
   it('has no container workarounds for virtual machines', () => {
-    expect(labSpec(nodesFor({ masters: 1, workers: 0, cards: 1, vms: ['m1'] }))).not.toHaveProperty('merge');
+    expect(labSpec(buildLabNodes({ masters: 1, workers: 0, cards: 1, vms: ['m1'] }))).not.toHaveProperty('merge');
   });
 
   it('refuses a second NIC if there is none', () => {

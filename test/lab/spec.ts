@@ -1,9 +1,9 @@
 import { dump } from 'js-yaml';
 import type { z } from 'zod';
-import { defaultVersion, releaseOf } from '../../shared/catalog/releases.ts';
+import { defaultVersion, findRelease } from '../../shared/catalog/releases.ts';
 import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { cgroupVersion } from './container.ts';
-import { virtualAddress, type LabNode } from './topology.ts';
+import { vipAddress, type LabNode } from './topology.ts';
 
 export interface SpecOptions {
   /** ops with a password and sudo, or root with a key. */
@@ -25,7 +25,7 @@ export const containerdInContainer = { plugins: { 'io.containerd.cri.v1.runtime'
 /** The settings that system containers require; README.md explains each. None of them disables a preflight check. */
 function containerSettings(kubernetes: string, cgroups: 1 | 2): NonNullable<Spec['merge']> {
   // what Barque advises every user whose hosts have cgroup v1
-  const kubelet = cgroups === 1 && releaseOf(kubernetes)?.cgroup === 'v2' && { kubelet: { failCgroupV1: false } };
+  const kubelet = cgroups === 1 && findRelease(kubernetes)?.cgroup === 'v2' && { kubelet: { failCgroupV1: false } };
   return {
     containerd: containerdInContainer,
     kubeadm: { ...kubelet, kubeProxy: { conntrack: { maxPerCore: 0 } } },
@@ -35,7 +35,7 @@ function containerSettings(kubernetes: string, cgroups: 1 | 2): NonNullable<Spec
 /** A spec for the given nodes. @throws if it is invalid. */
 export function labSpec(nodes: readonly LabNode[], options: SpecOptions = {}): Spec {
   const { as = 'ops', kubernetes = defaultVersion, cgroups = cgroupVersion(), etcd = 'external', card = 1 } = options;
-  const { endpoint = { kind: 'keepalived', address: virtualAddress(card) } } = options;
+  const { endpoint = { kind: 'keepalived', address: vipAddress(card) } } = options;
   const spec: Spec = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',

@@ -22,7 +22,7 @@ export async function readState(lab: Lab): Promise<LabState> {
 }
 
 /** @throws if the lab has no such node. */
-export async function nodeNamed(lab: Lab, name: string): Promise<LabNode> {
+export async function findLabNode(lab: Lab, name: string): Promise<LabNode> {
   const { nodes } = await readState(lab);
   const node = nodes.find((one) => one.name === name);
   if (!node) throw new Error(`no node '${name}': the lab has ${nodes.map((one) => one.name).join(', ')}`);

@@ -25,17 +25,17 @@ export interface Size {
 /** The networks of the first and the second NIC; the operator's machine is host 1 on both. */
 export const networks = ['10.77.0', '10.78.0'] as const;
 /** The VIP of the Kubernetes API, on the network of the given NIC. */
-export const virtualAddress = (nic: 1 | 2): string => `${networks[nic === 1 ? 0 : 1]}.5`;
+export const vipAddress = (nic: 1 | 2): string => `${networks[nic === 1 ? 0 : 1]}.5`;
 /** The name of the bridge side of a node's link. */
-export const cable = (node: string, nic: number): string => `${node}e${nic}`;
-export const cables = (node: LabNode): string[] => node.addresses.map((_, nic) => cable(node.name, nic));
+export const linkName = (node: string, nic: number): string => `${node}e${nic}`;
+export const linkNames = (node: LabNode): string[] => node.addresses.map((_, nic) => linkName(node.name, nic));
 
 /** The MAC address of a NIC, which survives a power cut. udev would change a random one during boot, after other nodes have cached it. */
-export const hardwareAddress = (address: string): string =>
+export const macAddress = (address: string): string =>
   ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
 
 /** Builds the node list: masters m1, m2, … from host address 11, workers w1, w2, … from 21. */
-export function nodesFor({ masters, workers, cards: nics, vms = [], cpus }: Size): LabNode[] {
+export function buildLabNodes({ masters, workers, cards: nics, vms = [], cpus }: Size): LabNode[] {
   if (!(masters >= 1 && masters <= 9 && workers >= 0 && workers <= 200))
     throw new Error('a lab has 1 to 9 masters and 0 to 200 workers');
   const node = (role: LabNode['role'], host: number, index: number): LabNode => ({

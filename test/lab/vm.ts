@@ -6,8 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from './command.ts';
 import { inLab } from './network.ts';
 import { files, type Lab } from './settings.ts';
-import { nodeNamed } from './state.ts';
-import { cable, hardwareAddress, networks, type LabNode } from './topology.ts';
+import { findLabNode } from './state.ts';
+import { linkName, macAddress, networks, type LabNode } from './topology.ts';
 
 const nodeFile = (lab: Lab, name: string, file: string): string => join(files.node(lab, name), file);
 
@@ -16,7 +16,7 @@ export const exists = (lab: Lab, name: string): boolean => existsSync(nodeFile(l
 
 const networkUnit = (address: string, nic: number): string =>
   [
-    ...['[Match]', `MACAddress=${hardwareAddress(address)}`, '[Network]', `Address=${address}/24`],
+    ...['[Match]', `MACAddress=${macAddress(address)}`, '[Network]', `Address=${address}/24`],
     ...(nic === 0 ? [`Gateway=${networks[0]}.1`, `DNS=${networks[0]}.1`] : []),
     '',
   ].join('\n');
@@ -28,7 +28,7 @@ const networkUnit = (address: string, nic: number): string =>
 const slowClock = ' nohz=off tsc=reliable tsc_early_khz=7500000';
 
 /** Writes a machine's disk: the shared file system, with the node's own files and its addresses. */
-export async function make(lab: Lab, node: LabNode, tree: string): Promise<void> {
+export async function createNode(lab: Lab, node: LabNode, tree: string): Promise<void> {
   const file = (name: string): string => nodeFile(lab, node.name, name);
   const root = file('root');
   await run('cp', ['-a', tree, root]);
@@ -54,10 +54,10 @@ export async function make(lab: Lab, node: LabNode, tree: string): Promise<void>
 /** Turns a machine on; its console goes to the file `log`. A reboot from inside keeps the process. */
 export async function start(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
   const file = (one: string): string => nodeFile(lab, name, one);
-  const { addresses, cpus = 2 } = await nodeNamed(lab, name);
+  const { addresses, cpus = 2 } = await findLabNode(lab, name);
   const nics = addresses.flatMap((address, nic) => [
-    ...['-netdev', `tap,id=nic${nic},ifname=${cable(name, nic)},script=no,downscript=no`],
-    ...['-device', `virtio-net-pci,netdev=nic${nic},mac=${hardwareAddress(address)},romfile=`],
+    ...['-netdev', `tap,id=nic${nic},ifname=${linkName(name, nic)},script=no,downscript=no`],
+    ...['-device', `virtio-net-pci,netdev=nic${nic},mac=${macAddress(address)},romfile=`],
   ]);
   const qemu = [
     ...['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
@@ -69,7 +69,7 @@ export async function start(lab: Lab, name: string, signal?: AbortSignal): Promi
     ...['-serial', `file:${file('log')}`, ...nics],
   ];
   await inLab(lab, qemu, { signal });
-  for (const nic of addresses.keys()) await inLab(lab, ['ip', 'link', 'set', cable(name, nic), 'master', `br${nic}`, 'up']);
+  for (const nic of addresses.keys()) await inLab(lab, ['ip', 'link', 'set', linkName(name, nic), 'master', `br${nic}`, 'up']);
 }
 
 /** The id of a machine's process. After a crash, the id in the file may belong to another one. */

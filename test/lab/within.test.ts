@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { within } from './within.ts';
+import { withTimeLimit } from './within.ts';
 
 const never = () => new Promise<never>(() => undefined);
 
 it('rejects after the time limit, even if the work ignores its signal', async () => {
   const wait = { what: 'm1 to answer on SSH', seconds: 0.01, hint: 'see the log' };
-  await expect(within(wait, never)).rejects.toThrow('waited 0.01 s for m1 to answer on SSH, and no longer: see the log');
+  await expect(withTimeLimit(wait, never)).rejects.toThrow('waited 0.01 s for m1 to answer on SSH, and no longer: see the log');
 });
 
 it('reports what it is waiting for', async () => {
   const messages = await new Promise((resolve, reject) => {
-    within({ what: 'm1', seconds: 60, tell: resolve, tellAfterSeconds: 0 }, async (limit) => {
+    withTimeLimit({ what: 'm1', seconds: 60, tell: resolve, tellAfterSeconds: 0 }, async (limit) => {
       await new Promise((_, ended) => limit.addEventListener('abort', ended));
     }).catch(reject);
   });
@@ -20,14 +20,14 @@ it('reports what it is waiting for', async () => {
 it('returns the result or error of work that ends in time, without a report', async () => {
   const messages: string[] = [];
   const wait = { what: 'm1', seconds: 60, tell: (line: string) => messages.push(line) };
-  expect(await within(wait, () => Promise.resolve('done'))).toBe('done');
-  await expect(within(wait, () => Promise.reject(new Error('of its own')))).rejects.toThrow('of its own');
+  expect(await withTimeLimit(wait, () => Promise.resolve('done'))).toBe('done');
+  await expect(withTimeLimit(wait, () => Promise.reject(new Error('of its own')))).rejects.toThrow('of its own');
   expect(messages).toEqual([]);
 });
 
 it('rejects when its signal is aborted', async () => {
   const abort = new AbortController();
-  const wait = within({ what: 'm1', seconds: 60, signal: abort.signal }, never);
+  const wait = withTimeLimit({ what: 'm1', seconds: 60, signal: abort.signal }, never);
   abort.abort(new Error('ended by SIGINT'));
   await expect(wait).rejects.toThrow('ended by SIGINT');
 });

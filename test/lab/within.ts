@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** What to wait for, the time limit, and a callback (`tell`) for progress messages. */
-export interface Wait {
+export interface WaitOptions {
   /** Such as `m1 to answer on SSH`. */
   readonly what: string;
   readonly seconds: number;
@@ -18,7 +18,7 @@ export interface Wait {
  * Work that ignores its signal is abandoned.
  * @throws after the time limit, naming what it waited for; or the error of the work
  */
-export async function within<T>(wait: Wait, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+export async function withTimeLimit<T>(wait: WaitOptions, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const { what, seconds, signal, tell, tellAfterSeconds = 5, hint } = wait;
   const timeout = AbortSignal.timeout(seconds * 1000);
   const combinedSignal = signal ? AbortSignal.any([signal, timeout]) : timeout;

@@ -16,7 +16,7 @@ const removableMaster = ({ site, masters }: Life, pick: number): string =>
 const singleCommand =
   (args: (life: Life, pick: number) => readonly string[]): RunEpisode =>
   (life, { pick, disruptions: [disruption] }) =>
-    life.operate({ words: args(life, pick), disruption });
+    life.operate({ args: args(life, pick), disruption });
 
 const maintenance =
   (action: 'cordon' | 'drain'): RunEpisode =>
@@ -24,8 +24,8 @@ const maintenance =
     const node = choose(life.site.workers, pick);
     const [args, isDrained] = [['node', action, node], action === 'drain'];
     if (isDrained) await life.operator.prepareDrain(args);
-    await life.operate({ words: args, disruption: first, done: () => void (life.maintenance = { node, isDrained }) });
-    await life.operate({ words: ['node', 'uncordon', node], disruption: second, done: () => (life.maintenance = undefined) });
+    await life.operate({ args, disruption: first, done: () => void (life.maintenance = { node, isDrained }) });
+    await life.operate({ args: ['node', 'uncordon', node], disruption: second, done: () => (life.maintenance = undefined) });
   };
 
 /** A restore discards later writes by design, so only those from before the backup are expected. */
@@ -46,8 +46,8 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
   drain: maintenance('drain'),
 
   repair: async (life, { pick, disruptions: [disruption] }) => {
-    await life.plant(pick);
-    await life.operate({ words: ['repair'], disruption });
+    await life.injectFault(pick);
+    await life.operate({ args: ['repair'], disruption });
   },
 
   reconfigure: async (life, { pick, disruptions: [disruption] }) => {
@@ -56,7 +56,7 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
       ...spec,
       network: { ...spec.network, nodePorts: `${20000 + pick}-32767` },
     }));
-    await life.operate({ words: ['apply', '-b', operator.bundle, ...file], disruption });
+    await life.operate({ args: ['apply', '-b', operator.bundle, ...file], disruption });
   },
 
   reboot: async (life, { pick, disruptions: [disruption] }) => {
@@ -64,15 +64,15 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
     const nodes = pick % 2 === 0 ? life.site.workers : [choose(life.masters, pick)];
     const args = ['reboot', ...nodes.flatMap((node) => ['--node', node])];
     await life.operator.prepareDrain(args);
-    await life.operate({ words: args, disruption, spares: disruption?.kind === 'power cut' ? nodes : [] });
+    await life.operate({ args, disruption, spares: disruption?.kind === 'power cut' ? nodes : [] });
   },
 
   shutdown: async (life, { disruptions: [first, second] }) => {
     const stopsWorkloads = true;
     // a host that boots starts its part of the cluster again
     const disruption = first?.kind === 'power cut' ? undefined : first;
-    await life.operate({ words: ['shutdown'], disruption, stopsWorkloads, done: () => void (life.isShutDown = true) });
-    await life.operate({ words: ['start'], disruption: second, stopsWorkloads, done: () => void (life.isShutDown = false) });
+    await life.operate({ args: ['shutdown'], disruption, stopsWorkloads, done: () => void (life.isShutDown = true) });
+    await life.operate({ args: ['start'], disruption: second, stopsWorkloads, done: () => void (life.isShutDown = false) });
   },
 
   restore: async (life, { pick, disruptions: [disruption] }) => {
@@ -82,7 +82,7 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
     // a master that is off at the start is left out, and must stay off
     const excludesMasters = disruption?.kind === 'power cut' && disruption.at === 0;
     await life.operate({
-      words: args,
+      args,
       disruption,
       spares: excludesMasters ? life.masters : [],
       stopsWorkloads: true,
@@ -95,10 +95,10 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
     const node = removableMaster(life, pick);
     const { nodes } = await operator.spec();
     const done = () => void (life.masters = masters.filter((master) => master !== node));
-    await life.operate({ words: ['node', 'remove', node], disruption: first, spares: [node], done });
+    await life.operate({ args: ['node', 'remove', node], disruption: first, spares: [node], done });
     const file = await operator.withSpec((spec) => ({ ...spec, nodes }));
     await life.operate({
-      words: ['apply', '-b', operator.bundle, ...file],
+      args: ['apply', '-b', operator.bundle, ...file],
       disruption: second,
       done: () => void (life.masters = masters),
     });
@@ -109,7 +109,7 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
     life.operator.note('disk lost', node);
     await life.site.reinstall(node);
     assert.notEqual((await life.site.health()).verdict, 'healthy');
-    await life.operate({ words: ['node', 'replace', node, '-b', life.operator.bundle], disruption, spares: [node] });
+    await life.operate({ args: ['node', 'replace', node, '-b', life.operator.bundle], disruption, spares: [node] });
   },
 
   upgrade: async (life, { disruptions: [disruption] }) => {
@@ -122,7 +122,7 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
         [...life.backups.keys()].filter((name) => name !== life.newestBackup),
       );
     };
-    await life.operate({ words: args, disruption, done });
+    await life.operate({ args, disruption, done });
   },
 
   'go back': async (life, { disruptions: [disruption] }) => {
@@ -136,7 +136,7 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
       await customizeHosts(site);
     };
     await life.operate({
-      words: args,
+      args,
       disruption: disruption?.kind === 'kill' ? disruption : undefined,
       stopsWorkloads: true,
       done,
@@ -144,6 +144,6 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
   },
 };
 
-export async function play(life: Life, story: readonly Episode[]): Promise<void> {
+export async function runEpisodes(life: Life, story: readonly Episode[]): Promise<void> {
   for (const episode of story) await episodes[episode.kind](life, episode);
 }

@@ -11,7 +11,7 @@ export interface Fault {
 }
 
 /** @param masters the current members of the cluster */
-export function faultOf(site: Site, masters: readonly string[], pick: number): Fault {
+export function chooseFault(site: Site, masters: readonly string[], pick: number): Fault {
   const master = masters[pick % masters.length] ?? '';
   // the first worker has the kubelet edit, which would be lost with the file
   const [, worker] = site.workers;

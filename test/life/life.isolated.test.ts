@@ -1,15 +1,15 @@
 import { expect, test, vi } from 'vitest';
-import type * as Reach from '../../electron/engine/hosts/reach.ts';
+import type * as Reach from '../../electron/engine/hosts/connection-context.ts';
 import type * as Saving from '../../electron/engine/simulator/saved/autosave.ts';
-import type { Practice } from '../../electron/engine/simulator/practise.fixture.ts';
+import type { Practice } from '../../electron/engine/simulator/practice.fixture.ts';
 import { savedCluster } from '../../electron/engine/simulator/saved-cluster.fixture.ts';
 import { saveRunRequest } from '../../electron/engine/workspace/journal/run-request.ts';
 import type { AnyRequest } from '../../shared/operations/requests.ts';
 import { yaml } from '../../shared/model/text/yaml.ts';
-import { play } from './episodes.ts';
+import { runEpisodes } from './episodes.ts';
 import { Life } from './life.ts';
 import { simulatedSite } from './simulated-site.ts';
-import { storyOf } from './story.ts';
+import { generateStory } from './story.ts';
 
 // BARQUE_SEQUENCES=1000 runs more, beginning with the seed in BARQUE_SEED.
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
@@ -20,11 +20,11 @@ const concurrency = Math.min(count, 3);
 const practices = vi.hoisted(() => new Map<string, Practice>());
 
 // the command line reaches the simulated hosts without SSH, which would take most of the time
-vi.mock('../../electron/engine/hosts/reach.ts', async (original) => {
+vi.mock('../../electron/engine/hosts/connection-context.ts', async (original) => {
   const real = await original<typeof Reach>();
-  const openReach: typeof real.openReach = (workspace, operator, signal) =>
-    real.openReach(workspace, { ...operator, inProcess: practices.get(workspace.dir)?.hosts.transport }, signal);
-  return { ...real, openReach };
+  const openConnectionContext: typeof real.openConnectionContext = (workspace, operator, signal) =>
+    real.openConnectionContext(workspace, { ...operator, inProcess: practices.get(workspace.dir)?.hosts.transport }, signal);
+  return { ...real, openConnectionContext };
 });
 
 // nobody starts these hosts again, so they are saved only when they are closed
@@ -44,7 +44,7 @@ async function runSequence(seed: number, lane: number, log: string[]): Promise<L
   practices.set(practice.workspace.dir, practice);
   try {
     const { workspace, hosts } = practice;
-    await workspace.keepSpec(yaml(spec));
+    await workspace.saveSpec(yaml(spec));
     // as an apply on the command line leaves it
     const deployed = { operation: 'deploy', bundle: hosts.bundle, accepted: [] } satisfies AnyRequest;
     await saveRunRequest(workspace, (await workspace.runs()).at(-1) ?? '', {
@@ -56,10 +56,10 @@ async function runSequence(seed: number, lane: number, log: string[]): Promise<L
     const life = new Life(
       await simulatedSite(practice, (line) => (count === 1 ? process.stdout.write(`${line}\n`) : log.push(line))),
     );
-    await life.begin();
-    await play(
+    await life.setUp();
+    await runEpisodes(
       life,
-      storyOf(seed, {
+      generateStory(seed, {
         operations: 3,
         masters,
         upgrades: seed % 10 === 5,
@@ -85,7 +85,7 @@ test(
         const log = [`seed ${seed}`];
         try {
           const { operator, operations } = await runSequence(seed, at, log);
-          for (const [what, occurrences] of [...operator.tally, ['operations', operations] as const])
+          for (const [what, occurrences] of [...operator.counts, ['operations', operations] as const])
             counts.set(what, (counts.get(what) ?? 0) + occurrences);
         } catch (error) {
           failures.push([...log, error instanceof Error ? error.message : String(error)].join('\n'));

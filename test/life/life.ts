@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { listBackups } from '../../electron/engine/workspace/backups/backups.ts';
 import { openWorkspace } from '../../electron/engine/workspace/workspace.ts';
-import { faultsIn } from '../../shared/cluster/health-report.ts';
-import { lastWords } from '../lab/scenarios/barque.ts';
-import { described } from '../lab/scenarios/health/status.ts';
-import { type Fault, faultOf } from './faults.ts';
+import { listFaults } from '../../shared/cluster/health-report.ts';
+import { describeExit } from '../lab/scenarios/barque.ts';
+import { formatFinding } from '../lab/scenarios/health/status.ts';
+import { type Fault, chooseFault } from './faults.ts';
 import { cordonedBySite, checkEditsKept, enforcePolicy, deployWorkloads, volumePath } from './workloads.ts';
 import { Client, type Expected, checkNodesAndPods } from './observer.ts';
 import { Operator } from './operator.ts';
@@ -12,7 +12,7 @@ import type { Site } from './site.ts';
 import type { Disruption } from './story.ts';
 
 export interface Operation {
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly disruption: Disruption | undefined;
   /** Hosts that no power cut or fault hits. */
   readonly spares?: readonly string[];
@@ -52,46 +52,46 @@ export class Life {
     };
   }
 
-  settled(): Promise<void> {
+  waitUntilSettled(): Promise<void> {
     return this.site.eventually('every node and pod is in its expected state', 240, () =>
       checkNodesAndPods(this.site, this.#expected),
     );
   }
 
-  async begin(): Promise<void> {
+  async setUp(): Promise<void> {
     await deployWorkloads(this.site);
-    await this.settled();
+    await this.waitUntilSettled();
     await enforcePolicy(this.site);
     await this.client.write();
     await this.operator.run(['backup']);
     await this.#recordBackups([...this.client.acknowledged]);
   }
 
-  async plant(pick: number, excludedHosts: readonly string[] = []): Promise<void> {
+  async injectFault(pick: number, excludedHosts: readonly string[] = []): Promise<void> {
     const masters = this.masters.filter((master) => !excludedHosts.includes(master));
-    this.#fault = faultOf(this.site, masters, pick);
+    this.#fault = chooseFault(this.site, masters, pick);
     const { what, finding, plant } = this.#fault;
     this.operator.note('fault', what);
     await plant();
     await this.site.eventually('the fault is reported', 60, async () => {
       const { verdict, findings } = await this.site.health();
       const isReported = findings.some(({ problem: { code, host } }) => code === finding.code && host === finding.host);
-      assert.ok(isReported && verdict !== 'healthy', `${verdict}: ${findings.map(described).join('\n')}`);
+      assert.ok(isReported && verdict !== 'healthy', `${verdict}: ${findings.map(formatFinding).join('\n')}`);
     });
   }
 
   /** Runs one operation until it succeeds, and checks the cluster. */
-  async operate({ words: args, disruption, spares: excludedHosts = [], stopsWorkloads, done }: Operation): Promise<void> {
+  async operate({ args, disruption, spares: excludedHosts = [], stopsWorkloads, done }: Operation): Promise<void> {
     const { site, operator, client } = this;
     const from = performance.now();
     site.say(`${++this.operations}. barque ${args.map((word) => word.replace(/^\/.*\//, '')).join(' ')}`);
     this.#rows += `row ${this.operations}\n`;
     await Promise.all(site.workers.map((worker) => site.writeFile(worker, `${volumePath}/rows`, this.#rows)));
-    if (disruption?.kind === 'fault' && !this.isShutDown) await this.plant(disruption.pick, excludedHosts);
+    if (disruption?.kind === 'fault' && !this.isShutDown) await this.injectFault(disruption.pick, excludedHosts);
     const before = [...client.acknowledged];
     const hosts = [...this.masters, ...site.workers].filter((host) => !excludedHosts.includes(host));
     let poweredOff: readonly string[] = [];
-    const unavailable = await client.during(async () => void (poweredOff = await operator.run(args, disruption, hosts)));
+    const unavailable = await client.monitorDuring(async () => void (poweredOff = await operator.run(args, disruption, hosts)));
     if (!stopsWorkloads && !site.workers.some((worker) => poweredOff.includes(worker)))
       assert.deepEqual(unavailable, [], 'workloads had no Ready replica');
     await this.#recordBackups(before);
@@ -117,17 +117,17 @@ export class Life {
       if (findings.some(({ repair }) => repair === 'automatic')) await this.operator.run(['repair']);
       this.#fault = undefined;
     }
-    await this.settled();
+    await this.waitUntilSettled();
     const isHealthy = async () => {
       const health = await site.health();
-      assert.deepEqual([health.verdict, faultsIn(health).map(described)], ['healthy', []]);
+      assert.deepEqual([health.verdict, listFaults(health).map(formatFinding)], ['healthy', []]);
     };
     const isAccepted = async () => {
       const ended = await site.barque(['restore', this.newestBackup, '--dry-run']).ended;
-      assert.equal(ended.status, 0, `the newest backup is refused: ${lastWords(ended)}`);
+      assert.equal(ended.status, 0, `the newest backup is refused: ${describeExit(ended)}`);
     };
     const hasData = async () => {
-      assert.deepEqual(await this.client.lost(), [], 'acknowledged writes were lost');
+      assert.deepEqual(await this.client.findLostWrites(), [], 'acknowledged writes were lost');
       for (const worker of site.workers) assert.equal(await site.readFile(worker, `${volumePath}/rows`), this.#rows);
     };
     // a standby scheduler or Keepalived may need a moment that kubectl does not show

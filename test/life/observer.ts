@@ -77,7 +77,7 @@ export class Client {
     );
   }
 
-  async lost(): Promise<string[]> {
+  async findLostWrites(): Promise<string[]> {
     const found = new Set((await this.site.kubectl('get', 'secrets', '-o', 'name')).split('\n'));
     return this.acknowledged.filter((name) => !found.has(`secret/${name}`));
   }
@@ -86,7 +86,7 @@ export class Client {
    * Writes and polls the workloads while `work` runs.
    * @returns the workloads that had no Ready replica at some time
    */
-  async during(work: () => Promise<void>): Promise<string[]> {
+  async monitorDuring(work: () => Promise<void>): Promise<string[]> {
     const { site } = this;
     const done = new AbortController();
     const unavailable = new Set<string>();
@@ -95,7 +95,7 @@ export class Client {
         await this.write();
         const pods = await list(site, 'pods').catch(() => undefined);
         for (const workload of ['db', 'shop']) if (pods && countReady(pods, workload) === 0) unavailable.add(workload);
-        await site.nextLook(done.signal);
+        await site.nextPoll(done.signal);
       }
     })();
     await work().finally(() => (done.abort(), watching));

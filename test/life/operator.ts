@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { specIn } from '../../electron/engine/workspace/spec-text.ts';
+import { parseSpecOrThrow } from '../../electron/engine/workspace/spec-text.ts';
 import { openWorkspace } from '../../electron/engine/workspace/workspace.ts';
 import { yaml } from '../../shared/model/text/yaml.ts';
 import { explain, type Problem } from '../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
-import { type Ended, lastWords } from '../lab/scenarios/barque.ts';
+import { type BarqueResult, describeExit } from '../lab/scenarios/barque.ts';
 import { kubeletEdit } from './workloads.ts';
 import type { Site } from './site.ts';
 import type { Disruption } from './story.ts';
@@ -28,7 +28,7 @@ const findAdvisedCommands = (problems: readonly Problem[]): string[] =>
 export class Operator {
   bundle: string;
   /** How often each disruption has happened, and each advice was followed. */
-  readonly tally = new Map<string, number>();
+  readonly counts = new Map<string, number>();
   #outage: Promise<void> | undefined;
 
   constructor(private readonly site: Site) {
@@ -36,12 +36,12 @@ export class Operator {
   }
 
   note(what: string, detail = ''): void {
-    this.tally.set(what, (this.tally.get(what) ?? 0) + 1);
+    this.counts.set(what, (this.counts.get(what) ?? 0) + 1);
     this.site.say(`  ${what}${detail === '' ? '' : `: ${detail}`}`);
   }
 
   async spec(): Promise<ClusterSpec> {
-    return specIn(await (await openWorkspace(this.site.workspace)).readSpec());
+    return parseSpecOrThrow(await (await openWorkspace(this.site.workspace)).readSpec());
   }
 
   /** The options that give a command a changed spec. */
@@ -85,7 +85,7 @@ export class Operator {
     const lost = this.#outage && powerCutHost !== undefined ? [powerCutHost] : [];
     let current = args;
     for (let attempt = 0; ended.status !== 0; attempt++) {
-      assert.ok(attempt < 6, `the command still fails after following the advice: ${lastWords(ended)}`);
+      assert.ok(attempt < 6, `the command still fails after following the advice: ${describeExit(ended)}`);
       current =
         ended.status === null ? await this.#commandAfterKill(args, disruption) : await this.#followAdvice(ended, current, args);
       ended = await this.site.barque(current).ended;
@@ -99,7 +99,11 @@ export class Operator {
     return lost;
   }
 
-  async #runFirstAttempt(args: Args, disruption: Disruption | undefined, powerCutHost: string | undefined): Promise<Ended> {
+  async #runFirstAttempt(
+    args: Args,
+    disruption: Disruption | undefined,
+    powerCutHost: string | undefined,
+  ): Promise<BarqueResult> {
     const { site } = this;
     const cutPower = (host: string, seconds: number, moment: string): Promise<void> => {
       this.note('power cut', `${host}, ${moment}`);
@@ -142,14 +146,14 @@ export class Operator {
   }
 
   /** Follows the advice of a refusal or a failure. @returns the next command */
-  async #followAdvice(ended: Ended, current: Args, original: Args): Promise<Args> {
+  async #followAdvice(ended: BarqueResult, current: Args, original: Args): Promise<Args> {
     const { site } = this;
     const { problems, notes, status } = ended;
     const codes = [...new Set(problems.map(({ code }) => code))];
     for (const code of codes) this.note(`${status === 1 ? 'failure' : 'refusal'} ${code}`);
     // verify also exits with 1 when it finds a fault
     if (status === 1 && (original[0] !== 'verify' || this.#outage)) {
-      assert.ok(this.#outage, `a failure without a power cut: ${lastWords(ended)}`);
+      assert.ok(this.#outage, `a failure without a power cut: ${describeExit(ended)}`);
       await this.#outage;
       return notes.some((line) => line.includes('barque resume')) ? ['resume'] : original;
     }
@@ -172,9 +176,9 @@ export class Operator {
     // a restore brings back the backup's settings
     if (codes.includes('run.not-finished') && commands.includes('apply')) return ['apply', '-b', this.bundle];
     const command = ['repair', 'start'].find((one) => commands.includes(one) && one !== original[0]);
-    assert.ok(command !== undefined, `no advice to follow: ${lastWords(ended)}`);
+    assert.ok(command !== undefined, `no advice to follow: ${describeExit(ended)}`);
     const followed = await site.barque([command]).ended;
-    assert.equal(followed.status, 0, `barque ${command}, as advised: ${lastWords(followed)}`);
+    assert.equal(followed.status, 0, `barque ${command}, as advised: ${describeExit(followed)}`);
     return original;
   }
 }

@@ -2,17 +2,17 @@ import { EventEmitter, once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readCommandLine } from '../../electron/cli/command-line/program.ts';
+import { parseCommandLine } from '../../electron/cli/command-line/program.ts';
 import type { Console } from '../../electron/cli/console.ts';
 import { exit } from '../../electron/cli/exit.ts';
-import { problemLines } from '../../electron/cli/explain.ts';
+import { formatProblem } from '../../electron/cli/explain.ts';
 import { makePracticeBundle } from '../../electron/engine/simulator/practice-bundle.ts';
-import type { Practice } from '../../electron/engine/simulator/practise.fixture.ts';
+import type { Practice } from '../../electron/engine/simulator/practice.fixture.ts';
 import { layout } from '../../shared/model/layout.ts';
 import type { RunEvent } from '../../shared/operations/run/event.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
-import { type Barque, type BarqueOptions, type Ended, jsonOutput } from '../lab/scenarios/barque.ts';
-import { healthIn } from '../lab/scenarios/health/status.ts';
+import { type Barque, type BarqueOptions, type BarqueResult, createOutputParser } from '../lab/scenarios/barque.ts';
+import { parseHealth } from '../lab/scenarios/health/status.ts';
 import type { Site } from './site.ts';
 
 /** Wraps a synchronous change of a simulated host in a promise. */
@@ -25,7 +25,7 @@ const hangTimeoutMs = 60_000;
 
 /** The command line in this process. It cannot be killed, so it is cancelled. */
 function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, 'onEvent'> = {}): Barque & { lines: string[] } {
-  const { collected, read } = jsonOutput(onEvent);
+  const { collected, read } = createOutputParser(onEvent);
   const lines: string[] = [];
   const cancel = new AbortController();
   const watchdog = setTimeout(
@@ -50,9 +50,9 @@ function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, '
     problems: (problems) => collected.problems.push(...problems),
     warnings: (findings) => collected.warnings.push(...findings),
   };
-  const run = async (): Promise<Ended> => {
+  const run = async (): Promise<BarqueResult> => {
     const from = performance.now();
-    const parsed = readCommandLine(argv, 'en');
+    const parsed = parseCommandLine(argv, 'en');
     if ('prints' in parsed) throw new Error(parsed.prints);
     const status = await parsed.definition.run(parsed.given, console, cancel.signal).catch((error: unknown) => {
       if (error instanceof ProblemError) {
@@ -64,7 +64,7 @@ function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, '
     });
     clearTimeout(watchdog);
     if (cancel.signal.reason instanceof Error && cancel.signal.reason.name !== 'AbortError') throw cancel.signal.reason;
-    const stderr = collected.problems.flatMap((one) => problemLines(one, 'en')).join('\n');
+    const stderr = collected.problems.flatMap((one) => formatProblem(one, 'en')).join('\n');
     const isKilled = cancel.signal.aborted && status !== exit.success;
     return { ...collected, status: isKilled ? null : status, seconds: (performance.now() - from) / 1000, stderr };
   };
@@ -85,7 +85,7 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
   const kubectl = async (args: readonly string[], input?: string): Promise<string> => {
     let errors = '';
     for (const master of masters) {
-      if (input !== undefined) practice.harm(master).writeFile('/run/input.yaml', input);
+      if (input !== undefined) practice.onHost(master).writeFile('/run/input.yaml', input);
       const result = await practice
         .run(master, `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args)
         .catch(() => undefined);
@@ -101,7 +101,7 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     ...{ bundles: { deployed: hosts.bundle, next }, shellImage: 'busybox', startSeconds: 600 },
     webhookKeys: { certificate: 'certificate', key: 'key' },
     // nothing happens to simulated hosts between changes
-    nextLook: (signal) => once(runs, 'changed', { signal }).catch(() => undefined),
+    nextPoll: (signal) => once(runs, 'changed', { signal }).catch(() => undefined),
     barque: (commandArgs, options) => {
       const onEvent = (event: RunEvent): void => {
         if (event.type === 'step-finished' && event.outcome === 'changed') runs.emit('changed');
@@ -117,29 +117,29 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     },
     health: async () => {
       const { lines, ended } = commandLine(['status', ...access]);
-      return healthIn(lines, (await ended).status ?? -1);
+      return parseHealth(lines, (await ended).status ?? -1);
     },
     kubectl: (...args) => kubectl(args),
     put: async (...objects) => {
       await kubectl(['apply', '-f', '/run/input.yaml'], objects.map((one) => JSON.stringify(one)).join('\n---\n'));
     },
-    readFile: (host, path) => Promise.resolve(practice.harm(host).readFile(path)),
+    readFile: (host, path) => Promise.resolve(practice.onHost(host).readFile(path)),
     writeFile: (host, path, text) =>
       applyChange(() => {
-        if (text === undefined) practice.harm(host).removeFile(path);
-        else practice.harm(host).writeFile(path, text);
+        if (text === undefined) practice.onHost(host).removeFile(path);
+        else practice.onHost(host).writeFile(path, text);
       }),
     systemctl: async (host, verb, unit) => {
-      const { stopUnit, disableUnit, startUnit } = practice.harm(host);
+      const { stopUnit, disableUnit, startUnit } = practice.onHost(host);
       if (verb === 'restart') await startUnit(unit);
       else (verb === 'stop' ? stopUnit : disableUnit)(unit);
     },
-    images: (host) => Promise.resolve(practice.harm(host).images()),
-    importImages: (host, names) => applyChange(() => names.forEach(practice.harm(host).importImage)),
-    joinByHand: () => applyChange(() => practice.harm('worker-3').joinLike('worker-1')),
-    powerOff: (host) => applyChange(practice.harm(host).cutPower),
-    powerOn: (host) => practice.harm(host).start(),
-    reinstall: (host) => practice.harm(host).reinstall(),
+    images: (host) => Promise.resolve(practice.onHost(host).images()),
+    importImages: (host, names) => applyChange(() => names.forEach(practice.onHost(host).importImage)),
+    joinByHand: () => applyChange(() => practice.onHost('worker-3').joinLike('worker-1')),
+    powerOff: (host) => applyChange(practice.onHost(host).cutPower),
+    powerOn: (host) => practice.onHost(host).start(),
+    reinstall: (host) => practice.onHost(host).reinstall(),
     // counted in attempts, so that a busy machine does not shorten it
     eventually: async (what, seconds, check) => {
       for (let waited = 0; ; waited += 10) {

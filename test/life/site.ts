@@ -43,7 +43,7 @@ export interface Site {
   /** Lets time pass, by the hosts' clocks. */
   readonly wait: (seconds: number) => Promise<void>;
   /** Resolves when an observer should poll again, well within `startSeconds`; or when the signal is aborted. */
-  readonly nextLook: (signal: AbortSignal) => Promise<unknown>;
+  readonly nextPoll: (signal: AbortSignal) => Promise<unknown>;
   /** Repeats `check` until it no longer throws. @throws its last error, after this time by the hosts' clocks */
   readonly eventually: (what: string, seconds: number, check: () => Promise<void>) => Promise<void>;
   readonly say: (line: string) => void;

@@ -1,22 +1,22 @@
 import { expect, it } from 'vitest';
-import { labLives, labStory } from '../lab/scenarios/life/life.ts';
-import { eachKindOnce, episodeKinds, storyOf } from './story.ts';
+import { lifeVariants, labStory } from '../lab/scenarios/life/life.ts';
+import { eachKindOnce, episodeKinds, generateStory } from './story.ts';
 
 it('a generated sequence has the requested number of operations, and is the same for the same seed', () => {
-  const story = (seed: number) => storyOf(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
+  const story = (seed: number) => generateStory(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
   for (let seed = 1; seed <= 20; seed++) expect(story(seed).flatMap(({ disruptions }) => disruptions)).toHaveLength(25);
   expect(story(1)).toEqual(story(1));
   expect(story(1)).not.toEqual(story(2));
 });
 
 it('the lab’s seeds cover every operation except the rollback, and every kind of disruption', () => {
-  const drawn = labLives.flatMap(({ seed, masters }) => labStory(seed, masters));
+  const drawn = lifeVariants.flatMap(({ seed, masters }) => labStory(seed, masters));
   expect(episodeKinds.filter((kind) => !drawn.some((one) => one.kind === kind))).toEqual(['go back']);
   const disruptions = new Set(drawn.flatMap((one) => one.disruptions).flatMap((one) => one?.kind ?? []));
   expect([...disruptions].sort()).toEqual(['fault', 'kill', 'power cut']);
 });
 
-it.each(labLives)(
+it.each(lifeVariants)(
   'the short sequence of life-$name has every possible operation once, an upgrade and a disruption',
   ({ seed, masters }) => {
     const story = eachKindOnce(labStory(seed, masters), masters);

@@ -86,7 +86,7 @@ export function eachKindOnce(story: readonly Episode[], masters: number): Episod
 }
 
 /** The same seed gives the same story. */
-export function storyOf(
+export function generateStory(
   seed: number,
   { operations, masters, upgrades, goesBack = false, without, disruptionEvery }: StoryOptions,
 ): Episode[] {

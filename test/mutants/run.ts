@@ -61,14 +61,14 @@ async function checkTestsPass(copy: string, files: Iterable<string>): Promise<st
 }
 
 /** Applies a mutant to the copy and runs its tests. Returns an error for each test file that does not detect it. */
-async function tryMutant(copy: string, { name, file, text, instead, killers }: Mutant): Promise<string[]> {
+async function tryMutant(copy: string, { name, file, text, replacement, killers }: Mutant): Promise<string[]> {
   const path = join(copy, file);
   const before = await readFile(path, 'utf8');
   const times = before.split(text).length - 1;
   if (times !== 1) return [`${name}: its text occurs ${times} times in ${file}, and not once`];
   await writeFile(
     path,
-    before.replace(text, () => instead),
+    before.replace(text, () => replacement),
   );
   try {
     const errors: string[] = [];

@@ -15,14 +15,14 @@ export interface MinimalDebian {
   /** Runs a command as root, and returns its output. @throws with its errors */
   readonly asRoot: (...command: readonly string[]) => Promise<string>;
   /** Copies a file into the chroot, and returns its path there. */
-  readonly take: (file: string) => Promise<string>;
+  readonly copyIn: (file: string) => Promise<string>;
   /** Starts a program as an ordinary user, without this machine's environment. */
   readonly start: (
     command: readonly [string, ...string[]],
     env?: Readonly<Record<string, string>>,
   ) => ChildProcessByStdio<null, Readable, Readable>;
   /** Writes a wrapper script that starts a binary in the chroot, for tools that take only a path. */
-  readonly launcher: (program: string) => Promise<string>;
+  readonly writeLauncher: (program: string) => Promise<string>;
   readonly close: () => Promise<void>;
 }
 
@@ -30,7 +30,7 @@ const user = 'ops';
 const mounts = ['proc', 'dev', 'tmp/.X11-unix'];
 
 /** Creates the chroot; needs root and mmdebstrap. */
-export async function minimalDebian(): Promise<MinimalDebian> {
+export async function createMinimalDebian(): Promise<MinimalDebian> {
   const folder = await mkdtemp(join(tmpdir(), 'barque-debian-'));
   await run('mmdebstrap', ['--quiet', '--variant=minbase', 'bookworm', folder], { maxBuffer: 2 ** 26 });
   await copyFile('/etc/resolv.conf', join(folder, 'etc', 'resolv.conf'));
@@ -59,14 +59,14 @@ export async function minimalDebian(): Promise<MinimalDebian> {
   };
   return {
     folder,
-    take: copyIn,
+    copyIn,
     install: async (...packages) => {
       await runInChroot(['apt-get', 'update', '-q']);
       await runInChroot(['apt-get', 'install', '-y', '-q', '--no-install-recommends', ...packages]);
     },
     asRoot: async (...command) => (await runInChroot(command)).stdout,
     start: (command, env = {}) => spawn('chroot', argv(env, command), { stdio: ['ignore', 'pipe', 'pipe'] }),
-    launcher: async (program) => {
+    writeLauncher: async (program) => {
       const path = join(folder, 'launcher');
       // uses the host's X display
       const command = argv({ DISPLAY: '$DISPLAY' }, [program]).map((word) => `"${word}"`);

@@ -11,9 +11,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { version } from '../../package.json' with { type: 'json' };
 import { electronRuntime, startApplication } from '../desktop/application.ts';
 import { openScreen } from '../desktop/screen.ts';
-import { launch, newPage } from '../e2e/face.ts';
-import { provideBrowser } from '../e2e/needs.ts';
-import { serving } from '../e2e/web-process.ts';
+import { launchBrowser, newPage } from '../e2e/browser.ts';
+import { provideBrowser } from '../e2e/prerequisites.ts';
+import { waitUntilServing } from '../e2e/web-process.ts';
 
 const timeout = 10 * 60_000;
 const runtime = electronRuntime();
@@ -81,7 +81,7 @@ describe.each([
   const isGlobal = place === 'globally';
   const bin = (name: string) => join(folder, isGlobal ? 'bin' : 'node_modules/.bin', name);
   const start = (name: string, ...args: string[]) =>
-    serving(
+    waitUntilServing(
       spawn(bin(name), args, {
         env: { PATH: env['PATH'], BARQUE_HOME: join(folder, 'home'), BARQUE_CONFIG: join(folder, 'config') },
         stdio: ['ignore', 'pipe', 'pipe'],
@@ -106,7 +106,7 @@ describe.each([
   test('barque web serves the wizard and the handbook', async () => {
     const web = await start('barque', 'web', '--no-browser');
     onTestFinished(() => web.end('SIGTERM'));
-    const browser = await launch((await provideBrowser()) ?? '');
+    const browser = await launchBrowser((await provideBrowser()) ?? '');
     onTestFinished(() => browser.close());
     const page = await newPage(browser);
     await page.goto(web.address);

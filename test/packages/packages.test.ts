@@ -7,15 +7,15 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { papers } from '../../build/third-party.ts';
+import { legalFiles } from '../../build/third-party.ts';
 import { startPracticeHosts } from '../../electron/engine/simulator/practice-hosts.ts';
 import { startApplication } from '../desktop/application.ts';
 import { openScreen } from '../desktop/screen.ts';
-import { launch, newPage } from '../e2e/face.ts';
-import { provideBrowser } from '../e2e/needs.ts';
-import { check, confirm, finish, practise } from '../e2e/walk.ts';
-import { serving } from '../e2e/web-process.ts';
-import { minimalDebian, type MinimalDebian } from './minimal-debian.ts';
+import { launchBrowser, newPage } from '../e2e/browser.ts';
+import { provideBrowser } from '../e2e/prerequisites.ts';
+import { openChecks, confirmDeployment, finishDeployment, startPracticeCluster } from '../e2e/page-actions.ts';
+import { waitUntilServing } from '../e2e/web-process.ts';
+import { createMinimalDebian, type MinimalDebian } from './minimal-debian.ts';
 
 const minute = 60_000;
 const folder = join('dist', 'packages');
@@ -23,7 +23,7 @@ const executable = /^barque-[\d.]+-linux-x64\.tar\.gz$/;
 let debian: MinimalDebian;
 
 beforeAll(async () => {
-  debian = await minimalDebian();
+  debian = await createMinimalDebian();
 }, 5 * minute);
 afterAll(() => debian.close(), minute);
 
@@ -93,17 +93,17 @@ async function deployByCommand(name: string, program: readonly [string, ...strin
 }
 
 async function deployInPractice(page: Page): Promise<void> {
-  await practise(page, { speed: 'Fifty times as fast' });
-  await check(page);
-  await confirm(page);
-  await finish(page);
+  await startPracticeCluster(page, { speed: 'Fifty times as fast' });
+  await openChecks(page);
+  await confirmDeployment(page);
+  await finishDeployment(page);
 }
 
 test(
   'the standalone executable serves the UI and deploys a practice cluster',
   async () => {
-    const web = await serving(debian.start([`${await unpack(executable, 'x64')}/barque`, 'web', '--no-browser']));
-    const browser = await launch((await provideBrowser()) ?? '');
+    const web = await waitUntilServing(debian.start([`${await unpack(executable, 'x64')}/barque`, 'web', '--no-browser']));
+    const browser = await launchBrowser((await provideBrowser()) ?? '');
     try {
       const page = await newPage(browser);
       await page.goto(web.address);
@@ -121,7 +121,7 @@ test(
   async () => {
     const path = await unpack(executable, 'x64');
     await deployByCommand('x64', [`${path}/barque`]);
-    expect((await readdir(join(debian.folder, path))).sort()).toEqual(['barque', ...papers].sort());
+    expect((await readdir(join(debian.folder, path))).sort()).toEqual(['barque', ...legalFiles].sort());
     expect(await read(path, 'THIRD-PARTY.txt')).toContain('Node.js is licensed for use as follows');
   },
   5 * minute,
@@ -142,7 +142,7 @@ async function deployInDesktopApp(program: string): Promise<void> {
   if (screen === undefined) throw new Error('neither a screen nor Xvfb here');
   onTestFinished(() => screen.close());
   await debian.asRoot('rm', '-rf', '/home/ops/Barque', '/home/ops/.config');
-  const { page, kill, ended } = await startApplication(await debian.launcher(program), {
+  const { page, kill, ended } = await startApplication(await debian.writeLauncher(program), {
     display: screen.display,
     home: '',
     config: '',
@@ -170,7 +170,7 @@ async function expectInstalled(): Promise<void> {
   expect(await read('usr/share/mime/globs')).toContain('application/x-barque:*.barque');
   expect(await debian.asRoot('find', '/usr/share/icons', '-name', 'barque-desktop.png')).not.toBe('');
   expect(await readdir(join(debian.folder, 'opt/Barque'))).toEqual(
-    expect.arrayContaining([...papers, 'LICENSE.electron.txt', 'LICENSES.chromium.html']),
+    expect.arrayContaining([...legalFiles, 'LICENSE.electron.txt', 'LICENSES.chromium.html']),
   );
   expect(await read('opt/Barque/sbom.json')).toContain('pkg:npm/electron@');
   const hardened = { runAsNode: '0', nodeOptions: '0', inspect: '0', integrity: '1', onlyFromArchive: '1' };
@@ -183,7 +183,7 @@ const findLeftovers = () =>
 test(
   'the Debian package installs with its dependencies, deploys a practice cluster from the UI, and can be removed',
   async () => {
-    await debian.install(await debian.take(await findArtifact(/_amd64\.deb$/)));
+    await debian.install(await debian.copyIn(await findArtifact(/_amd64\.deb$/)));
     await expectInstalled();
     await deployInDesktopApp('/usr/bin/barque-desktop');
     await debian.asRoot('dpkg', '--purge', 'barque');
@@ -202,7 +202,7 @@ test(
   'the RPM package installs, deploys a practice cluster from the UI, and can be removed',
   async () => {
     await debian.install('rpm', ...(await libraries()));
-    const file = await debian.take(await findArtifact(/\.x86_64\.rpm$/));
+    const file = await debian.copyIn(await findArtifact(/\.x86_64\.rpm$/));
     await debian.asRoot('rpm', '--install', '--nodeps', file);
     await expectInstalled();
     await deployInDesktopApp('/usr/bin/barque-desktop');

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { readSpec } from '../../electron/engine/use-cases/workspaces.ts';
 import { runChecks } from '../../shared/preflight/run.ts';
 import { decodeFile } from '../../shared/spec/import/decode-file.ts';
-import { told } from '../../shared/spec/import/told.fixture.ts';
+import { summarizeImport } from '../../shared/spec/import/summary.fixture.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
 import { planSite } from '../../shared/operations/planner/plan.ts';
 import { type Problem, ProblemError } from '../../shared/problems/problem.ts';
 import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
-import { siteOf } from '../../shared/cluster/site.ts';
-import { card, type Change, siteWith } from '../fixtures/findings.ts';
-import { bundleOf, clusterUid, factsOf, specOf } from '../fixtures/site.ts';
+import { assembleSite } from '../../shared/cluster/site.ts';
+import { buildNic, type SiteOverrides, buildTestSite } from '../fixtures/findings.ts';
+import { buildTestBundle, clusterUid, buildHostFacts, buildTestSpec } from '../fixtures/site.ts';
 
 const casesFolder = 'test/fixtures/cases';
 const listCases = (folder: string) => readdirSync(`${casesFolder}/${folder}`).map((name) => `${folder}/${name}`);
@@ -27,7 +27,7 @@ function formatError(error: unknown): string[] {
 
 test.each(listCases('lists'))('imports the node list %s', (name) => {
   const decoded = decodeFile(readFileSync(`${casesFolder}/${name}`));
-  expect('text' in decoded ? told(decoded.text) : decoded).toMatchSnapshot();
+  expect('text' in decoded ? summarizeImport(decoded.text) : decoded).toMatchSnapshot();
 });
 
 test.each(listCases('specs'))('validates the spec %s', async (name) => {
@@ -40,9 +40,14 @@ async function runPreflight(name: string): Promise<string[]> {
   const defaultRoute = { card: 'eth0', gateway: '10.90.0.1' };
   const facts = validSpec.nodes.map(
     ({ name: host, nodeAddress = '' }) =>
-      [host, factsOf(host, nodeAddress, { cards: [card('eth0', nodeAddress, 16)], defaultRoute })] as const,
+      [host, buildHostFacts(host, nodeAddress, { cards: [buildNic('eth0', nodeAddress, 16)], defaultRoute })] as const,
   );
-  const site = siteOf((await readSpec(`${casesFolder}/${name}`)).spec, clusterUid, new Map(facts), bundleOf(validSpec));
+  const site = assembleSite(
+    (await readSpec(`${casesFolder}/${name}`)).spec,
+    clusterUid,
+    new Map(facts),
+    buildTestBundle(validSpec),
+  );
   const findings = runChecks(site);
   // a site that passes the preflight checks must be plannable
   if (findings.every(({ severity }) => severity === 'warning')) planSite(site);
@@ -53,8 +58,8 @@ test.each(listCases('sites'))('runs the preflight checks for %s', async (name) =
   expect(await runPreflight(name).catch(formatError)).toMatchSnapshot();
 });
 
-const { kubernetes, storage } = specOf();
-const onMaster = (m1: Partial<HostFacts>, spec: Change['spec'] = {}): Change => ({ facts: { m1 }, spec });
+const { kubernetes, storage } = buildTestSpec();
+const onMaster = (m1: Partial<HostFacts>, spec: SiteOverrides['spec'] = {}): SiteOverrides => ({ facts: { m1 }, spec });
 const disk = (path: string, type = 'ext4', freeBytes = 8e10) => ({ path, type, sizeBytes: 1e11, freeBytes });
 const separateEtcdDisk = { storage: { ...storage, etcd: '/etcd' } };
 
@@ -71,7 +76,7 @@ test.each([
     onMaster({ kernel: '4.18.0-553.el8_10.x86_64' }, { kubernetes: { ...kubernetes, version: '1.32.4' } }),
   ],
 ])('a host with %s is blocked by %s', (_, code, change) => {
-  expect(runChecks(siteWith(change)).filter(({ problem }) => problem.code === code)).toMatchObject([
+  expect(runChecks(buildTestSite(change)).filter(({ problem }) => problem.code === code)).toMatchObject([
     { severity: 'blocker', problem: { host: 'm1' } },
   ]);
 });
@@ -84,5 +89,5 @@ test.each([
   ['no localhost in /etc/hosts', '127.0.0.1 localhost', onMaster({})],
   ['swap', 'swap-off', onMaster({ swapBytes: 1e9 })],
 ])('the plan for a host with %s contains %j', (_, text, change) => {
-  expect(JSON.stringify(planSite(siteWith(change)).steps.filter(({ host }) => host === 'm1')).includes(text)).toBe(true);
+  expect(JSON.stringify(planSite(buildTestSite(change)).steps.filter(({ host }) => host === 'm1')).includes(text)).toBe(true);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { placeOfUrl, readMirrors } from '../../electron/engine/bundle/fetch/mirrors.ts';
-import { withChinaMirrors } from '../../shared/catalog/china-mirrors.ts';
-import { components } from '../../shared/catalog/downloads.ts';
+import { resolveMirrorUrl, readMirrors } from '../../electron/engine/bundle/fetch/mirrors.ts';
+import { withChinaMirrors } from '../../shared/catalog/mirrors.ts';
+import { binaryDownloads } from '../../shared/catalog/downloads.ts';
 import { keepalivedImage, packageUrls } from '../../shared/catalog/keepalived-image.ts';
 import { releases } from '../../shared/catalog/releases.ts';
 import { addOnChoices, networkChoices } from '../../shared/components/chosen.ts';
 import { arch } from '../../shared/model/scalars.ts';
-import { publishedImages, publishedOf } from '../../shared/needs/published.ts';
+import { publishedImages, selectPublishedImages } from '../../shared/needs/published.ts';
 import { systems } from '../../shared/catalog/systems/all.ts';
 import { repositoryUrl } from '../../shared/catalog/systems/repository.ts';
 
@@ -18,11 +18,11 @@ test('with the China preset, every download of a bundle build comes from a mirro
     ...releases.flatMap((release) =>
       networkChoices.flatMap(({ id }) => publishedImages({ ...release, patch: release.newest }, id)),
     ),
-    ...publishedOf(addOnChoices.flatMap((addOn) => addOn.images)),
+    ...selectPublishedImages(addOnChoices.flatMap((addOn) => addOn.images)),
   ];
   const sources = [
     ...arch.options.flatMap((one) => [
-      ...components.flatMap(({ url, checksum }) => [url('1.0.0', one), checksum('1.0.0', one)]),
+      ...binaryDownloads.flatMap(({ url, checksum }) => [url('1.0.0', one), checksum('1.0.0', one)]),
       ...keepalivedImage.contents[one].packages.flatMap((deb) => packageUrls(deb, keepalivedImage.snapshot)),
       ...repositories.flatMap((source) => (source.kind === 'iso' ? [] : repositoryUrl(source.url, one))),
     ]),
@@ -33,7 +33,7 @@ test('with the China preset, every download of a bundle build comes from a mirro
     'https://quay.io/calico/node',
     'https://docker.io/rancher/local-path-provisioner',
   ];
-  expect(sources.filter((url) => !/\.(daocloud\.io|aliyun\.com)$/.test(placeOfUrl(url, china).host))).toEqual([]);
+  expect(sources.filter((url) => !/\.(daocloud\.io|aliyun\.com)$/.test(resolveMirrorUrl(url, china).host))).toEqual([]);
 });
 
 test.each([
@@ -44,13 +44,13 @@ test.each([
     'https://mirrors.aliyun.com/centos-vault/altarch/7.9.2009/os/aarch64',
   ],
 ])('%s is mirrored at %s', (url, mirrored) => {
-  expect(placeOfUrl(url, china).href).toBe(mirrored);
+  expect(resolveMirrorUrl(url, china).href).toBe(mirrored);
 });
 
 test('the user’s mirror rules take precedence over the China preset, which is added only once', () => {
   const userRules = ['docker.io=hub.example.com', 'download.rockylinux.org=rocky.example.com'];
   const mirrors = readMirrors(['china', ...userRules]);
-  expect(placeOfUrl('https://docker.io/a', mirrors).host).toBe('hub.example.com');
-  expect(placeOfUrl('https://download.rockylinux.org/pub/rocky/9', mirrors).host).toBe('rocky.example.com');
+  expect(resolveMirrorUrl('https://docker.io/a', mirrors).host).toBe('hub.example.com');
+  expect(resolveMirrorUrl('https://download.rockylinux.org/pub/rocky/9', mirrors).host).toBe('rocky.example.com');
   expect(withChinaMirrors(withChinaMirrors(userRules))).toEqual(withChinaMirrors(userRules));
 });

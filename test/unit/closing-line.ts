@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 
 /** A test that has ended. */
-export interface Ended {
+export interface FinishedTest {
   readonly project: string;
   readonly file: string;
   /** With the names of its suites. */
@@ -14,13 +14,13 @@ const formatCounts = (labels: readonly string[]): string =>
   [...new Set(labels)].map((label) => `${labels.filter((one) => one === label).length} ${label}`).join(', ');
 
 /** The missing prerequisite of a skipped test, if its name states one; otherwise its file. */
-function formatSkipReason({ name, file }: Ended): string {
+function formatSkipReason({ name, file }: FinishedTest): string {
   const need = /\(needs ([^)]+)\)|no (Electron runtime) here/.exec(name);
   return need ? `without ${need[1] ?? need[2] ?? ''}` : `in ${basename(file)}`;
 }
 
 /** A one-line summary of the tests that ran and of those that this machine could not run. */
-export function closingLine(tests: readonly Ended[], seconds: number, isRunOk: boolean): string {
+export function formatTestSummary(tests: readonly FinishedTest[], seconds: number, isRunOk: boolean): string {
   const ran = tests.filter(({ state }) => state === 'passed' || state === 'failed');
   const failed = ran.filter(({ state }) => state === 'failed').length;
   const skipped = tests.filter(({ state }) => state === 'skipped');
@@ -57,6 +57,6 @@ export default class ClosingLine implements Reporter {
       }));
     });
     const isRunOk = reason === 'passed' && errors.length === 0;
-    process.stdout.write(`${closingLine(tests, (performance.now() - this.#from) / 1000, isRunOk)}\n`);
+    process.stdout.write(`${formatTestSummary(tests, (performance.now() - this.#from) / 1000, isRunOk)}\n`);
   }
 }

@@ -1,15 +1,15 @@
 // The one run on simulated hosts in the quick tier; all others are in the project `hosts`.
 import { expect, onTestFinished, test } from 'vitest';
-import { shownOn } from '../../electron/engine/simulator/cluster-view.fixture.ts';
-import { practise } from '../../electron/engine/simulator/practise.fixture.ts';
+import { readClusterView } from '../../electron/engine/simulator/cluster-view.fixture.ts';
+import { startPractice } from '../../electron/engine/simulator/practice.fixture.ts';
 
 const success = { outcome: 'success', problems: [] };
 
 test('a cluster is deployed over SSH, a second apply changes nothing, and a removed worker is as it was before', async () => {
-  const practice = await practise(3, 1);
+  const practice = await startPractice(3, 1);
   onTestFinished(() => practice.close());
-  const nodes = async () => (await shownOn(practice, 'master-1'))?.nodes.map(({ name }) => name).sort();
-  const before = practice.harm('worker-1').disks();
+  const nodes = async () => (await readClusterView(practice, 'master-1'))?.nodes.map(({ name }) => name).sort();
+  const before = practice.onHost('worker-1').listDiskContents();
 
   const first = await practice.deploy();
   expect(first.result).toMatchObject(success);
@@ -19,5 +19,5 @@ test('a cluster is deployed over SSH, a second apply changes nothing, and a remo
 
   expect(await practice.operate({ operation: 'leave', nodes: ['worker-1'] })).toMatchObject(success);
   expect(await nodes()).toEqual(['master-1', 'master-2', 'master-3']);
-  expect(practice.harm('worker-1').disks()).toEqual(before);
+  expect(practice.onHost('worker-1').listDiskContents()).toEqual(before);
 });

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { anchorOf } from '../../renderer/features/handbook/sections.ts';
+import { headingAnchor } from '../../renderer/features/handbook/sections.ts';
 
 const documents = [
   'README.md',
@@ -25,7 +25,7 @@ function isBroken(document: string, link: string): boolean {
     !existsSync(target) ||
     (anchor !== undefined &&
       !findMatches(target, /^#+ (.*)/gm)
-        .map(anchorOf)
+        .map(headingAnchor)
         .includes(anchor))
   );
 }

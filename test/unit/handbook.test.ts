@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { anchorOf, chapterOf } from '../../renderer/features/handbook/sections.ts';
-import { type Block, blocksOf } from '../../shared/model/text/markdown.ts';
+import { headingAnchor, parseChapter } from '../../renderer/features/handbook/sections.ts';
+import { type Block, parseMarkdown } from '../../shared/model/text/markdown.ts';
 
 const folder = 'docs/handbook';
 const files = (await readdir(folder)).sort();
@@ -12,8 +12,8 @@ const textOf = (file: string) => texts.get(file) ?? '';
 const english = files.filter((file) => !file.endsWith('.zh-CN.md'));
 const chineseFile = (file: string) => file.replace(/\.md$/, '.zh-CN.md');
 
-const levels = (file: string) => chapterOf(file, textOf(file)).sections.map(({ level }) => level);
-const countCodeBlocks = (file: string) => blocksOf(textOf(file)).filter(({ kind }) => kind === 'code').length;
+const levels = (file: string) => parseChapter(file, textOf(file)).sections.map(({ level }) => level);
+const countCodeBlocks = (file: string) => parseMarkdown(textOf(file)).filter(({ kind }) => kind === 'code').length;
 
 describe('the handbook', () => {
   test.each(english)('has %s in both languages, with the same headings, tables and code', (file) => {
@@ -21,14 +21,15 @@ describe('the handbook', () => {
     // the UI addresses a section by its position
     expect(levels(chineseFile(file))).toEqual(levels(file));
     expect(countCodeBlocks(chineseFile(file))).toBe(countCodeBlocks(file));
-    const rows = (name: string) => blocksOf(textOf(name)).flatMap((block) => (block.kind === 'table' ? [block.rows.length] : []));
+    const rows = (name: string) =>
+      parseMarkdown(textOf(name)).flatMap((block) => (block.kind === 'table' ? [block.rows.length] : []));
     expect(rows(chineseFile(file))).toEqual(rows(file));
   });
 
   test('is bundled into the UI with all chapters and images', async () => {
     const imported = await readFile('renderer/features/handbook/chapters.ts', 'utf8');
     expect(files.filter((file) => !imported.includes(`/${folder}/${file}?raw'`))).toEqual([]);
-    const pictures = files.flatMap((file) => chapterOf(file, textOf(file)).sections.flatMap((section) => section.pictures));
+    const pictures = files.flatMap((file) => parseChapter(file, textOf(file)).sections.flatMap((section) => section.pictures));
     const bundled = await readFile('renderer/features/handbook/pictures.ts', 'utf8');
     expect([...bundled.matchAll(/'([\w-]+\.png)':/g)].map(([, file]) => file).sort()).toEqual(
       pictures.map(({ file }) => file).sort(),
@@ -37,13 +38,13 @@ describe('the handbook', () => {
 
   test.each(files)('has no broken links in %s', async (file) => {
     const broken: string[] = [];
-    for (const to of listLinks(blocksOf(textOf(file)))) {
+    for (const to of listLinks(parseMarkdown(textOf(file)))) {
       const [path = '', anchor] = to.split('#');
       const target = path === '' ? join(folder, file) : normalize(join(folder, path));
       const exists =
         existsSync(target) &&
         (anchor === undefined ||
-          chapterOf(target, await readFile(target, 'utf8')).sections.some(({ title }) => anchorOf(title) === anchor));
+          parseChapter(target, await readFile(target, 'utf8')).sections.some(({ title }) => headingAnchor(title) === anchor));
       if (!exists) broken.push(to);
     }
     expect(broken).toEqual([]);
@@ -52,7 +53,7 @@ describe('the handbook', () => {
   test.each(files)('uses only Markdown that the UI can render in %s', (file) => {
     // other emphasis, inline images, HTML, quotes, and links that were not recognised
     const unsupported = /(?<!\*)\*\w[^*|]*\*(?!\*)|!\[|<\/?[a-z]+>|^> |\]\(|\*\*/m;
-    const plainTexts = blocksOf(textOf(file)).flatMap((block) =>
+    const plainTexts = parseMarkdown(textOf(file)).flatMap((block) =>
       listSpans(block).flatMap(({ text, as }) => (as === 'code' ? [] : [text])),
     );
     expect(plainTexts.filter((text) => unsupported.test(text))).toEqual([]);

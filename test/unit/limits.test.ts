@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import writeWorkbook from 'write-excel-file/node';
-import { given } from '../../electron/cli/given.fixture.ts';
+import { parseTestArguments } from '../../electron/cli/arguments.fixture.ts';
 import { readHostList } from '../../electron/engine/use-cases/drafts.ts';
-import { givenSpec, givenWorkspace } from '../../electron/cli/session.ts';
+import { loadSpecFromArgs, loadWorkspaceFromArgs } from '../../electron/cli/session.ts';
 import { readSpec } from '../../electron/engine/use-cases/workspaces.ts';
 import { createWorkspace } from '../../electron/engine/workspace/workspace.ts';
 import { draft, emptyDraft, emptyNode } from '../../shared/spec/draft/draft.ts';
 import { importText } from '../../shared/spec/import/nodes.ts';
 import { limits } from '../../shared/model/limits.ts';
-import { hostsOf } from '../../shared/spec/hosts.ts';
+import { parseSpecHosts } from '../../shared/spec/hosts.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 
 const { signal } = new AbortController();
@@ -48,7 +48,7 @@ describe('the number of nodes', () => {
     expect(parseSpec(buildSpecText(1, { nodes: Array.from({ length: 5001 }, () => 'no node') }))).toEqual({
       problems: [{ code: 'spec.too-many-nodes', params: { path: 'nodes', nodes: 5001, limit: 5000 } }],
     });
-    expect(() => hostsOf(buildSpecText(5001))).toThrow('spec.too-many-nodes');
+    expect(() => parseSpecHosts(buildSpecText(5001))).toThrow('spec.too-many-nodes');
   });
 
   type Host = ReturnType<typeof hosts>[number];
@@ -92,7 +92,7 @@ describe('a file that is too large', () => {
   });
 
   test('is not parsed for hosts', () => {
-    expect(() => hostsOf(`${buildSpecText(1)}\n#${'x'.repeat(limits.specCharacters)}`)).toThrow('spec.too-large');
+    expect(() => parseSpecHosts(`${buildSpecText(1)}\n#${'x'.repeat(limits.specCharacters)}`)).toThrow('spec.too-large');
   });
 });
 
@@ -100,11 +100,12 @@ describe.each([
   ['spec.too-many-nodes', buildSpecText(limits.nodes + 1)],
   ['spec.merge-differs', buildSpecText(1, { merge: { kubeadm: { cluster: { controlPlaneEndpoint: 'api.example.com:6443' } } } })],
 ])('a spec that an earlier release accepted in spite of %s', (code, spec) => {
-  const open = async () => givenWorkspace(given('status', '-f', await writeInput(spec), '-w', join(dir, 'workspace')), true);
+  const open = async () =>
+    loadWorkspaceFromArgs(parseTestArguments('status', '-f', await writeInput(spec), '-w', join(dir, 'workspace')), true);
 
   test('still opens its workspace, also when it is given as a file', async () => {
     const workspace = await createWorkspace(join(dir, 'workspace'), 'kubernetes', { spec });
-    expect((await givenSpec(given('status', '-w', workspace.dir))).name).toBe('kubernetes');
+    expect((await loadSpecFromArgs(parseTestArguments('status', '-w', workspace.dir))).name).toBe('kubernetes');
     expect((await open()).cluster).toEqual(workspace.cluster);
   });
 

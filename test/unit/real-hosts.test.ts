@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { newestFor } from '../../shared/catalog/newest.ts';
+import { findNewestSupported } from '../../shared/catalog/newest.ts';
 import { parseFacts } from '../../shared/cluster/facts/parse.ts';
-import { systemOf, systems } from '../../shared/catalog/systems/all.ts';
+import { systemId, systems } from '../../shared/catalog/systems/all.ts';
 
 /** The data that one public source gives for one host. Fields that it does not mention are absent. */
 const report = z.strictObject({
@@ -40,7 +40,7 @@ function toFacts({ osRelease = [], kernel = '', cgroupMounts = [] }: Report) {
 
 test.each([...reports])('real hosts of %s are recognised', (id, all) => {
   expect(Object.keys(systems)).toContain(id);
-  for (const entry of all.filter(({ osRelease }) => osRelease)) expect(systemOf(toFacts(entry))).toBe(id);
+  for (const entry of all.filter(({ osRelease }) => osRelease)) expect(systemId(toFacts(entry))).toBe(id);
 });
 
 const columns: Readonly<Record<string, (entry: Report) => string | number | undefined>> = {
@@ -52,7 +52,7 @@ const columns: Readonly<Record<string, (entry: Report) => string | number | unde
   iptables: ({ iptables }) => iptables,
   'page size': ({ pageBytes }) => pageBytes,
   'newest Kubernetes': (entry) =>
-    entry.cgroupMounts && newestFor([{ name: '', ...toFacts(entry) }]).version?.replace(/\.\d+$/, ''),
+    entry.cgroupMounts && findNewestSupported([{ name: '', ...toFacts(entry) }]).version?.replace(/\.\d+$/, ''),
 };
 
 test('docs/systems.md lists the published facts of each OS and the newest Kubernetes for it, and marks unknown facts', async () => {

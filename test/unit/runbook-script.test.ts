@@ -17,11 +17,11 @@ import { expect, test } from 'vitest';
 import type { Plan } from '../../shared/plan/plan.ts';
 import { runbookShell } from '../../shared/reports/runbook/shell.ts';
 import { samplePlan } from '../../shared/reports/runbook/plan.fixture.ts';
-import { quoted } from '../../shared/model/text/shell-words.ts';
-import { specOf, planFor } from '../fixtures/site.ts';
+import { quoted } from '../../shared/model/text/shell-quoting.ts';
+import { buildTestSpec, buildTestPlan } from '../fixtures/site.ts';
 
-const spec = specOf();
-const fullPlan = planFor(spec);
+const spec = buildTestSpec();
+const fullPlan = buildTestPlan(spec);
 
 test.each(['en', 'zh'] as const)(
   'every POSIX shell on this machine accepts the runbook script (%s) of a whole cluster',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { chronyd } from '../../shared/components/preparation/time/definition.ts';
-import { shown } from '../../shared/model/content.ts';
+import { formatContent } from '../../shared/model/content.ts';
 import { layout } from '../../shared/model/layout.ts';
 import { planSite } from '../../shared/operations/planner/plan.ts';
-import { siteWith } from '../fixtures/findings.ts';
+import { buildTestSite } from '../fixtures/findings.ts';
 
 /** The keywords of systemd 219, which CentOS 7 has, by section: src/core/load-fragment-gperf.gperf.m4 at the tag v219. */
 const keywords: Readonly<Record<string, string>> = {
@@ -66,7 +66,7 @@ test('detects keywords and values that are newer than systemd 219, and keywords 
 });
 
 test.each(['centos', 'rhel'])('systemd 219 understands every unit for %s 7', (id) => {
-  const site = siteWith({
+  const site = buildTestSite({
     spec: {
       registry: { kind: 'cluster', port: 5000 },
       backup: { interval: '6h', retention: 3 },
@@ -79,7 +79,7 @@ test.each(['centos', 'rhel'])('systemd 219 understands every unit for %s 7', (id
     .flatMap(({ resources }) => resources.filter((one) => one.kind === 'file'))
     .filter(({ path }) => path.startsWith(layout.units));
   expect(new Set(units.map(({ path }) => path)).size).toBeGreaterThanOrEqual(9);
-  expect(units.flatMap(({ path, content }) => findUnsupportedLines(shown(content)).map((line) => `${path}: ${line}`))).toEqual(
-    [],
-  );
+  expect(
+    units.flatMap(({ path, content }) => findUnsupportedLines(formatContent(content)).map((line) => `${path}: ${line}`)),
+  ).toEqual([]);
 });

@@ -1,10 +1,10 @@
-import type { Words } from '../../../shared/model/language.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import type { bundleCommands } from '../commands/bundle.ts';
 import type { CommandDefinition } from './definition.ts';
 import { options } from './options.ts';
 
 const bundle: CommandDefinition['operand'] = { name: { en: 'BUNDLE', zh: '离线包' }, completes: 'file' };
-const bundleHelp: Words = {
+const bundleHelp: LocalizedText = {
   en: 'BUNDLE is a directory, a .barque file, or the first part of one (.001).',
   zh: '离线包可以是目录、.barque 文件或其第一个分卷（.001）。',
 };
@@ -22,7 +22,7 @@ const define = (verb: keyof typeof bundleCommands, definition: Omit<CommandDefin
       import('../commands/bundle.ts'),
       import('../commands/bundle-arguments.ts'),
     ]);
-    return await bundleCommands[verb]({ operand, given: bundleArguments.parse(values), console, signal });
+    return await bundleCommands[verb]({ operand, args: bundleArguments.parse(values), console, signal });
   },
 });
 
@@ -52,7 +52,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
       'bundle build --key ours.key -o site.barque',
       'bundle build --for site.json --os debian12 --package conntrack -o site.barque',
     ],
-    more: {
+    helpFooter: {
       en: 'HTTPS_PROXY, HTTP_PROXY and NO_PROXY are used if they are set. BARQUE_MIRRORS may list rules of --mirror, separated by commas.',
       zh: '支持环境变量 HTTPS_PROXY、HTTP_PROXY 和 NO_PROXY。BARQUE_MIRRORS 可列出 --mirror 规则，以逗号分隔。',
     },
@@ -63,7 +63,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     options: [],
     json: ['bundle'],
     examples: ['bundle inspect site.barque', 'bundle inspect site.barque --json'],
-    more: bundleHelp,
+    helpFooter: bundleHelp,
   }),
   define('verify', {
     about: {
@@ -74,7 +74,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     options: ['programs'],
     json: ['progress', 'verified'],
     examples: ['bundle verify site.barque', 'bundle verify site.barque.001 --programs'],
-    more: bundleHelp,
+    helpFooter: bundleHelp,
   }),
   define('pack', {
     about: { en: 'write a directory or a split bundle as one file, or as parts', zh: '将目录或分卷的离线包写成一个文件，或分卷' },
@@ -83,7 +83,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     options: ['out', 'split'],
     json: ['progress', 'written'],
     examples: ['bundle pack ./bundle -o site.barque', 'bundle pack site.barque.001 -o site.barque'],
-    more: bundleHelp,
+    helpFooter: bundleHelp,
   }),
   define('split', {
     about: {
@@ -95,7 +95,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     json: ['progress', 'written'],
     required: ['size'],
     examples: ['bundle split site.barque --size 4000M', 'bundle split site.barque --size 600M -o /media/cd/site.barque'],
-    more: bundleHelp,
+    helpFooter: bundleHelp,
   }),
   define('delta', {
     about: {
@@ -110,7 +110,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
       'bundle delta new.barque --base old.barque -o new.delta',
       'bundle delta new.barque --base old.barque -o new.delta --split 600M',
     ],
-    more: bundleHelp,
+    helpFooter: bundleHelp,
   }),
   define('join', {
     about: { en: 'write the whole bundle from a delta and its base', zh: '用增量包和旧离线包合成完整的离线包' },
@@ -138,7 +138,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     required: ['key'],
     options: ['key'],
     examples: ['bundle sign site.barque --key ours.key', 'bundle sign ./bundle --key ours.key'],
-    more: bundleHelp,
+    helpFooter: bundleHelp,
   }),
   define('trust', {
     about: { en: 'trust bundles that were signed with this key', zh: '信任该密钥签名的离线包' },

@@ -1,22 +1,22 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { exit } from '../exit.ts';
-import { given } from '../given.fixture.ts';
+import { parseTestArguments } from '../arguments.fixture.ts';
 import { completionScript } from './completion.ts';
 import { groups } from './definition.ts';
 import { definitions } from './definitions.ts';
 import { jsonReference } from '../../../build/json-reference.ts';
-import { readCommandLine, WrongCall } from './program.ts';
+import { parseCommandLine, InvalidInvocation } from './program.ts';
 
 const languages = ['en', 'zh'] as const;
 
 /** Returns the output of an invocation, or its usage error. */
 function outputFor(language: (typeof languages)[number], ...argv: string[]): string {
   try {
-    const parsed = readCommandLine(argv, language);
+    const parsed = parseCommandLine(argv, language);
     return 'prints' in parsed ? parsed.prints : `(${parsed.definition.words} is run)\n`;
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof InvalidInvocation)) throw error;
     return `${error.message}\n${error.usage}`;
   }
 }
@@ -83,26 +83,31 @@ test.each(languages)('prints usage errors for invalid invocations, in %s', async
 
 describe('parsed arguments', () => {
   test('omit an option that is not passed, so that it cannot override the inventory', () => {
-    const parsed = readCommandLine(['bundle', 'build', '--for', 'site.json', '-o', 'site.barque'], 'en');
+    const parsed = parseCommandLine(['bundle', 'build', '--for', 'site.json', '-o', 'site.barque'], 'en');
     expect('given' in parsed && parsed.given.values).toEqual({ for: 'site.json', out: 'site.barque' });
   });
 
   test('do not depend on the position of the options', () => {
     const expected = { operand: 'a.yaml', json: true };
-    expect(given('--json', 'spec', 'check', 'a.yaml')).toMatchObject(expected);
-    expect(given('spec', '--json', 'check', 'a.yaml', '--lang=zh')).toMatchObject(expected);
-    expect(given('-w', 'dir', 'status')).toMatchObject({ workspace: 'dir' });
+    expect(parseTestArguments('--json', 'spec', 'check', 'a.yaml')).toMatchObject(expected);
+    expect(parseTestArguments('spec', '--json', 'check', 'a.yaml', '--lang=zh')).toMatchObject(expected);
+    expect(parseTestArguments('-w', 'dir', 'status')).toMatchObject({ workspace: 'dir' });
   });
 
   test('are the same with short and long names; repeated options become a list', () => {
-    expect(given('plan', '-f', 'a', '-b', 'b', '-w', 'c')).toEqual(
-      given('plan', '--file', 'a', '--bundle=b', '--workspace', 'c'),
+    expect(parseTestArguments('plan', '-f', 'a', '-b', 'b', '-w', 'c')).toEqual(
+      parseTestArguments('plan', '--file', 'a', '--bundle=b', '--workspace', 'c'),
     );
-    expect(given('resume', '-w', 'c', '--skip', 'helm/m1', '--skip', 'helm/m2').skip).toEqual(['helm/m1', 'helm/m2']);
+    expect(parseTestArguments('resume', '-w', 'c', '--skip', 'helm/m1', '--skip', 'helm/m2').skip).toEqual([
+      'helm/m1',
+      'helm/m2',
+    ]);
   });
 
   test('omit legacy options that the command ignores', () => {
-    expect(given('vault', 'status', '-w', 'dir', '--yes', '--local', 'm1')).toEqual(given('vault', 'status', '-w', 'dir'));
+    expect(parseTestArguments('vault', 'status', '-w', 'dir', '--yes', '--local', 'm1')).toEqual(
+      parseTestArguments('vault', 'status', '-w', 'dir'),
+    );
   });
 
   test.each([
@@ -110,11 +115,11 @@ describe('parsed arguments', () => {
     ['bundle pack a -o b --size 1G --split 4G', { split: '4G' }],
     ['bundle split a --split 4G', { size: '4G' }],
   ])('accept --size and --split as aliases: %s', (call, values) => {
-    expect(readCommandLine(call.split(' '), 'en')).toMatchObject({ given: { values, ignored: [] } });
+    expect(parseCommandLine(call.split(' '), 'en')).toMatchObject({ given: { values, ignored: [] } });
   });
 
   test('are undefined unless passed, so that commands set the defaults', () => {
-    const values = Object.values(given('spec', 'example')).filter(
+    const values = Object.values(parseTestArguments('spec', 'example')).filter(
       (value) => value !== undefined && value !== false && String(value) !== '',
     );
     expect(values).toEqual([]);

@@ -1,7 +1,7 @@
-import type { Language, Words } from '../../../shared/model/language.ts';
-import { type CommandDefinition, groups, optionsOf } from './definition.ts';
+import type { Language, LocalizedText } from '../../../shared/model/language.ts';
+import { type CommandDefinition, groups, listCommandOptions } from './definition.ts';
 import { type OptionDefinition, options } from './options.ts';
-import { programWords } from './program-words.ts';
+import { programMessages } from './program-messages.ts';
 
 export const shells = ['bash', 'zsh', 'powershell'] as const;
 export type Shell = (typeof shells)[number];
@@ -9,7 +9,7 @@ export type Shell = (typeof shells)[number];
 /** A completion candidate, with its description. */
 interface Choice {
   readonly word: string;
-  readonly about: Words;
+  readonly about: LocalizedText;
 }
 
 /** The completions that are valid after a command prefix. */
@@ -29,7 +29,7 @@ const listChoices = (name: string, option: OptionDefinition): Choice[] =>
   listFlags(name, option).map((word) => ({ word, about: option.about }));
 
 const help = listChoices('help', options.help);
-const helpCommand: Choice = { word: 'help', about: { en: programWords.en.helpCommand, zh: programWords.zh.helpCommand } };
+const helpCommand: Choice = { word: 'help', about: { en: programMessages.en.helpCommand, zh: programMessages.zh.helpCommand } };
 
 function buildContexts(definitions: readonly CommandDefinition[]): CompletionContext[] {
   const topLevel = definitions.filter(({ words }) => !words.includes(' ')).map(({ words, about }) => ({ word: words, about }));
@@ -47,7 +47,7 @@ function buildContexts(definitions: readonly CommandDefinition[]): CompletionCon
       const fixed = typeof completes === 'object' ? completes.map((word) => ({ word, about })) : [];
       return {
         words,
-        choices: [...fixed, ...optionsOf(definition).flatMap((one) => listChoices(one.name, one)), ...help],
+        choices: [...fixed, ...listCommandOptions(definition).flatMap((one) => listChoices(one.name, one)), ...help],
         operand: typeof completes === 'object' ? undefined : completes,
       };
     }),

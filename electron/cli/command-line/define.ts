@@ -1,4 +1,4 @@
-import { argumentsOf } from '../arguments.ts';
+import { parseArguments } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
 import type { CommandDefinition } from './definition.ts';
 import { type OptionDefinition, options } from './options.ts';
@@ -25,5 +25,5 @@ export const toWorkbook: OptionDefinition & { readonly name: string } = {
 export const define = (definition: Omit<CommandDefinition, 'run'>, load: () => Promise<Command>): CommandDefinition => ({
   ...definition,
   run: async ({ operands, values }, console, signal) =>
-    (await load())({ arguments: argumentsOf(operands[0], values), console, signal }),
+    (await load())({ arguments: parseArguments(operands[0], values), console, signal }),
 });

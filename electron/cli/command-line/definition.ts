@@ -1,11 +1,11 @@
-import type { Words } from '../../../shared/model/language.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import type { Console } from '../console.ts';
 import type { Exit } from '../exit.ts';
 import type { JsonLineType } from '../json-lines.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
 
 /** The raw arguments of an invocation: operands in order, and options by their long names. */
-export interface Given {
+export interface RawArguments {
   readonly operands: readonly string[];
   readonly values: Readonly<Record<string, unknown>>;
   /** Legacy options that were passed but have no effect on the command. */
@@ -16,14 +16,14 @@ export interface Given {
 export interface CommandDefinition {
   /** The command's name, such as `certs renew`. */
   readonly words: string;
-  readonly about: Words;
-  readonly operand?: { readonly name: Words | string; readonly completes?: OptionDefinition['completes'] };
+  readonly about: LocalizedText;
+  readonly operand?: { readonly name: LocalizedText | string; readonly completes?: OptionDefinition['completes'] };
   /** Whether the operand may be left out, because an option can replace it. */
   readonly operandOptional?: true;
   /** At least one of these options is required. */
   readonly oneOf?: readonly OptionName[];
   /** Whether the command prompts on a terminal if no option of `oneOf` is passed. */
-  readonly asksInstead?: true;
+  readonly promptsIfMissing?: true;
   /** All of these options are required. */
   readonly required?: readonly OptionName[];
   readonly options: readonly (OptionName | NamedOption)[];
@@ -35,14 +35,14 @@ export interface CommandDefinition {
   /** Two example invocations, without `barque`. */
   readonly examples: readonly [string, string];
   /** An additional explanation below the options. */
-  readonly more?: Words;
-  readonly run: (args: Given, console: Console, signal: AbortSignal) => Promise<Exit>;
+  readonly helpFooter?: LocalizedText;
+  readonly run: (args: RawArguments, console: Console, signal: AbortSignal) => Promise<Exit>;
 }
 
 export type NamedOption = OptionDefinition & { readonly name: string };
 
 /** The options of a command with their names, in the order of the help. */
-export const optionsOf = ({ options: accepted, json }: CommandDefinition): readonly NamedOption[] =>
+export const listCommandOptions = ({ options: accepted, json }: CommandDefinition): readonly NamedOption[] =>
   [...accepted, ...(json ? ['json' as const] : []), 'lang' as const].map((one) =>
     typeof one === 'string' ? { ...options[one], name: one } : one,
   );
@@ -50,7 +50,7 @@ export const optionsOf = ({ options: accepted, json }: CommandDefinition): reado
 /** Commands with the same first word. */
 export interface CommandGroup {
   readonly word: string;
-  readonly about: Words;
+  readonly about: LocalizedText;
 }
 
 export const groups: readonly CommandGroup[] = [

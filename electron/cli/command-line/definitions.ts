@@ -13,7 +13,7 @@ export const definitions: readonly CommandDefinition[] = [
     about: { en: 'open Barque in the browser of this machine', zh: '在本机浏览器中打开 Barque 界面' },
     options: ['port', 'no-browser'],
     examples: ['web', 'web --no-browser --port 8080'],
-    more: {
+    helpFooter: {
       en: 'On a server without a screen: forward the port with `ssh -L 8080:127.0.0.1:8080`, then open the printed address.',
       zh: '在没有屏幕的服务器上：先用 `ssh -L 8080:127.0.0.1:8080` 转发端口，再打开输出的地址。',
     },
@@ -36,7 +36,7 @@ export const definitions: readonly CommandDefinition[] = [
       operandOptional: true,
       options: [],
       examples: ['spec new', 'spec new hosts.xlsx'],
-      more: {
+      helpFooter: {
         en: 'HOSTS is a file with the hosts: a table, a workbook, an inventory of Ansible or of another installer.',
         zh: '节点清单可以是表格、Excel 工作簿、Ansible 清单或其他安装工具的配置文件。',
       },
@@ -116,7 +116,7 @@ export const definitions: readonly CommandDefinition[] = [
         zh: '部署集群；对已建成的集群，则修复、应用配置中的更改并验证',
       },
       oneOf: ['file', 'workspace'],
-      asksInstead: true,
+      promptsIfMissing: true,
       required: ['bundle'],
       options: [...hosts, 'bundle', 'allow-unsigned', 'discard-edits', 'verify-after', 'until'],
       json: ['run'],
@@ -256,13 +256,13 @@ export const definitions: readonly CommandDefinition[] = [
     {
       words: 'classic',
       about: {
-        en: 'write how Kubernetes 1.10 was deployed in 2018: without security fixes for years, not run by Barque, not tested on real hosts',
-        zh: '生成 2018 年的 Kubernetes 1.10 部署步骤：该版本多年前已停止安全更新，Barque 不会执行，未在真实主机上测试',
+        en: 'write how Kubernetes 1.10 was deployed in 2018: without security fixes for years, not run by Barque, tested only with Kubernetes 1.23',
+        zh: '生成 2018 年的 Kubernetes 1.10 部署步骤：该版本多年前已停止安全更新，Barque 不会执行，仅用 Kubernetes 1.23 测试过',
       },
       required: ['file', 'to'],
       options: ['file', toDirectory],
       examples: ['classic -f cluster.yaml --to classic', 'classic -f cluster.yaml --to /srv/classic --lang zh'],
-      more: {
+      helpFooter: {
         en: 'For sites that have to follow or document exactly that procedure: a guide, a script, and every file of each host, with new certificates. Contacts no host.',
         zh: '供必须沿用或记录该部署方式的现场使用：包含说明、脚本、各主机所需的全部文件以及新签发的证书。不连接任何主机。',
       },

@@ -1,31 +1,31 @@
 import { type LeafGroup, leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
-import type { Words } from '../../../shared/model/language.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import type { MaintenanceRequest } from '../../../shared/operations/node-maintenance/request.ts';
-import { type Arguments, missing, UsageError, wrongValue } from '../arguments.ts';
+import { type Arguments, missingArgumentError, UsageError, invalidValueError } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
-import type { RequestMaker } from '../commands/operation.ts';
+import type { RequestBuilder } from '../commands/operation.ts';
 import { define, hosts } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
-import { monitorFields, mostServices } from '../../../shared/operations/monitor-fields.ts';
+import { monitorFields, maxMonitoredServices } from '../../../shared/operations/monitor-fields.ts';
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { drillRequest } from '../../../shared/operations/drill/request.ts';
 
 /** Lazily loads a command that runs the request that `buildRequest` builds from the arguments. */
-const operation = (buildRequest: RequestMaker) => async (): Promise<Command> =>
+const operation = (buildRequest: RequestBuilder) => async (): Promise<Command> =>
   (await import('../commands/operation.ts')).operationCommand(buildRequest);
 
 /** @throws {UsageError} */
 function parseRollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
   if (!monitorFields.services.safeParse(services).success)
-    throw wrongValue('--service', {
-      en: `NAMESPACE/NAME, ${mostServices} at most`,
-      zh: `命名空间/名称，最多 ${mostServices} 个`,
+    throw invalidValueError('--service', {
+      en: `NAMESPACE/NAME, ${maxMonitoredServices} at most`,
+      zh: `命名空间/名称，最多 ${maxMonitoredServices} 个`,
     });
   return { skipDrain, losePods, services };
 }
 
-const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: Words): CommandDefinition =>
+const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: LocalizedText): CommandDefinition =>
   define(
     {
       words: `node ${action}`,
@@ -37,7 +37,7 @@ const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: W
       examples: [`node ${action} w1 -w prod.barque`, `node ${action} w1,w2 -f cluster.yaml --yes`],
     },
     operation(({ operand, 'lose-pods': losePods }) => {
-      if (operand === undefined) throw missing('NODE', '节点');
+      if (operand === undefined) throw missingArgumentError('NODE', '节点');
       return { operation: 'node-maintenance', action, nodes: operand.split(','), losePods };
     }),
   );
@@ -69,7 +69,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       examples: ['node remove w2 -w prod.barque', 'node remove w2 --gone -f cluster.yaml'],
     },
     operation(({ operand, gone, 'lose-pods': losePods }) => {
-      if (operand === undefined) throw missing('NODE', '节点');
+      if (operand === undefined) throw missingArgumentError('NODE', '节点');
       return { operation: 'leave', nodes: operand.split(','), gone, losePods };
     }),
   ),
@@ -116,9 +116,9 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     operation((args) => {
       const { bundle, batch, 'discard-edits': discardEdits, 'allow-unmanaged': allowUnmanaged } = args;
-      if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+      if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
       if (batch !== undefined && !(/^[1-9]\d*$/.test(batch) && Number(batch) <= limits.nodes))
-        throw wrongValue(`--batch ${batch}`, `1 … ${limits.nodes}`);
+        throw invalidValueError(`--batch ${batch}`, `1 … ${limits.nodes}`);
       const size = batch === undefined ? undefined : Number(batch);
       return {
         operation: 'upgrade',
@@ -142,7 +142,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     operation((args, now) => {
       if (args.run === '' || (args.run?.length ?? 0) > 4096)
-        throw wrongValue('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
+        throw invalidValueError('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
       return { operation: 'reboot', ordered: now, nodes: args.node, command: args.run, ...parseRollingOptions(args) };
     }),
   ),
@@ -159,7 +159,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       const { success, data: faults } = drillRequest.shape.faults.safeParse(
         args.fault.length > 0 ? [...new Set(args.fault)] : undefined,
       );
-      if (!success) throw wrongValue('--fault', timedFaults.join(', '));
+      if (!success) throw invalidValueError('--fault', timedFaults.join(', '));
       const { reboot, unplug } = args;
       return { operation: 'drill', ordered: now, faults, reboot, unplug, services: parseRollingOptions(args).services };
     }),
@@ -270,6 +270,6 @@ function parseLeafGroups({ only = 'all' }: Arguments): LeafGroup[] {
   if (only === 'all') return [...leafGroups];
   const chosen = only.split(',').map((word) => leafGroups.find((group) => group === word));
   const known = chosen.filter((group) => group !== undefined);
-  if (known.length !== chosen.length) throw wrongValue(`--only ${only}`, [...leafGroups, 'all'].join(' | '));
+  if (known.length !== chosen.length) throw invalidValueError(`--only ${only}`, [...leafGroups, 'all'].join(' | '));
   return known;
 }

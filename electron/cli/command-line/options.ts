@@ -1,6 +1,6 @@
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
-import type { Words } from '../../../shared/model/language.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import { presets } from '../../../shared/spec/example.ts';
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 
@@ -8,21 +8,21 @@ import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 export interface OptionDefinition {
   readonly short?: string;
   /** The name of its value in the usage line; absent if it has no value. */
-  readonly value?: Words | string;
+  readonly value?: LocalizedText | string;
   /** What completion offers as its value. */
   readonly completes?: 'file' | 'directory' | readonly string[];
   /** Whether only the offered values are valid. */
   readonly strict?: true;
   readonly repeated?: true;
-  readonly about: Words;
+  readonly about: LocalizedText;
 }
 
-const spec: Words = { en: 'SPEC', zh: '配置' };
-const dir: Words = { en: 'DIR', zh: '目录' };
-const file: Words = { en: 'FILE', zh: '文件' };
-const name: Words = { en: 'NAME', zh: '名称' };
-const secretFile: Words = { en: 'FILE|fd:N', zh: '文件|fd:N' };
-const size: Words = { en: 'SIZE', zh: '大小' };
+const spec: LocalizedText = { en: 'SPEC', zh: '配置' };
+const dir: LocalizedText = { en: 'DIR', zh: '目录' };
+const file: LocalizedText = { en: 'FILE', zh: '文件' };
+const name: LocalizedText = { en: 'NAME', zh: '名称' };
+const secretFile: LocalizedText = { en: 'FILE|fd:N', zh: '文件|fd:N' };
+const size: LocalizedText = { en: 'SIZE', zh: '大小' };
 
 const define = <K extends string>(all: Readonly<Record<K, OptionDefinition>>) => all;
 

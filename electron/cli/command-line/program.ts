@@ -1,19 +1,20 @@
 import { Argument, Command, CommanderError, Help, Option } from 'commander';
-import type { Language, Words } from '../../../shared/model/language.ts';
-import { widthOf } from '../columns.ts';
+import type { Language, LocalizedText } from '../../../shared/model/language.ts';
+import { displayWidth } from '../columns.ts';
 import { UsageError } from '../arguments.ts';
-import { type CommandDefinition, type Given, groups, type NamedOption, optionsOf } from './definition.ts';
+import { type CommandDefinition, type RawArguments, groups, type NamedOption, listCommandOptions } from './definition.ts';
 import { definitions } from './definitions.ts';
-import { earlierOptions, withoutEarlier } from './earlier-options.ts';
+import { legacyOptions, dropLegacyOptions } from './legacy-options.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
-import { programWords, saidOf } from './program-words.ts';
-import { hints, tasks } from './tasks.ts';
+import { programMessages, translateCommanderError } from './program-messages.ts';
+import { unknownCommandHints, helpSections } from './help-sections.ts';
 
 /** The result of parsing a command line: a text to print, or a command with its arguments. */
-export type Asked = { readonly prints: string } | { readonly definition: CommandDefinition; readonly given: Given };
+export type ParsedCommandLine =
+  { readonly prints: string } | { readonly definition: CommandDefinition; readonly given: RawArguments };
 
 /** An invalid invocation, with the relevant usage line. */
-export class WrongCall extends UsageError {
+export class InvalidInvocation extends UsageError {
   readonly usage: string;
 
   constructor(reason: string, usage: string) {
@@ -23,10 +24,10 @@ export class WrongCall extends UsageError {
 }
 
 /** Parses a command line. Options may also come before the command. @throws {WrongCall} */
-export function readCommandLine(argv: readonly string[], language: Language): Asked {
+export function parseCommandLine(argv: readonly string[], language: Language): ParsedCommandLine {
   let printed = '';
-  let result: Asked | undefined;
-  const root = program(language, (parsed) => (result = parsed));
+  let result: ParsedCommandLine | undefined;
+  const root = buildProgram(language, (parsed) => (result = parsed));
   const everyCommand = [root, ...root.commands, ...root.commands.flatMap((one) => one.commands)];
   for (const command of everyCommand)
     command.exitOverride().configureOutput({ writeOut: (text) => (printed += text), writeErr: () => undefined });
@@ -41,17 +42,22 @@ export function readCommandLine(argv: readonly string[], language: Language): As
       return { prints: printed };
     }
     if (error.code === 'commander.help')
-      throw new WrongCall(programWords[language].commandMissing(words[0] ?? ''), usageOf(words, language));
-    const [attempted = ''] = [words.slice(0, 2).join(' '), words[0] ?? ''].filter((one) => hints.has(one));
-    const hint = hints.get(attempted);
-    if (hint) throw new WrongCall(programWords[language].unknownCommand(attempted, hint[language]), usageOf(words, language));
+      throw new InvalidInvocation(programMessages[language].commandMissing(words[0] ?? ''), formatUsage(words, language));
+    const [attempted = ''] = [words.slice(0, 2).join(' '), words[0] ?? ''].filter((one) => unknownCommandHints.has(one));
+    const hint = unknownCommandHints.get(attempted);
+    if (hint)
+      throw new InvalidInvocation(
+        programMessages[language].unknownCommand(attempted, hint[language]),
+        formatUsage(words, language),
+      );
     const noCommand = error.code === 'commander.unknownOption' && words.some((word) => isOption(word)) && !isCommand(words[0]);
-    throw new WrongCall(
-      noCommand ? programWords[language].commandMissing('') : saidOf(error, language),
-      usageOf(words, language),
+    throw new InvalidInvocation(
+      noCommand ? programMessages[language].commandMissing('') : translateCommanderError(error, language),
+      formatUsage(words, language),
     );
   }
-  if (!result) throw new WrongCall(programWords[language].commandMissing(words[0] ?? ''), usageOf(words, language));
+  if (!result)
+    throw new InvalidInvocation(programMessages[language].commandMissing(words[0] ?? ''), formatUsage(words, language));
   validateArguments(result, language);
   return result;
 }
@@ -74,26 +80,26 @@ function normalizeHelp(argv: readonly string[]): readonly string[] {
 }
 
 /** Rejects missing, unexpected and invalid arguments. commander has already rejected unknown options. @throws {WrongCall} */
-function validateArguments(parsed: Asked, language: Language): void {
+function validateArguments(parsed: ParsedCommandLine, language: Language): void {
   if ('prints' in parsed) return;
   const { definition, given: args } = parsed;
-  const msg = programWords[language];
+  const msg = programMessages[language];
   const [extra] = args.operands.slice(definition.operand ? 1 : 0);
   const isMissing = (name: OptionName) => args.values[name] === undefined;
   const flags = (names: readonly OptionName[]) => names.map((name) => formatCommandFlag(definition, name, language)).join(msg.or);
   const reasons = [
-    ...optionsOf(definition).flatMap((option) => validateValue(option, args.values[option.name], language)),
+    ...listCommandOptions(definition).flatMap((option) => validateValue(option, args.values[option.name], language)),
     ...(extra === undefined ? [] : [msg.unexpectedArgument(extra, suggestFlag(extra, definition))]),
-    ...(definition.oneOf?.every(isMissing) && !definition.asksInstead ? [msg.missing(flags(definition.oneOf))] : []),
+    ...(definition.oneOf?.every(isMissing) && !definition.promptsIfMissing ? [msg.missing(flags(definition.oneOf))] : []),
     ...(definition.required ?? []).filter(isMissing).map((name) => msg.missing(flags([name]))),
   ];
-  if (reasons[0] !== undefined) throw new WrongCall(reasons[0], usageOf(definition.words.split(' '), language));
+  if (reasons[0] !== undefined) throw new InvalidInvocation(reasons[0], formatUsage(definition.words.split(' '), language));
 }
 
 /** The option that a file name was probably meant for: `-f` for a spec, `-b` or `-w` for a name that ends in .barque. */
 function suggestFlag(word: string, definition: CommandDefinition): string | undefined {
   if (definition.operand) return undefined;
-  const accepts = (name: OptionName) => optionsOf(definition).some((option) => option.name === name);
+  const accepts = (name: OptionName) => listCommandOptions(definition).some((option) => option.name === name);
   if (/\.ya?ml$/.test(word) && accepts('file')) return `-f ${word}`;
   if (!/\.barque(\.\d+)?$/.test(word)) return undefined;
   if (definition.required?.includes('bundle')) return `-b ${word}`;
@@ -103,7 +109,7 @@ function suggestFlag(word: string, definition: CommandDefinition): string | unde
 /** Validates the value of an option. If the value is missing, commander takes the next option as the value. */
 function validateValue(option: NamedOption, value: unknown, language: Language): string[] {
   if (typeof value !== 'string') return [];
-  const msg = programWords[language];
+  const msg = programMessages[language];
   if (isOption(value)) return [msg.valueMissing(formatFlag(option, language))];
   const { strict, completes } = option;
   if (!strict || typeof completes !== 'object' || completes.includes(value)) return [];
@@ -115,16 +121,17 @@ const formatFlag = ({ name, short, value = '' }: NamedOption, language: Language
   `${short === undefined ? `--${name}` : `-${short}`} ${localize(value, language)}`;
 
 const formatCommandFlag = (definition: CommandDefinition, name: OptionName, language: Language): string =>
-  formatFlag(optionsOf(definition).find((option) => option.name === name) ?? { ...options[name], name }, language);
+  formatFlag(listCommandOptions(definition).find((option) => option.name === name) ?? { ...options[name], name }, language);
 
 /** The usage line of the command, of its group, or of the whole program, with a pointer to the help. */
-export function usageOf(words: readonly string[], language: Language): string {
+export function formatUsage(words: readonly string[], language: Language): string {
   const definition = findDefinition(words);
-  const { usage, more } = programWords[language];
-  if (definition) return `${usage}: barque ${definition.words} ${synopsis(definition, language)}\n${more(definition.words)}\n`;
+  const { usage, more: helpFooter } = programMessages[language];
+  if (definition)
+    return `${usage}: barque ${definition.words} ${synopsis(definition, language)}\n${helpFooter(definition.words)}\n`;
   const group = groups.find(({ word }) => word === words[0]);
-  if (!group) return `${usage}: barque ${programWords[language].command} ...\n${more('')}\n`;
-  return `${usage}: barque ${group.word} ${listSubcommands(group.word).join('|')} ...\n${more(group.word)}\n`;
+  if (!group) return `${usage}: barque ${programMessages[language].command} ...\n${helpFooter('')}\n`;
+  return `${usage}: barque ${group.word} ${listSubcommands(group.word).join('|')} ...\n${helpFooter(group.word)}\n`;
 }
 
 /** The subcommands of a group. */
@@ -134,17 +141,18 @@ const listSubcommands = (word: string): string[] =>
 const findDefinition = (words: readonly string[]): CommandDefinition | undefined =>
   definitions.find((one) => [1, 2].some((length) => one.words === words.slice(0, length).join(' ')));
 
-const localize = (words: Words | string, language: Language): string => (typeof words === 'string' ? words : words[language]);
+const localize = (words: LocalizedText | string, language: Language): string =>
+  typeof words === 'string' ? words : words[language];
 
 /** The synopsis after a command's name: `(-f SPEC | -w DIR) -b BUNDLE [options]`. */
 function synopsis(definition: CommandDefinition, language: Language): string {
-  const { operand, operandOptional, oneOf = [], asksInstead, required = [], options: accepted } = definition;
+  const { operand, operandOptional, oneOf = [], promptsIfMissing, required = [], options: accepted } = definition;
   const value = (name: OptionName) => formatCommandFlag(definition, name, language);
   return [
     ...(operand ? [operandOptional ? `[${localize(operand.name, language)}]` : localize(operand.name, language)] : []),
-    ...(oneOf.length > 0 ? [asksInstead ? `[${oneOf.map(value).join(' | ')}]` : `(${oneOf.map(value).join(' | ')})`] : []),
+    ...(oneOf.length > 0 ? [promptsIfMissing ? `[${oneOf.map(value).join(' | ')}]` : `(${oneOf.map(value).join(' | ')})`] : []),
     ...required.map(value),
-    ...(accepted.length > 0 ? [programWords[language].options] : []),
+    ...(accepted.length > 0 ? [programMessages[language].options] : []),
   ].join(' ');
 }
 
@@ -176,13 +184,13 @@ function moveCommandFirst(argv: readonly string[]): string[] {
 const startsWith = (words: string, prefix: readonly string[]): boolean => `${words} `.startsWith(`${prefix.join(' ')} `);
 
 /** Creates the commander program of all commands, with help in the given language. */
-export function program(language: Language, onParsed: (parsed: Asked) => void): Command {
-  const msg = programWords[language];
+export function buildProgram(language: Language, onParsed: (parsed: ParsedCommandLine) => void): Command {
+  const msg = programMessages[language];
   const root = configureHelp(new Command('barque'), language);
   root.usage(`${msg.command} ...`).description(msg.about).version(msg.version, '--version', options.version.about[language]);
   root.addOption(buildOption({ ...options.lang, name: 'lang' }, language)).addHelpText('after', `\n${msg.exitCodes}`);
   const group = new Map<string, Command>();
-  const inOrder = tasks.flatMap(({ heading, commands }) =>
+  const inOrder = helpSections.flatMap(({ heading, commands }) =>
     commands.flatMap((word) =>
       definitions.filter(({ words }) => words.split(' ')[0] === word).map((one) => [heading, one] as const),
     ),
@@ -211,20 +219,20 @@ function addCommand(
   name: string,
   definition: CommandDefinition,
   language: Language,
-  onParsed: (parsed: Asked) => void,
+  onParsed: (parsed: ParsedCommandLine) => void,
 ): void {
-  const msg = programWords[language];
-  const { operand, operandOptional, examples, more, about } = definition;
+  const msg = programMessages[language];
+  const { operand, operandOptional, examples, helpFooter, about } = definition;
   const command = configureHelp(parent.command(name), language);
   command.description(about[language]).usage(synopsis(definition, language));
   if (operand) {
     const named = localize(operand.name, language);
     command.addArgument(new Argument(operandOptional ? `[${named}]` : `<${named}>`));
   }
-  for (const option of optionsOf(definition)) command.addOption(buildOption(option, language));
-  for (const name of earlierOptions(definition)) command.addOption(buildOption({ ...options[name], name }, language).hideHelp());
+  for (const option of listCommandOptions(definition)) command.addOption(buildOption(option, language));
+  for (const name of legacyOptions(definition)) command.addOption(buildOption({ ...options[name], name }, language).hideHelp());
   const lines = examples.map((example) => `  barque ${example}`);
-  command.addHelpText('after', `\n${[...(more ? [more[language], ''] : []), msg.examples, ...lines].join('\n')}`);
+  command.addHelpText('after', `\n${[...(helpFooter ? [helpFooter[language], ''] : []), msg.examples, ...lines].join('\n')}`);
   command.action(() => {
     // commander stores --lang in the program, wherever it is written
     const all: Readonly<Record<string, unknown>> = command.optsWithGlobals();
@@ -236,7 +244,7 @@ function addCommand(
         return passed === undefined ? [] : [[one.long?.slice(2) ?? '', passed]];
       }),
     );
-    onParsed({ definition, given: { operands: command.args, ...withoutEarlier(definition, values) } });
+    onParsed({ definition, given: { operands: command.args, ...dropLegacyOptions(definition, values) } });
   });
 }
 
@@ -249,7 +257,7 @@ function buildOption({ name, short, value, repeated, about }: NamedOption, langu
 
 /** Sets the language and the width of a command's help. */
 function configureHelp(command: Command, language: Language): Command {
-  const { titles, helpOption } = programWords[language];
+  const { titles, helpOption } = programMessages[language];
   return command
     .helpOption('-h, --help', helpOption)
     .helpCommand(false)
@@ -257,7 +265,7 @@ function configureHelp(command: Command, language: Language): Command {
     .showSuggestionAfterError(true)
     .configureHelp({
       helpWidth: 100,
-      displayWidth: widthOf,
+      displayWidth,
       styleTitle: (title) => titles[title] ?? title,
       subcommandTerm: (one) => one.name(),
       visibleOptions: (one) => new Help().visibleOptions(one),

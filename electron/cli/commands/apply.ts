@@ -1,13 +1,13 @@
 import { operationOf } from '../../../shared/operations/requests.ts';
-import { applyRequest, kubernetesIn, resumeRequest, verifyRequest } from '../../engine/use-cases/run-requests.ts';
-import { missing, UsageError } from '../arguments.ts';
-import { warnOfEndOfLife } from '../end-of-life.ts';
+import { applyRequest, readBundleVersion, resumeRequest, verifyRequest } from '../../engine/use-cases/run-requests.ts';
+import { missingArgumentError, UsageError } from '../arguments.ts';
+import { warnIfEndOfLife } from '../warnings.ts';
 import { exit, type Exit } from '../exit.ts';
 import { openSession, type Session } from '../session.ts';
-import { untilOf } from '../until.ts';
+import { parseUntil } from '../until.ts';
 import type { Command, Invocation } from './command.ts';
-import { askName, runInTerminal } from './run.ts';
-import { delayOf, verifyLater } from './verify-later.ts';
+import { promptClusterName, runInTerminal } from './run.ts';
+import { parseVerifyDelay, verifyLater } from './verify-later.ts';
 
 const specChangedNote = {
   en: 'The spec has changed since the run was started. The run continues with the earlier spec; to deploy the present one: barque apply',
@@ -20,16 +20,16 @@ const specChangedNote = {
  */
 export const apply: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
-  const until = untilOf(args.until);
+  const until = parseUntil(args.until);
   const { bundle } = args;
-  if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const minutes = delayOf(args['verify-after']);
+  if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
+  const minutes = parseVerifyDelay(args['verify-after']);
   const hasSpec = args.file !== undefined || args.workspace !== undefined;
   const shouldPrompt = !hasSpec && console.interactive && !args.yes && !args.json;
   const file = shouldPrompt ? await promptForSpecFile(invocation, bundle) : args.file;
   const session = await openSession({ ...args, file }, console, true, signal);
   // the prompts for a new spec have already printed this warning
-  if (!shouldPrompt && !session.workspace.cluster.practice) warnOfEndOfLife(console, session.spec.kubernetes.version);
+  if (!shouldPrompt && !session.workspace.cluster.practice) warnIfEndOfLife(console, session.spec.kubernetes.version);
   const request = await applyRequest(session.workspace, bundle, args['discard-edits']);
   const exitCode = await runInTerminal(invocation, session, request, { until });
   if (exitCode !== exit.success || minutes === undefined) return exitCode;
@@ -38,8 +38,8 @@ export const apply: Command = async (invocation) => {
 
 /** Prompts for a spec with the bundle's Kubernetes version. The prompts are loaded lazily. */
 async function promptForSpecFile({ console, signal }: Invocation, bundle: string): Promise<string> {
-  const { askForSpec } = await import('../new-spec.ts');
-  return askForSpec(console, { kubernetes: await kubernetesIn(bundle, signal) }, signal);
+  const { promptForSpec } = await import('../new-spec.ts');
+  return promptForSpec(console, { kubernetes: await readBundleVersion(bundle, signal) }, signal);
 }
 
 /**
@@ -48,12 +48,12 @@ async function promptForSpecFile({ console, signal }: Invocation, bundle: string
  */
 export const resume: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
-  const until = untilOf(args.until);
+  const until = parseUntil(args.until);
   const session = await openSession(args, console, false, signal);
   const { skip, bundle, 'skip-backup': skipBackup } = args;
   const { request, spec, yaml, skipped } = await resumeRequest(
     session.workspace,
-    { skip, skipBackup, bundle, askName: (prompt) => askName(invocation, prompt) },
+    { skip, skipBackup, bundle, askName: (prompt) => promptClusterName(invocation, prompt) },
     signal,
   );
   if (until !== undefined && !operationOf(request).stopsAtWindowEnd)
@@ -68,6 +68,6 @@ export const verify: Command = async (invocation) =>
 
 async function runVerify(invocation: Invocation, session: Session): Promise<Exit> {
   const request = await verifyRequest(session.workspace, invocation.arguments.bundle);
-  if (request === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  if (request === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   return runInTerminal(invocation, session, request);
 }

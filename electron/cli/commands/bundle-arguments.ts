@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { wrongValue } from '../arguments.ts';
+import { invalidValueError } from '../arguments.ts';
 
 const text = z.string().optional();
 const flag = z.boolean().default(false);
@@ -43,10 +43,10 @@ const units: Readonly<Record<string, number>> = { '': 1, K: 1024, M: 1024 ** 2, 
 const minPartSize = 1024 ** 2;
 
 /** Parses the size of a part, such as 4000M, into bytes. @throws {UsageError} */
-export function sizeOf(text: string): number {
+export function parsePartSize(text: string): number {
   const [, digits = '', unit = ''] = /^(\d{1,15})([KMG]?)B?$/i.exec(text) ?? [];
   const size = Number(digits) * (units[unit.toUpperCase()] ?? 1);
   if (digits === '' || !Number.isSafeInteger(size) || size < minPartSize)
-    throw wrongValue(text, { en: 'a size of at least 1M, such as 4000M or 4G', zh: '不小于 1M 的大小，例如 4000M 或 4G' });
+    throw invalidValueError(text, { en: 'a size of at least 1M, such as 4000M or 4G', zh: '不小于 1M 的大小，例如 4000M 或 4G' });
   return size;
 }

@@ -1,19 +1,19 @@
 import { warning } from '../../../shared/preflight/check.ts';
 import { addOnIds, networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { archesOf, systemsOf } from '../../../shared/needs/inventory.ts';
-import { forKernels, packagesFor } from '../../../shared/bundle/os-packages.ts';
+import { distinctArches, distinctSystems } from '../../../shared/needs/inventory.ts';
+import { pinKernelPackages, packagesForSystem } from '../../../shared/bundle/os-packages.ts';
 import { systems as knownSystems } from '../../../shared/catalog/systems/all.ts';
-import { readRepository } from '../../../shared/catalog/systems/repository.ts';
+import { parseRepositorySource } from '../../../shared/catalog/systems/repository.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import { type Arch, arch } from '../../../shared/model/scalars.ts';
 import { buildBundle, type BuildRequest, prepareBuild } from '../../engine/use-cases/build-bundle.ts';
 import { readInventory } from '../../engine/use-cases/probe.ts';
 import type { Console } from '../console.ts';
-import { warnOfEndOfLife } from '../end-of-life.ts';
+import { warnIfEndOfLife } from '../warnings.ts';
 import { exit, type Exit } from '../exit.ts';
-import { missing, wrongValue } from '../arguments.ts';
-import { type BundleArguments, sizeOf } from './bundle-arguments.ts';
+import { missingArgumentError, invalidValueError } from '../arguments.ts';
+import { type BundleArguments, parsePartSize } from './bundle-arguments.ts';
 import { progressLine } from './bundle-progress.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -51,15 +51,15 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     arch: archList = 'amd64',
     ...rest
   } = withInventoryDefaults(args, inventory);
-  if (out === undefined) throw missing('-o FILE', '-o 文件');
+  if (out === undefined) throw missingArgumentError('-o FILE', '-o 文件');
   // `none` dates from the first release; it is only valid if the CNI is among the added images or files
   const networkId = requestedNetwork === 'none' && (args.image ?? args.file) !== undefined ? 'manifest' : requestedNetwork;
   const network = networkId === undefined ? networkChoices[0].id : networkIds.find((id) => id === networkId);
-  if (network === undefined) throw wrongValue(`--network ${requestedNetwork ?? ''}`, networkIds.join(' | '));
-  if (requestedNetwork === 'manifest' && args.file === undefined) throw missing('--file MANIFEST', '--file 清单');
+  if (network === undefined) throw invalidValueError(`--network ${requestedNetwork ?? ''}`, networkIds.join(' | '));
+  if (requestedNetwork === 'manifest' && args.file === undefined) throw missingArgumentError('--file MANIFEST', '--file 清单');
   const addOns = args['add-on'] ?? [];
   const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
-  if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
+  if (unknown !== undefined) throw invalidValueError(`--add-on ${unknown}`, addOnIds.join(' | '));
   const request: BuildRequest = {
     kubernetes: kubernetes.replace(/^v/, ''),
     from: args.from?.replace(/^v/, ''),
@@ -80,11 +80,11 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     cache: args.cache,
     parallel: args.parallel === undefined ? undefined : parseParallel(args.parallel),
     out,
-    split: args.split === undefined ? undefined : sizeOf(args.split),
+    split: args.split === undefined ? undefined : parsePartSize(args.split),
     key: args.key,
   };
   const prepared = await prepareBuild(request);
-  if (!args.alone) warnOfEndOfLife(console, kubernetes);
+  if (!args.alone) warnIfEndOfLife(console, kubernetes);
   let display = progressLine(msg.fetch, args.json, console);
   try {
     const built = await buildBundle(
@@ -95,7 +95,7 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
           if (stage !== 'resolve') display = progressLine(msg[stage], args.json, console);
           else if (!args.json) console.print(`${msg.resolve}\n`);
         },
-        progress: (bytes) => display.at(bytes),
+        progress: (bytes) => display.update(bytes),
       },
       signal,
     );
@@ -122,9 +122,9 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
 function withInventoryDefaults(args: BundleArguments, inventory: Inventory | undefined): BundleArguments {
   if (inventory === undefined) return args;
   const { kubernetes, network, packages, hosts } = inventory;
-  const packageNames = forKernels(args.package === undefined ? packages : splitList(args.package), hosts).join(',');
-  const systems = systemsOf(hosts).join(',');
-  const site = { kubernetes, network, arch: archesOf(hosts).join(',') };
+  const packageNames = pinKernelPackages(args.package === undefined ? packages : splitList(args.package), hosts).join(',');
+  const systems = distinctSystems(hosts).join(',');
+  const site = { kubernetes, network, arch: distinctArches(hosts).join(',') };
   return packageNames === '' ? { ...site, ...args } : { ...site, os: systems, ...args, package: packageNames };
 }
 
@@ -132,14 +132,14 @@ const splitList = (text: string | undefined): string[] => (text ?? '').split(','
 
 function parseArch(text: string): Arch {
   const { data } = arch.safeParse(text);
-  if (data === undefined) throw wrongValue(`--arch ${text}`, arch.options.join(' | '));
+  if (data === undefined) throw invalidValueError(`--arch ${text}`, arch.options.join(' | '));
   return data;
 }
 
 function parseParallel(text: string): number {
   const parallel = Number(text);
   if (!Number.isInteger(parallel) || parallel < 1 || parallel > 64)
-    throw wrongValue(`--parallel ${text}`, { en: 'a number from 1 to 64', zh: '1 到 64 的数' });
+    throw invalidValueError(`--parallel ${text}`, { en: 'a number from 1 to 64', zh: '1 到 64 的数' });
   return parallel;
 }
 
@@ -150,24 +150,25 @@ function resolvePackageSources(
   const names = splitList(args.package);
   const systems = splitList(args.os);
   if (systems.length === 0 && names.length === 0) return [];
-  if (systems.length === 0) throw missing('--os SYSTEM (for --package)', '--os 系统（与 --package 一起使用）');
-  if (names.length === 0) throw missing('--package NAME (for --os)', '--package 名称（与 --os 一起使用）');
+  if (systems.length === 0) throw missingArgumentError('--os SYSTEM (for --package)', '--os 系统（与 --package 一起使用）');
+  if (names.length === 0) throw missingArgumentError('--package NAME (for --os)', '--package 名称（与 --os 一起使用）');
   const repositoryOptions = parsePairs(args.repository ?? []);
   const keys = new Map(parsePairs(args['repository-keys'] ?? []));
   return systems.flatMap((os) => {
-    if (packagesFor(names, os).length === 0) return [];
+    if (packagesForSystem(names, os).length === 0) return [];
     const texts = repositoryOptions.filter(([system]) => system === os).map(([, text]) => text);
     const customRepositories = texts.map((text) => {
-      const repository = readRepository(text);
-      if (!repository) throw wrongValue(`--repository ${os}=${text}`, '"deb URL SUITE COMPONENT..." | "rpm URL" | FILE.iso');
+      const repository = parseRepositorySource(text);
+      if (!repository)
+        throw invalidValueError(`--repository ${os}=${text}`, '"deb URL SUITE COMPONENT..." | "rpm URL" | FILE.iso');
       return repository;
     });
     const repositories = customRepositories.length > 0 ? customRepositories : (knownSystems[os]?.repositories ?? []);
     const file = keys.get(os);
-    if (repositories.length === 0) throw missing(`--repository ${os}=ADDRESS`, `--repository ${os}=地址`);
+    if (repositories.length === 0) throw missingArgumentError(`--repository ${os}=ADDRESS`, `--repository ${os}=地址`);
     // an ISO image's signature or checksum is checked later, when it is read
     if (file === undefined && repositories.some(({ kind }) => kind !== 'iso'))
-      throw missing(`--repository-keys ${os}=FILE`, `--repository-keys ${os}=文件`);
+      throw missingArgumentError(`--repository-keys ${os}=FILE`, `--repository-keys ${os}=文件`);
     return [{ system: os, repositories: texts, keys: file, isoSums: args['iso-sha256'] }];
   });
 }
@@ -175,6 +176,7 @@ function resolvePackageSources(
 const parsePairs = (texts: readonly string[]): [string, string][] =>
   texts.map((text) => {
     const index = text.indexOf('=');
-    if (index < 1) throw wrongValue(text, { en: 'SYSTEM=VALUE, such as debian12=FILE', zh: '系统=值，例如 debian12=文件' });
+    if (index < 1)
+      throw invalidValueError(text, { en: 'SYSTEM=VALUE, such as debian12=FILE', zh: '系统=值，例如 debian12=文件' });
     return [text.slice(0, index), text.slice(index + 1)];
   });

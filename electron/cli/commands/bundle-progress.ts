@@ -3,7 +3,7 @@ import { jsonLine } from '../json-lines.ts';
 
 /** Shows the progress of a transfer: as a line that is redrawn on a terminal, as JSON lines with --json, otherwise not at all. */
 export interface ByteProgress {
-  readonly at: (progress: { readonly done: number; readonly total: number }) => void;
+  readonly update: (progress: { readonly done: number; readonly total: number }) => void;
   readonly end: () => void;
 }
 
@@ -21,14 +21,14 @@ export function progressLine(
   let drawn = false;
   const { stderr } = process;
   return {
-    at: ({ done, total }) => {
+    update: ({ done, total }) => {
       const time = now();
       if (time - lastShownAt < redrawIntervalMs && done < total) return;
       lastShownAt = time;
       const rate = done / Math.max((time - startedAt) / 1000, 0.001);
       if (json) print(jsonLine({ type: 'progress', title, done, total, rate: Math.round(rate) }));
       else if (stderr.isTTY) {
-        stderr.write(`\r\x1b[K${title} ${progressText(done, total, rate)}`);
+        stderr.write(`\r\x1b[K${title} ${formatProgress(done, total, rate)}`);
         drawn = true;
       }
     },
@@ -40,7 +40,7 @@ export function progressLine(
 }
 
 /** `812 / 1204 MB  96.4 MB/s  0:04`: finished, total, rate, and the remaining time at that rate. */
-export function progressText(done: number, total: number, rate: number): string {
+export function formatProgress(done: number, total: number, rate: number): string {
   const secondsLeft = rate > 0 ? Math.ceil((total - done) / rate) : 0;
   const time = `${Math.floor(secondsLeft / 60)}:${String(secondsLeft % 60).padStart(2, '0')}`;
   return `${Math.round(done / 1e6)} / ${Math.round(total / 1e6)} MB  ${(rate / 1e6).toFixed(1)} MB/s  ${time}`;

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { smallDirectory } from '../../engine/bundle/bundle.fixture.ts';
 import { main } from '../main.ts';
-import { sizeOf } from './bundle-arguments.ts';
-import { progressText } from './bundle-progress.ts';
+import { parsePartSize } from './bundle-arguments.ts';
+import { formatProgress } from './bundle-progress.ts';
 
 let dir: string;
 beforeEach(async () => {
@@ -129,11 +129,15 @@ it.each([['nonsense'], ['sign', 'x'], ['pack', 'x'], ['split', 'x'], ['verify'],
 );
 
 it('accepts sizes with units, and rejects those that would create thousands of parts', () => {
-  expect([sizeOf('4000M'), sizeOf('4g'), sizeOf('1048576')]).toEqual([4_194_304_000, 4 * 1024 ** 3, 1024 ** 2]);
-  for (const text of ['', '1', '4000X', '-1M', '1.5G']) expect(() => sizeOf(text)).toThrow();
+  expect([parsePartSize('4000M'), parsePartSize('4g'), parsePartSize('1048576')]).toEqual([
+    4_194_304_000,
+    4 * 1024 ** 3,
+    1024 ** 2,
+  ]);
+  for (const text of ['', '1', '4000X', '-1M', '1.5G']) expect(() => parsePartSize(text)).toThrow();
 });
 
 it('shows the progress, the rate and the remaining time', () => {
-  expect(progressText(500e6, 1500e6, 100e6)).toBe('500 / 1500 MB  100.0 MB/s  0:10');
-  expect(progressText(0, 90e6, 0)).toBe('0 / 90 MB  0.0 MB/s  0:00');
+  expect(formatProgress(500e6, 1500e6, 100e6)).toBe('500 / 1500 MB  100.0 MB/s  0:10');
+  expect(formatProgress(0, 90e6, 0)).toBe('0 / 90 MB  0.0 MB/s  0:00');
 });

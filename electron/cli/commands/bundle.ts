@@ -4,7 +4,7 @@ import * as bundles from '../../engine/use-cases/bundles.ts';
 import { padTo } from '../columns.ts';
 import type { Console } from '../console.ts';
 import { exit, type Exit } from '../exit.ts';
-import { type BundleArguments, sizeOf } from './bundle-arguments.ts';
+import { type BundleArguments, parsePartSize } from './bundle-arguments.ts';
 import { build } from './bundle-build.ts';
 import { progressLine } from './bundle-progress.ts';
 import { jsonLine } from '../json-lines.ts';
@@ -12,7 +12,7 @@ import { jsonLine } from '../json-lines.ts';
 /** The arguments of a `barque bundle` command. */
 export interface BundleInvocation {
   readonly operand: string;
-  readonly given: BundleArguments;
+  readonly args: BundleArguments;
   readonly console: Console;
   readonly signal: AbortSignal;
 }
@@ -46,9 +46,9 @@ const messages = {
 
 /** The `barque bundle` subcommands, by name. */
 export const bundleCommands = {
-  build: ({ given: args, console, signal }) => build(args, console, signal),
+  build: ({ args, console, signal }) => build(args, console, signal),
   keygen: async ({ operand, console }) => {
-    const { publicKey, files } = await bundles.makeKeys(operand);
+    const { publicKey, files } = await bundles.createSigningKeys(operand);
     console.print(`${publicKey}\n${messages[console.language].keys(files)}\n`);
     return exit.success;
   },
@@ -58,11 +58,11 @@ export const bundleCommands = {
     console.print(`${messages[console.language].trusted(added.length, file)}\n`);
     return exit.success;
   },
-  sign: async ({ operand, given: args, console, signal }) => {
+  sign: async ({ operand, args, console, signal }) => {
     printSigners(await bundles.addSignature(operand, args.key ?? '', signal), console);
     return exit.success;
   },
-  inspect: async ({ operand, given: args, console, signal }) => {
+  inspect: async ({ operand, args, console, signal }) => {
     const bundle = await bundles.inspectBundle(operand, signal);
     const { path, manifest, signers } = bundle;
     if (args.json) console.print(jsonLine({ type: 'bundle', path, signers, ...manifest }));
@@ -74,10 +74,10 @@ export const bundleCommands = {
     }
     return exit.success;
   },
-  verify: async ({ operand, given: args, console, signal }) => {
+  verify: async ({ operand, args, console, signal }) => {
     const msg = messages[console.language];
     const progress = progressLine(msg.hashing, args.json, console);
-    const options = { programs: args.programs, onProgress: progress.at };
+    const options = { programs: args.programs, onProgress: progress.update };
     const bundle = await bundles.verifyBundle(operand, options, signal).finally(progress.end);
     throwAll(await bundles.signatureProblems(bundle));
     const { path, blobs, bytes, programs, signers } = bundle;
@@ -89,11 +89,11 @@ export const bundleCommands = {
     return exit.success;
   },
   pack: async (invocation) => {
-    const { given: args } = invocation;
+    const { args } = invocation;
     return await pack(invocation, args.out ?? '', args.split);
   },
   split: async (invocation) => {
-    const { operand, given: args } = invocation;
+    const { operand, args } = invocation;
     return await pack(invocation, args.out ?? operand, args.size);
   },
   delta: (invocation) => packWithBase(invocation, bundles.writeDelta),
@@ -101,12 +101,12 @@ export const bundleCommands = {
 } satisfies Readonly<Record<string, (invocation: BundleInvocation) => Promise<Exit>>>;
 
 function packWithBase(invocation: BundleInvocation, write: typeof bundles.writeDelta): Promise<Exit> {
-  const { base = '', out = '', split } = invocation.given;
+  const { base = '', out = '', split } = invocation.args;
   return pack(invocation, out, split, (from, to, options) => write(from, base, to, options));
 }
 
 async function pack(
-  { operand, given: args, console, signal }: BundleInvocation,
+  { operand, args, console, signal }: BundleInvocation,
   out: string,
   split: string | undefined,
   write = bundles.copyBundle,
@@ -115,8 +115,8 @@ async function pack(
   try {
     const files = await write(operand, out, {
       signal,
-      onProgress: progress.at,
-      ...(split !== undefined && { split: sizeOf(split) }),
+      onProgress: progress.update,
+      ...(split !== undefined && { split: parsePartSize(split) }),
     });
     progress.end();
     console.print(args.json ? jsonLine({ type: 'written', files }) : `${files.join('\n')}\n`);

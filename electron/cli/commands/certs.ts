@@ -3,16 +3,16 @@ import {
   type InventoryEntry,
   type Match,
   needsAttention,
-  type SeenCertificate,
+  type ParsedCertificate,
 } from '../../../shared/cluster/certificates/inventory.ts';
-import type { Length } from '../../../shared/cluster/certificates/validity.ts';
+import type { ValidityMatch } from '../../../shared/cluster/certificates/validity.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { listCertificates } from '../../engine/use-cases/certificates.ts';
 import { notifyOfExpiry } from '../../engine/use-cases/notifications.ts';
-import { type Arguments, wrongValue } from '../arguments.ts';
-import { tableOf } from '../columns.ts';
-import { warn } from '../end-of-life.ts';
+import { type Arguments, invalidValueError } from '../arguments.ts';
+import { formatTable } from '../columns.ts';
+import { warn } from '../warnings.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
@@ -22,10 +22,10 @@ interface Messages {
   readonly head: readonly string[];
   readonly days: (days: number) => string;
   readonly inWorkspace: string;
-  readonly signer: Readonly<Record<SeenCertificate['signer'], string>>;
+  readonly signer: Readonly<Record<ParsedCertificate['signer'], string>>;
   readonly match: Readonly<Record<Match, string>>;
   /** The suffix for a certificate whose validity period differs from the spec. */
-  readonly length: Readonly<Record<Length, string>>;
+  readonly length: Readonly<Record<ValidityMatch, string>>;
   readonly allValid: (count: number) => string;
   readonly attention: (count: number, days: number) => string;
 }
@@ -104,7 +104,7 @@ export const certsList: Command = async ({ arguments: args, console, signal }) =
 };
 
 function parseWithinDays({ within = '30' }: Arguments): number {
-  if (!/^\d{1,5}$/.test(within)) throw wrongValue(`--within ${within}`, { en: 'a number of days', zh: '天数' });
+  if (!/^\d{1,5}$/.test(within)) throw invalidValueError(`--within ${within}`, { en: 'a number of days', zh: '天数' });
   return Number(within);
 }
 
@@ -124,5 +124,5 @@ function formatCertificates(entries: readonly InventoryEntry[], now: number, day
       `${msg.match[match]}${msg.length[certificate?.length ?? 'as-specified']}`,
     ];
   });
-  return tableOf([msg.head.map((word, i) => (i === 0 ? `  ${word}` : word)), ...rows]);
+  return formatTable([msg.head.map((word, i) => (i === 0 ? `  ${word}` : word)), ...rows]);
 }

@@ -1,13 +1,13 @@
 import { notice } from '../../../shared/reports/classic/site.ts';
 import { exportClassic } from '../../engine/use-cases/export.ts';
 import { readSpec } from '../../engine/use-cases/workspaces.ts';
-import { missing } from '../arguments.ts';
+import { missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import type { Command } from './command.ts';
 
 /** `barque classic`: writes the manual Kubernetes 1.10 procedure for the nodes of a spec. Contacts no host. */
 export const classic: Command = async ({ arguments: { file, to }, console }) => {
-  if (file === undefined || to === undefined) throw missing('-f SPEC --to DIR', '-f 配置 --to 目录');
+  if (file === undefined || to === undefined) throw missingArgumentError('-f SPEC --to DIR', '-f 配置 --to 目录');
   const { spec } = await readSpec(file);
   console.print(`${await exportClassic(spec, to)}\n`);
   console.note(notice[console.language]);

@@ -1,12 +1,12 @@
 import { type AnyRequest, withoutBackup } from '../../../shared/operations/requests.ts';
 import { changeList } from '../../../shared/operations/summary.ts';
-import { changeRequest } from '../../../shared/reports/change-request.ts';
+import { renderChangeRequest } from '../../../shared/reports/change-request.ts';
 import { planRun } from '../../engine/use-cases/plans.ts';
 import { type Exit, exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
-import { planLine } from './plan.ts';
+import { buildPlanLine } from './plan.ts';
 
 /** `--dry-run`: prints what a request would do, and changes nothing. */
 export async function dryRun(
@@ -18,10 +18,10 @@ export async function dryRun(
   const result = await planRun({ ...session, request, allowUnsigned: args['allow-unsigned'] }, {}, signal);
   const { language } = console;
   console.warnings(result.warnings);
-  if (args.json) console.print(jsonLine(planLine(result)));
+  if (args.json) console.print(jsonLine(buildPlanLine(result)));
   else if (args.markdown) {
     const practice = session.workspace.cluster.practice === true;
-    console.print(changeRequest({ ...result, operation: request.operation, cluster: result.plan.cluster, practice }));
+    console.print(renderChangeRequest({ ...result, operation: request.operation, cluster: result.plan.cluster, practice }));
   } else console.print([...result.notes.map((note) => note[language]), ...changeList(result.changes, language), ''].join('\n'));
   return exit.success;
 }

@@ -1,10 +1,10 @@
 import { exportArchive } from '../../engine/use-cases/export.ts';
 import { prepareOperator } from '../../engine/use-cases/session.ts';
 import { healthForDocument } from '../../engine/use-cases/status.ts';
-import { clusterAt } from '../../engine/use-cases/workspaces.ts';
-import { healthResult, isSeenHealthy } from '../../../shared/reports/health.ts';
+import { openClusterAt } from '../../engine/use-cases/workspaces.ts';
+import { formatHealthResult, isConfirmedHealthy } from '../../../shared/reports/health.ts';
 import { exit } from '../exit.ts';
-import { sessionOptions } from '../session.ts';
+import { buildSessionOptions } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -29,12 +29,12 @@ const messages = {
 export const exportCommand: Command = async ({ arguments: args, console, signal }) => {
   const { to, keys, owner, customer, project, 'new-passphrase': file } = args;
   const passphrase = file === undefined ? undefined : { file };
-  const options = sessionOptions(args, console, false, signal);
-  const cluster = await clusterAt(options.location, false);
+  const options = buildSessionOptions(args, console, false, signal);
+  const cluster = await openClusterAt(options.location, false);
   const health = await healthForDocument(cluster, await prepareOperator(cluster.workspace, options, signal), signal);
   const { path, size } = await exportArchive(cluster, { to, keys, owner, customer, project, passphrase, health }, signal);
-  if (!isSeenHealthy(health)) {
-    const result = healthResult(health, { at: health.at, offset: -new Date().getTimezoneOffset() }, console.language);
+  if (!isConfirmedHealthy(health)) {
+    const result = formatHealthResult(health, { at: health.at, offset: -new Date().getTimezoneOffset() }, console.language);
     console.note(messages[console.language].notHealthy(result));
   }
   if (args.json) {

@@ -6,7 +6,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { exampleSpec } from '../../../shared/spec/example.ts';
 import { makePracticeBundle } from '../../engine/simulator/practice-bundle.ts';
 import type { Console } from '../console.ts';
-import { given } from '../given.fixture.ts';
+import { parseTestArguments } from '../arguments.fixture.ts';
 import { imagesPush } from './images.ts';
 
 const { signal } = new AbortController();
@@ -30,7 +30,7 @@ test('pushes the images of an untrusted bundle only with --allow-unsigned', asyn
   await writeFile(file, `${exampleSpec('three-masters-one-worker')}\n${registry}`);
   await makePracticeBundle(bundle);
   const problemCodes = (...more: string[]) =>
-    imagesPush({ arguments: given('images', 'push', '-f', file, '-b', bundle, ...more), console, signal }).then(
+    imagesPush({ arguments: parseTestArguments('images', 'push', '-f', file, '-b', bundle, ...more), console, signal }).then(
       () => [],
       (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : [String(error)]),
     );

@@ -1,8 +1,8 @@
-import { readReference, referenceName } from '../../../shared/bundle/reference.ts';
+import { parseImageReference, formatImageReference } from '../../../shared/bundle/reference.ts';
 import type { ImagePart } from '../../../shared/model/bundle.ts';
-import { authority } from '../../../shared/components/registry/external/definition.ts';
+import { registryHost } from '../../../shared/components/registry/external/definition.ts';
 import { pushBundleImages } from '../../engine/use-cases/images.ts';
-import { missing, wrongValue } from '../arguments.ts';
+import { missingArgumentError, invalidValueError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import { openSession } from '../session.ts';
@@ -24,17 +24,18 @@ const messages = {
 
 /** `barque images push`: pushes the images of a bundle to the spec's registry. */
 export const imagesPush: Command = async ({ arguments: args, console, signal }) => {
-  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  if (args.bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const session = await openSession(args, console, true, signal);
   const msg = messages[console.language];
   const progress = progressLine(msg.pushing, args.json, console);
   const select = (images: readonly ImagePart[]) => selectImages(images, args.image);
-  const request = { bundle: args.bundle, allowUnsigned: args['allow-unsigned'], select, onProgress: progress.at };
+  const request = { bundle: args.bundle, allowUnsigned: args['allow-unsigned'], select, onProgress: progress.update };
   const result = await pushBundleImages(session, request, signal).finally(progress.end);
-  if (result === undefined) throw missing('registry.kind: external, in the spec', '配置中的 registry.kind: external');
+  if (result === undefined)
+    throw missingArgumentError('registry.kind: external, in the spec', '配置中的 registry.kind: external');
   const { registry, pushed } = result;
   const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
-  const destination = `${authority(registry)}/${registry.project}`;
+  const destination = `${registryHost(registry)}/${registry.project}`;
   if (args.json) console.print(jsonLine({ type: 'pushed', ...pushed }));
   else console.print(`${msg.pushed(pushed.images, destination, megabytes(pushed.sent), megabytes(pushed.present))}\n`);
   return exit.success;
@@ -44,10 +45,10 @@ export const imagesPush: Command = async ({ arguments: args, console, signal }) 
 function selectImages(images: readonly ImagePart[], names: readonly string[]): readonly ImagePart[] {
   if (names.length === 0) return images;
   const wanted = names.map((name) => {
-    const reference = readReference(name);
-    const full = reference && referenceName(reference);
+    const reference = parseImageReference(name);
+    const full = reference && formatImageReference(reference);
     if (!images.some((image) => image.name === full))
-      throw wrongValue(`--image ${name}`, [...new Set(images.map((image) => image.name))].join(' | '));
+      throw invalidValueError(`--image ${name}`, [...new Set(images.map((image) => image.name))].join(' | '));
     return full;
   });
   return images.filter(({ name }) => wanted.includes(name));

@@ -1,8 +1,8 @@
 import { exportHostKeys, hostKeyLines, importHostKeys, listHostKeys, removeHostKey } from '../../engine/use-cases/host-keys.ts';
-import { missing, wrongValue } from '../arguments.ts';
+import { missingArgumentError, invalidValueError } from '../arguments.ts';
 import { padTo } from '../columns.ts';
 import { exit } from '../exit.ts';
-import { givenWorkspace } from '../session.ts';
+import { loadWorkspaceFromArgs } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -30,7 +30,7 @@ const messages = {
 
 /** `barque known-hosts list`: the trusted host keys. Hashed names are shown if they belong to hosts of the spec. */
 export const knownHostsList: Command = async ({ arguments: args, console }) => {
-  const keys = await listHostKeys(await givenWorkspace(args));
+  const keys = await listHostKeys(await loadWorkspaceFromArgs(args));
   if (args.json) console.print(jsonLine({ type: 'known-hosts', keys }));
   else
     for (const { host = messages[console.language].hashed, type, fingerprint } of keys)
@@ -41,10 +41,10 @@ export const knownHostsList: Command = async ({ arguments: args, console }) => {
 /** `barque known-hosts import FILE`: exit code 1 if a host has another known key. */
 export const knownHostsImport: Command = async ({ arguments: args, console }) => {
   const from = args.operand;
-  if (from === undefined) throw missing('FILE', '文件');
+  if (from === undefined) throw missingArgumentError('FILE', '文件');
   const msg = messages[console.language];
   // may create the workspace, so that keys can be pinned before the first connection
-  const workspace = await givenWorkspace(args, true);
+  const workspace = await loadWorkspaceFromArgs(args, true);
   const { added, known, skipped, conflicts } = await importHostKeys(workspace, from);
   if (args.json) console.print(jsonLine({ type: 'imported', added, known, skipped, conflicts }));
   else console.print([msg.imported(added, known, skipped), ...conflicts.map(msg.conflict), ''].join('\n'));
@@ -53,7 +53,7 @@ export const knownHostsImport: Command = async ({ arguments: args, console }) =>
 
 /** `barque known-hosts export [--to FILE]`: prints the host keys, or adds them to a file. */
 export const knownHostsExport: Command = async ({ arguments: args, console }) => {
-  const workspace = await givenWorkspace(args);
+  const workspace = await loadWorkspaceFromArgs(args);
   if (args.to === undefined) console.print((await hostKeyLines(workspace)).map((line) => `${line}\n`).join(''));
   else console.print(`${messages[console.language].exported(await exportHostKeys(workspace, args.to), args.to)}\n`);
   return exit.success;
@@ -62,10 +62,10 @@ export const knownHostsExport: Command = async ({ arguments: args, console }) =>
 /** `barque known-hosts remove ADDRESS[:PORT]`. */
 export const knownHostsRemove: Command = async ({ arguments: args, console }) => {
   const host = args.operand;
-  if (host === undefined) throw missing('ADDRESS[:PORT]', '地址[:端口]');
+  if (host === undefined) throw missingArgumentError('ADDRESS[:PORT]', '地址[:端口]');
   const [, address, port = '22'] = /^\[?([^\s:[\]]+)\]?(?::(\d{1,5}))?$/.exec(host) ?? [];
-  if (address === undefined) throw wrongValue(host, { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' });
-  const removed = await removeHostKey(await givenWorkspace(args), { address, port });
+  if (address === undefined) throw invalidValueError(host, { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' });
+  const removed = await removeHostKey(await loadWorkspaceFromArgs(args), { address, port });
   const msg = messages[console.language];
   console.print(`${removed ? msg.removed(host) : msg.unknown(host)}\n`);
   return removed ? exit.success : exit.failed;

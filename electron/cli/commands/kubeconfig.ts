@@ -1,5 +1,5 @@
 import { createKubeconfig } from '../../engine/use-cases/credentials.ts';
-import { missing, wrongValue } from '../arguments.ts';
+import { missingArgumentError, invalidValueError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
@@ -16,9 +16,9 @@ const messages = {
 /** `barque kubeconfig --user NAME [--group GROUP]... [--days N]`: creates a kubeconfig for a user. Contacts no host. */
 export const kubeconfig: Command = async ({ arguments: args, console, signal }) => {
   const { user, group: groups } = args;
-  if (user === undefined) throw missing('--user NAME', '--user 名称');
+  if (user === undefined) throw missingArgumentError('--user NAME', '--user 名称');
   const days = Number(args.days ?? defaultDays);
-  if (Number.isNaN(days)) throw wrongValue(`--days ${args.days ?? ''}`, { en: 'a number of days', zh: '天数' });
+  if (Number.isNaN(days)) throw invalidValueError(`--days ${args.days ?? ''}`, { en: 'a number of days', zh: '天数' });
   const open = () => openSession(args, console, false, signal);
   const { path, notAfter } = await createKubeconfig(open, { user, groups, days }, console.warnings);
   const until = notAfter.toISOString();

@@ -1,28 +1,28 @@
 import { basename } from 'node:path';
-import { nameAt } from '../../../shared/cluster/backups/backup.ts';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { repairRequest } from '../../engine/use-cases/run-requests.ts';
 import { replacementRuns } from '../../engine/use-cases/remove-node.ts';
-import { wayBack } from '../../engine/use-cases/restore.ts';
-import { type Arguments, missing } from '../arguments.ts';
+import { planRollback } from '../../engine/use-cases/restore.ts';
+import { type Arguments, missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession, type Session } from '../session.ts';
-import { untilOf } from '../until.ts';
+import { parseUntil } from '../until.ts';
 import type { Command, Invocation } from './command.ts';
 import { dryRun } from './dry-run.ts';
-import { askName, runInTerminal } from './run.ts';
+import { promptClusterName, runInTerminal } from './run.ts';
 
 /** Builds a request from a command's arguments. `now` is the time, formatted like a backup's name. @throws {UsageError} */
-export type RequestMaker = (args: Arguments, now: string) => AnyRequest;
+export type RequestBuilder = (args: Arguments, now: string) => AnyRequest;
 
 /** Creates the command of an operation. If its request has a `cluster`, the operator must confirm the cluster's name. */
 export const operationCommand =
-  (buildRequest: RequestMaker): Command =>
+  (buildRequest: RequestBuilder): Command =>
   async (invocation) => {
     const { arguments: args, console, signal } = invocation;
-    let request = buildRequest(args, nameAt(new Date()));
-    const until = untilOf(args.until);
-    if (args.markdown && !args['dry-run']) throw missing('--dry-run');
+    let request = buildRequest(args, formatBackupName(new Date()));
+    const until = parseUntil(args.until);
+    if (args.markdown && !args['dry-run']) throw missingArgumentError('--dry-run');
     const session = await openSession(args, console, false, signal);
     if ('cluster' in request) request = { ...request, cluster: await confirmClusterName(invocation, session, request) };
     return args['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request, { until });
@@ -32,7 +32,7 @@ export const operationCommand =
 async function confirmClusterName(invocation: Invocation, { spec: { name } }: Session, request: AnyRequest): Promise<string> {
   const { confirmByName } = operationOf(request);
   if (confirmByName === undefined) return '';
-  return invocation.arguments['dry-run'] ? name : askName(invocation, confirmByName.prompt(name));
+  return invocation.arguments['dry-run'] ? name : promptClusterName(invocation, confirmByName.prompt(name));
 }
 
 /** `barque repair`: uses the deployed bundle by default. */
@@ -54,8 +54,8 @@ export const repair: Command = async (invocation) => {
 export const nodeReplace: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, bundle } = args;
-  if (operand === undefined) throw missing('NODE', '节点');
-  if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  if (operand === undefined) throw missingArgumentError('NODE', '节点');
+  if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const session = await openSession(args, console, false, signal);
   const options = { ...session, allowUnsigned: args['allow-unsigned'] };
   for await (const { request, reach, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
@@ -74,12 +74,17 @@ export const nodeReplace: Command = async (invocation) => {
 export const restore: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, bundle } = args;
-  if (operand === undefined) throw missing('BACKUP', '备份');
-  const unconfirmed = { operation: 'restore', backup: basename(operand), ordered: nameAt(new Date()), cluster: '' } as const;
+  if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
+  const unconfirmed = {
+    operation: 'restore',
+    backup: basename(operand),
+    ordered: formatBackupName(new Date()),
+    cluster: '',
+  } as const;
   if (bundle === undefined) return operationCommand(() => unconfirmed)(invocation);
   const session = await openSession(args, console, false, signal);
   const confirmed = { ...unconfirmed, cluster: await confirmClusterName(invocation, session, unconfirmed) };
-  const { runs, notices } = await wayBack({ ...session, allowUnsigned: args['allow-unsigned'] }, confirmed, bundle, signal);
+  const { runs, notices } = await planRollback({ ...session, allowUnsigned: args['allow-unsigned'] }, confirmed, bundle, signal);
   console.problems(notices);
   for (const [index, { request, ...spec }] of runs.entries()) {
     // the later runs can be planned only after the first

@@ -2,10 +2,10 @@ import { runbookMarkdown } from '../../../shared/reports/runbook/markdown.ts';
 import { runbookShell } from '../../../shared/reports/runbook/shell.ts';
 import { type PlanResult, planRun } from '../../engine/use-cases/plans.ts';
 import { applyRequest } from '../../engine/use-cases/run-requests.ts';
-import { missing } from '../arguments.ts';
-import { warnOfEndOfLife } from '../end-of-life.ts';
+import { missingArgumentError } from '../arguments.ts';
+import { warnIfEndOfLife } from '../warnings.ts';
 import { exit } from '../exit.ts';
-import { planText } from '../plan-text.ts';
+import { formatPlan } from '../plan-text.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { type JsonLine, jsonLine } from '../json-lines.ts';
@@ -15,22 +15,26 @@ import { type JsonLine, jsonLine } from '../json-lines.ts';
  * runbook of them. Changes nothing on any host.
  */
 export const plan: Command = async ({ arguments: args, console, signal }) => {
-  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  if (args.bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const session = await openSession(args, console, true, signal);
   const request = await applyRequest(session.workspace, args.bundle, args['discard-edits']);
   const result = await planRun({ ...session, request, allowUnsigned: args['allow-unsigned'] }, {}, signal);
   console.warnings(result.warnings);
   const { language } = console;
   const practice = session.workspace.cluster.practice === true;
-  if (!practice) warnOfEndOfLife(console, session.spec.kubernetes.version);
-  if (args.json) console.print(jsonLine(planLine(result)));
+  if (!practice) warnIfEndOfLife(console, session.spec.kubernetes.version);
+  if (args.json) console.print(jsonLine(buildPlanLine(result)));
   else if (args.shell) console.print(runbookShell(result.plan, language, result.steps, practice));
   else if (args.markdown) console.print(runbookMarkdown({ name: result.plan.cluster, practice }, result.steps, language));
-  else console.print(planText(result, language));
+  else console.print(formatPlan(result, language));
   return exit.success;
 };
 
-export function planLine({ plan: { cluster, kubernetes, steps }, steps: diffedSteps, diffs: diffsByStep }: PlanResult): JsonLine {
+export function buildPlanLine({
+  plan: { cluster, kubernetes, steps },
+  steps: diffedSteps,
+  diffs: diffsByStep,
+}: PlanResult): JsonLine {
   const stepsById = new Map(diffedSteps.map((step) => [step.id, step]));
   const fullSteps = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
     const step = stepsById.get(id);

@@ -1,8 +1,8 @@
 import { withPractice } from '../../engine/use-cases/practice.ts';
 import { clusterStatus } from '../../engine/use-cases/status.ts';
-import { wrongValue } from '../arguments.ts';
+import { invalidValueError } from '../arguments.ts';
 import { exit } from '../exit.ts';
-import { statusText } from '../status-text.ts';
+import { formatStatus } from '../status-text.ts';
 import type { Command } from './command.ts';
 import { runInTerminal } from './run.ts';
 
@@ -21,7 +21,7 @@ const messages = {
 
 function parseInteger(option: string, text: string, min: number, max: number): number {
   if (/^\d{1,4}$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-  throw wrongValue(`--${option} ${text}`, { en: `a whole number from ${min} to ${max}`, zh: `${min} 到 ${max} 的整数` });
+  throw invalidValueError(`--${option} ${text}`, { en: `a whole number from ${min} to ${max}`, zh: `${min} 到 ${max} 的整数` });
 }
 
 /** `barque practice`: deploys on simulated hosts and prints the resulting status. */
@@ -43,7 +43,7 @@ export const practice: Command = async (invocation) => {
       { operation: 'deploy', bundle, accepted: [] },
       { speed: size.speed },
     );
-    if (runExitCode === exit.success) console.print(statusText(await clusterStatus(session, signal), console.language));
+    if (runExitCode === exit.success) console.print(formatStatus(await clusterStatus(session, signal), console.language));
     return runExitCode;
   });
   console.note(dir === undefined ? msg.removed : msg.kept(dir));

@@ -1,8 +1,8 @@
-import { inventoryText } from '../../../shared/needs/inventory.ts';
+import { formatInventory } from '../../../shared/needs/inventory.ts';
 import { diagnoseBundle, probeHosts, readInventory } from '../../engine/use-cases/probe.ts';
-import { missing } from '../arguments.ts';
+import { missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
-import { givenSpec, openSession } from '../session.ts';
+import { loadSpecFromArgs, openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -28,7 +28,7 @@ export const probe: Command = async ({ arguments: args, console, signal }) => {
   else
     console.print(
       args.to === undefined
-        ? inventoryText(inventory)
+        ? formatInventory(inventory)
         : `${messages[console.language].written(args.to, inventory.hosts.length)}\n`,
     );
   return exit.success;
@@ -38,7 +38,7 @@ export const probe: Command = async ({ arguments: args, console, signal }) => {
  * `barque doctor`: checks whether a bundle can install a spec on these hosts, which are probed or described by an inventory file.
  */
 export const doctor: Command = async ({ arguments: args, console, signal }) => {
-  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  if (args.bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const probeSite = async () => {
     const session = await openSession(args, console, true, signal);
     return { spec: session.spec, inventory: await probeHosts(session, undefined, signal) };
@@ -46,7 +46,7 @@ export const doctor: Command = async ({ arguments: args, console, signal }) => {
   const site =
     args.inventory === undefined
       ? await probeSite()
-      : { spec: await givenSpec(args), inventory: await readInventory(args.inventory) };
+      : { spec: await loadSpecFromArgs(args), inventory: await readInventory(args.inventory) };
   const { problems, remedy } = await diagnoseBundle(args.bundle, site, signal);
   if (args.json) console.print(jsonLine({ type: 'doctor', problems, remedy }));
   else if (problems.length === 0) console.print(`${messages[console.language].complete}\n`);

@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { latestDeployRequest, readRunRequest } from '../../engine/workspace/journal/run-request.ts';
-import { type Practice, practise } from '../../engine/simulator/practise.fixture.ts';
+import { type Practice, startPractice } from '../../engine/simulator/practice.fixture.ts';
 import { takeLease } from '../../engine/workspace/lease.ts';
 import { exit } from '../exit.ts';
 import { main } from '../main.ts';
 
 let practice: Practice;
 beforeEach(async () => {
-  practice = await practise(1, 0);
+  practice = await startPractice(1, 0);
   await practice.workspace.vault.set('ssh.password', practice.hosts.credentials.password);
 });
 afterEach(() => practice.close());
@@ -46,7 +46,7 @@ test("verify takes a moved bundle's new path and the accepted findings from the 
   const bundle = join(folder, 'moved');
   await rename(hosts.bundle, bundle);
   const accepted = [{ check: 'system', code: 'check.firewall', by: 'Li', reason: 'agreed', manifest }];
-  await workspace.keepDraft({ ...emptyDraft('practice'), bundle, accepted });
+  await workspace.saveDraft({ ...emptyDraft('practice'), bundle, accepted });
   expect((await barque('verify')).code).toBe(exit.success);
   expect(await readRunRequest(workspace, (await workspace.runs()).at(-1) ?? '')).toMatchObject({
     operation: 'verify',

@@ -1,9 +1,9 @@
-import type { Language, Words } from '../../../shared/model/language.ts';
+import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { skipCost } from '../../../shared/operations/step-kinds.ts';
-import { minute } from '../../../shared/reports/local-time.ts';
-import { type Skip, titleIn } from '../../../shared/operations/run/skipping.ts';
-import { maySkip, type RunEnd, type RunListener, startRun } from '../../engine/use-cases/runs.ts';
+import { formatLocalTime } from '../../../shared/reports/local-time.ts';
+import { type Skip, stepTitleFromId } from '../../../shared/operations/run/skipping.ts';
+import { listSkippableSteps, type RunEnd, type RunListener, startRun } from '../../engine/use-cases/runs.ts';
 import { exit, type Exit } from '../exit.ts';
 import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
@@ -42,8 +42,10 @@ const messages = {
 };
 
 /** Reads the cluster name that confirms a request, from `--confirm` or a prompt; empty without either. */
-export const askName = async ({ arguments: args, console, signal }: Invocation, prompt: Words): Promise<string> =>
-  (args.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
+export const promptClusterName = async (
+  { arguments: args, console, signal }: Invocation,
+  prompt: LocalizedText,
+): Promise<string> => (args.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
 
 interface TerminalOptions {
   readonly speed?: number;
@@ -70,7 +72,7 @@ export async function runInTerminal(
   const listener: RunListener = {
     stage: (stage) => {
       if (stage !== 'reach') return;
-      if (until) progress.note(msg.until(minute(until.getTime(), { offset: -until.getTimezoneOffset() })));
+      if (until) progress.note(msg.until(formatLocalTime(until.getTime(), { offset: -until.getTimezoneOffset() })));
       progress.note(msg.connecting(session.spec.nodes.length));
     },
     missing: (hosts, timeoutMs) => progress.note(msg.missing(hosts, Math.ceil(timeoutMs / 60_000))),
@@ -100,7 +102,7 @@ export async function runInTerminal(
     const {
       run,
       ended,
-      announced: notificationProblems,
+      notified: notificationProblems,
     } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
     const end = await ended;
     if (end === 'declined') {
@@ -138,14 +140,14 @@ async function buildClosingLines(
 ): Promise<string[]> {
   const msg = messages[language];
   const { done, resumable } = operationOf(request);
-  const consequences = skipped.map((step) => msg.skipped(step, skipCost(titleIn(step), language) ?? ''));
+  const consequences = skipped.map((step) => msg.skipped(step, skipCost(stepTitleFromId(step), language) ?? ''));
   if (outcome === 'success')
     return [
       done?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? msg.done,
       ...consequences,
     ];
   if (resumable === 'never') return [];
-  const skips = (outcome === 'failed' ? await maySkip(workspace, signal) : []).map((step) => `--skip ${step}`);
+  const skips = (outcome === 'failed' ? await listSkippableSteps(workspace, signal) : []).map((step) => `--skip ${step}`);
   const flags = `-w ${workspace.dir}${local === undefined ? '' : ` --local ${local}`}`;
   return [msg.resume(flags), ...(skips.length > 0 ? [msg.skippable(skips.join(' '))] : []), ...consequences];
 }

@@ -1,10 +1,10 @@
-import { releaseOf, releases } from '../../../shared/catalog/releases.ts';
+import { findRelease, releases } from '../../../shared/catalog/releases.ts';
 import { mergeProblems } from '../../../shared/preflight/merge/merge.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { exampleSpec, presets } from '../../../shared/spec/example.ts';
 import { readSpec } from '../../engine/use-cases/workspaces.ts';
-import { missing, UsageError, wrongValue } from '../arguments.ts';
-import { warn, warnOfEndOfLife } from '../end-of-life.ts';
+import { missingArgumentError, UsageError, invalidValueError } from '../arguments.ts';
+import { warn, warnIfEndOfLife } from '../warnings.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import type { Command } from './command.ts';
@@ -16,15 +16,15 @@ export const specNew: Command = async ({ arguments: { operand: list }, console, 
       en: 'spec new asks questions and needs a terminal; `barque spec example` prints a spec to begin with',
       zh: 'spec new 需要在终端中回答问题；`barque spec example` 可输出配置示例',
     });
-  const { askForSpec } = await import('../new-spec.ts');
-  await askForSpec(console, { list }, signal);
+  const { promptForSpec } = await import('../new-spec.ts');
+  await promptForSpec(console, { list }, signal);
   return exit.success;
 };
 
 /** `barque spec example`: prints an example spec with comments. */
 export const specExample: Command = ({ arguments: { preset: presetName = presets[0] }, console }) => {
   const preset = presets.find((p) => p === presetName);
-  if (preset === undefined) return Promise.reject(wrongValue(`--preset ${presetName}`, presets.join(' | ')));
+  if (preset === undefined) return Promise.reject(invalidValueError(`--preset ${presetName}`, presets.join(' | ')));
   console.print(exampleSpec(preset));
   return Promise.resolve(exit.success);
 };
@@ -34,17 +34,17 @@ const pluralize = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? 
 /** `barque spec check FILE`: reports every problem of a spec with its path and its line. */
 export const specCheck: Command = async ({ arguments: args, console }) => {
   const file = args.operand ?? args.file;
-  if (file === undefined) throw missing('FILE');
+  if (file === undefined) throw missingArgumentError('FILE');
   const { spec } = await readSpec(file);
   const { version } = spec.kubernetes;
   const supportedRange = [releases[0], releases.at(-1)].flatMap((release) => (release ? [`1.${release.minor}`] : []));
-  if (releaseOf(version) === undefined) {
+  if (findRelease(version) === undefined) {
     const unknown = problem('spec.version-unknown', { version, known: supportedRange });
     // Barque cannot build a 1.29 bundle, but deploys a hand-built one
     if (!version.startsWith('1.29.')) throw new ProblemError(unknown);
     warn(console, unknown);
   }
-  warnOfEndOfLife(console, version);
+  warnIfEndOfLife(console, version);
   // only apply knows whether a cluster already runs with these settings, so they are warnings here
   for (const mergeProblem of mergeProblems(spec)) warn(console, mergeProblem);
   const masters = spec.nodes.filter((n) => n.roles.includes('master')).length;

@@ -1,25 +1,25 @@
 import { isHealthy } from '../../../shared/cluster/status.ts';
 import { clusterStatus, writeMetrics } from '../../engine/use-cases/status.ts';
-import { UsageError, wrongValue } from '../arguments.ts';
+import { UsageError, invalidValueError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
-import { statusLineOf } from '../status-json.ts';
-import { statusMetrics } from '../status-metrics.ts';
-import { statusText } from '../status-text.ts';
+import { buildStatusLine } from '../status-json.ts';
+import { formatStatusMetrics } from '../status-metrics.ts';
+import { formatStatus } from '../status-text.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
 /** `barque status`: checks the health of the cluster, even if some hosts are unreachable. Exits with 1 for any finding above advice. */
 export const status: Command = async ({ arguments: args, console, signal }) => {
   const { json, metrics } = args;
-  if (metrics === '') throw wrongValue('--metrics', { en: 'a file, or -', zh: '文件或 -' });
+  if (metrics === '') throw invalidValueError('--metrics', { en: 'a file, or -', zh: '文件或 -' });
   if (json && metrics === '-')
     throw new UsageError({ en: '--json or --metrics -, not both', zh: '--json 与 --metrics - 不能同时使用' });
   const session = await openSession(args, console, false, signal);
   const result = await clusterStatus(session, signal);
-  if (metrics === '-') console.print(statusMetrics(session.spec.name, result));
-  else console.print(json ? jsonLine(statusLineOf(result, console.language)) : statusText(result, console.language));
+  if (metrics === '-') console.print(formatStatusMetrics(session.spec.name, result));
+  else console.print(json ? jsonLine(buildStatusLine(result, console.language)) : formatStatus(result, console.language));
   console.problems(result.problems);
-  if (metrics !== undefined && metrics !== '-') await writeMetrics(metrics, statusMetrics(session.spec.name, result));
+  if (metrics !== undefined && metrics !== '-') await writeMetrics(metrics, formatStatusMetrics(session.spec.name, result));
   return isHealthy(result) ? exit.success : exit.failed;
 };

@@ -1,8 +1,8 @@
-import { sizeText } from '../../../shared/model/text/size.ts';
+import { formatSize } from '../../../shared/model/text/size.ts';
 import { createSupportBundle, openSupportTarget } from '../../engine/use-cases/support.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
-import { sessionOptions } from '../session.ts';
+import { buildSessionOptions } from '../session.ts';
 import { version } from '../version.ts';
 import type { Command } from './command.ts';
 
@@ -13,11 +13,11 @@ const messages = {
 
 /** `barque support`: writes a support bundle, even if hosts are unreachable. */
 export const support: Command = async ({ arguments: args, console, signal }) => {
-  const target = await openSupportTarget(sessionOptions(args, console, false, signal), signal);
+  const target = await openSupportTarget(buildSessionOptions(args, console, false, signal), signal);
   const request = { to: args.to, hideAddresses: args['hide-addresses'], version };
   const { path, size, unreachable } = await createSupportBundle(target, request, signal);
   console.problems(unreachable);
   if (args.json) console.print(jsonLine({ type: 'support', path, size }));
-  else console.print(`${messages[console.language](path, sizeText(size))}\n`);
+  else console.print(`${messages[console.language](path, formatSize(size))}\n`);
   return exit.success;
 };

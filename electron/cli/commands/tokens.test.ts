@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../arguments.ts';
-import { minutesOf } from './tokens.ts';
+import { parseTtlMinutes } from './tokens.ts';
 
 describe('the --ttl option', () => {
   test.each([
@@ -9,10 +9,10 @@ describe('the --ttl option', () => {
     ['7d', 10_080],
     ['30d', 43_200],
   ])('%s is %i minutes', (ttl, minutes) => {
-    expect(minutesOf(ttl)).toBe(minutes);
+    expect(parseTtlMinutes(ttl)).toBe(minutes);
   });
 
   test.each(['', '0h', '24', '-1h', '1.5h', '31d', '24hours', 'h'])('%j is a usage error', (ttl) => {
-    expect(() => minutesOf(ttl)).toThrow(UsageError);
+    expect(() => parseTtlMinutes(ttl)).toThrow(UsageError);
   });
 });

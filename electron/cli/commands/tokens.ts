@@ -5,7 +5,7 @@ import {
   isTokenId,
   listTokens,
 } from '../../engine/use-cases/credentials.ts';
-import { missing, wrongValue } from '../arguments.ts';
+import { missingArgumentError, invalidValueError } from '../arguments.ts';
 import { padTo } from '../columns.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
@@ -32,7 +32,7 @@ const messages = {
  * printed only to stdout and stored nowhere.
  */
 export const joinCommandLine: Command = async ({ arguments: args, console, signal }) => {
-  const minutes = minutesOf(args.ttl ?? '24h');
+  const minutes = parseTtlMinutes(args.ttl ?? '24h');
   const command = await createJoinCommand(await openSession(args, console, false, signal), minutes, signal);
   console.print(args.json ? jsonLine({ type: 'join-command', command, minutes }) : `${command}\n`);
   return exit.success;
@@ -52,10 +52,10 @@ export const tokensList: Command = async ({ arguments: args, console, signal }) 
 /** `barque tokens delete ID` */
 export const tokensDelete: Command = async ({ arguments: args, console, signal }) => {
   const id = args.operand;
-  if (id === undefined) throw missing('ID');
+  if (id === undefined) throw missingArgumentError('ID');
   // never echo the value: it may be a whole token, whose second part is secret
   if (!isTokenId(id))
-    throw wrongValue('ID', {
+    throw invalidValueError('ID', {
       en: 'the first six characters of the token, as `barque tokens list` shows them',
       zh: '令牌的前六个字符，见 `barque tokens list`',
     });
@@ -68,10 +68,10 @@ export const tokensDelete: Command = async ({ arguments: args, console, signal }
 const units = { m: 1, h: 60, d: 1440 };
 
 /** Parses a TTL such as 90m, 24h or 7d into minutes; 30 days at most. @throws {UsageError} */
-export function minutesOf(ttl: string): number {
+export function parseTtlMinutes(ttl: string): number {
   const [, number, unit] = /^([1-9]\d{0,4})([mhd])$/.exec(ttl) ?? [];
   const minutes = Number(number) * (unit === 'm' || unit === 'h' || unit === 'd' ? units[unit] : NaN);
   if (!(minutes <= 30 * units.d))
-    throw wrongValue(`--ttl ${ttl}`, { en: '90m, 24h or 7d, at most 30d', zh: '90m、24h 或 7d，最长 30d' });
+    throw invalidValueError(`--ttl ${ttl}`, { en: '90m, 24h or 7d, at most 30d', zh: '90m、24h 或 7d，最长 30d' });
   return minutes;
 }

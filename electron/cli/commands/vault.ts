@@ -1,8 +1,8 @@
 import * as vaults from '../../engine/use-cases/vault.ts';
-import { missing } from '../arguments.ts';
+import { missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
-import { givenWorkspace } from '../session.ts';
-import { askNew, vaultAccess } from '../vault.ts';
+import { loadWorkspaceFromArgs } from '../session.ts';
+import { promptNewPassphrase, vaultAccess } from '../vault.ts';
 import type { Command, Invocation } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -50,7 +50,7 @@ const messages = {
  */
 export const vaultStatus: Command = async ({ arguments: args, console }) => {
   const msg = messages[console.language];
-  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await givenWorkspace(args));
+  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await loadWorkspaceFromArgs(args));
   if (args.json) {
     console.print(jsonLine({ type: 'vault', state, protectors, handedOver, erased }));
     return exit.success;
@@ -69,7 +69,7 @@ export const vaultStatus: Command = async ({ arguments: args, console }) => {
 export const vaultProtect: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const msg = messages[console.language];
-  const workspace = await givenWorkspace(args);
+  const workspace = await loadWorkspaceFromArgs(args);
   if ((await workspace.vault.state()) !== 'plain') {
     console.print(`${msg.already}\n`);
     return exit.refused;
@@ -85,9 +85,10 @@ export const vaultProtect: Command = async (invocation) => {
 export const vaultPassphrase: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const msg = messages[console.language];
-  const workspace = await givenWorkspace(args);
+  const workspace = await loadWorkspaceFromArgs(args);
   if ((await workspace.vault.state()) === 'plain') return vaultProtect(invocation);
-  if (args.passphrase === undefined && !console.interactive) throw missing('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
+  if (args.passphrase === undefined && !console.interactive)
+    throw missingArgumentError('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
   const current = args.passphrase === undefined ? { ask: () => console.secret(msg.current, signal) } : { file: args.passphrase };
   const passphrase = newPassphrase(invocation, args['new-passphrase'], msg.choose);
   await vaults.protectVault(workspace, { current, passphrase }, signal);
@@ -99,8 +100,8 @@ export const vaultPassphrase: Command = async (invocation) => {
 export const vaultHandOver: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const msg = messages[console.language];
-  if (args.to === undefined) throw missing('--to DIR', '--to 目录');
-  const workspace = await givenWorkspace(args);
+  if (args.to === undefined) throw missingArgumentError('--to DIR', '--to 目录');
+  const workspace = await loadWorkspaceFromArgs(args);
   // A plain vault has no passphrase, so both options mean the copy's passphrase.
   const isPlain = (await workspace.vault.state()) === 'plain';
   if (!isPlain) await vaults.openVault(workspace, vaultAccess(args, console, signal), signal);
@@ -116,7 +117,7 @@ export const vaultHandOver: Command = async (invocation) => {
 /** `barque vault forget`: erases private keys and passwords on this machine, after the cluster's name was typed. */
 export const vaultForget: Command = async ({ arguments: args, console, signal }) => {
   const msg = messages[console.language];
-  const workspace = await givenWorkspace(args);
+  const workspace = await loadWorkspaceFromArgs(args);
   const { name } = workspace.cluster;
   const confirmed = args.confirm ?? (console.interactive ? await console.line(msg.confirm(name), signal) : '');
   const record = await vaults.eraseKeys(workspace, confirmed);
@@ -128,8 +129,8 @@ export const vaultForget: Command = async ({ arguments: args, console, signal })
 /** Reads the new passphrase from `file`, or prompts for it twice. */
 function newPassphrase({ console, signal }: Invocation, file: string | undefined, question: string): vaults.Passphrase {
   const ask = async () => {
-    const typed = await askNew(question, console, signal);
-    if (typed === undefined) throw missing('--new-passphrase FILE|fd:N', '--new-passphrase 文件|fd:N');
+    const typed = await promptNewPassphrase(question, console, signal);
+    if (typed === undefined) throw missingArgumentError('--new-passphrase FILE|fd:N', '--new-passphrase 文件|fd:N');
     return typed;
   };
   return file === undefined ? { ask } : { file };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exit } from '../exit.ts';
-import { delayOf, verifyLater } from './verify-later.ts';
+import { parseVerifyDelay, verifyLater } from './verify-later.ts';
 
 const console = { language: 'en', note: () => undefined } as const;
 const failing = () => Promise.resolve(exit.failed);
@@ -14,6 +14,6 @@ test("returns the verification's exit code, unless the wait is cancelled", async
 });
 
 test('accepts only whole minutes', () => {
-  expect(delayOf('30')).toBe(30);
-  expect(() => delayOf('1h')).toThrow('--verify-after 1h');
+  expect(parseVerifyDelay('30')).toBe(30);
+  expect(() => parseVerifyDelay('1h')).toThrow('--verify-after 1h');
 });

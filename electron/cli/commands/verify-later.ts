@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { wrongValue } from '../arguments.ts';
+import { invalidValueError } from '../arguments.ts';
 import type { Console } from '../console.ts';
 import { exit, type Exit } from '../exit.ts';
 
@@ -9,9 +9,10 @@ const waitMessages = {
 };
 
 /** Parses `--verify-after` into minutes. @throws {UsageError} */
-export function delayOf(value: string | undefined): number | undefined {
+export function parseVerifyDelay(value: string | undefined): number | undefined {
   if (value === undefined) return undefined;
-  if (!/^\d{1,3}$/.test(value)) throw wrongValue(`--verify-after ${value}`, { en: '0 to 999 minutes', zh: '0 到 999 分钟' });
+  if (!/^\d{1,3}$/.test(value))
+    throw invalidValueError(`--verify-after ${value}`, { en: '0 to 999 minutes', zh: '0 到 999 分钟' });
   return Number(value);
 }
 

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import type { Language } from '../../../shared/model/language.ts';
 import { programFolder } from '../../runtime/program-files.ts';
 import { launchWeb } from '../../web/launch.ts';
-import { wrongValue } from '../arguments.ts';
-import type { Given } from '../command-line/definition.ts';
+import { invalidValueError } from '../arguments.ts';
+import type { RawArguments } from '../command-line/definition.ts';
 import type { Console } from '../console.ts';
 import { exit, type Exit } from '../exit.ts';
 import { version } from '../version.ts';
@@ -21,13 +21,13 @@ The address is for you alone: whoever has it works as you. Ctrl+C ends Barque an
 };
 
 /** `barque web`: serves the UI to a browser on this machine until interrupted. */
-export async function web({ values }: Given, console: Console, signal: AbortSignal): Promise<Exit> {
+export async function web({ values }: RawArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const args = options.parse(values);
   const port = parsePort(args.port);
   const uiFiles = programFolder('face', import.meta.url);
-  const launched = await launchWeb({ face: uiFiles, port, version }).catch((error: unknown) => {
+  const launched = await launchWeb({ uiFiles, port, version }).catch((error: unknown) => {
     throw isPortUnavailable(error)
-      ? wrongValue(args.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
+      ? invalidValueError(args.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
       : error;
   });
   console.print(messages[console.language](launched.address));
@@ -42,7 +42,7 @@ const isPortUnavailable = (error: unknown): boolean =>
 
 function parsePort(text: string): number {
   if (!/^\d{1,5}$/.test(text) || Number(text) > 65_535)
-    throw wrongValue(text, {
+    throw invalidValueError(text, {
       en: 'a port from 0 to 65535 (0 means any free one)',
       zh: '0 到 65535 的端口（0 表示任意空闲端口）',
     });

@@ -4,7 +4,7 @@ import { recoverFromSpec, syncFromCluster } from '../../engine/use-cases/recover
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
-import { syncedLines } from '../../../shared/cluster/synced.ts';
+import { formatSyncResult } from '../../../shared/cluster/sync-result.ts';
 
 const messages = {
   en: {
@@ -39,7 +39,7 @@ export const workspaceSync: Command = async ({ arguments: args, console, signal 
   const session = await openSession(args, console, false, signal);
   console.note(msg.connecting);
   const synced = await syncFromCluster(session, signal);
-  for (const line of syncedLines(synced, console.language)) console.note(line);
+  for (const line of formatSyncResult(synced, console.language)) console.note(line);
   if (synced.added.length + synced.removed.length + synced.settings.length > 0)
     console.note(msg.specAt(join(session.workspace.dir, 'cluster.yaml')));
   return exit.success;

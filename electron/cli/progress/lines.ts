@@ -2,9 +2,9 @@ import type { Language } from '../../../shared/model/language.ts';
 import { reduce } from '../../../shared/operations/run/reduce.ts';
 import { elapsed, stepOf } from '../../../shared/operations/run/selectors.ts';
 import { initialRunState } from '../../../shared/operations/run/state.ts';
-import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import { waitingWords } from '../../../shared/operations/run/waiting.ts';
-import { type Progress, seconds } from './progress.ts';
+import { stepLabel } from '../../../shared/operations/step-kinds.ts';
+import { describeWaiting } from '../../../shared/operations/run/waiting.ts';
+import { type Progress, formatElapsed } from './progress.ts';
 
 const messages = {
   en: {
@@ -23,7 +23,7 @@ export function lineProgress(write: (text: string) => void, language: Language):
   const msg = messages[language];
   let state = initialRunState;
   const printLine = (at: number, host: string, text: string) =>
-    write(`${seconds(elapsed(state, at)).padStart(8)}  ${host.padEnd(12)} ${text}\n`);
+    write(`${formatElapsed(elapsed(state, at)).padStart(8)}  ${host.padEnd(12)} ${text}\n`);
   return {
     note: (text) => write(`${text}\n`),
     event: (event) => {
@@ -31,11 +31,11 @@ export function lineProgress(write: (text: string) => void, language: Language):
       if (event.type !== 'step-finished' && event.type !== 'step-waiting') return;
       const step = stepOf(state, event.step);
       if (!step) return;
-      const title = wordsOf(step.title, language);
+      const title = stepLabel(step.title, language);
       if (event.type === 'step-waiting')
-        printLine(event.at, step.host, `${title}, ${msg.waits}${waitingWords(event.what, language)}`);
+        printLine(event.at, step.host, `${title}, ${msg.waits}${describeWaiting(event.what, language)}`);
       else if (event.outcome !== 'satisfied')
-        printLine(event.at, step.host, `${title}: ${msg[event.outcome]} (${seconds(elapsed(step, event.at))})`);
+        printLine(event.at, step.host, `${title}: ${msg[event.outcome]} (${formatElapsed(elapsed(step, event.at))})`);
     },
     end: () => undefined,
   };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunEvent, StepSummary } from '../../../shared/operations/run/event.ts';
-import { widthOf } from '../columns.ts';
+import { displayWidth } from '../columns.ts';
 import { started, stateAfter } from './events.fixture.ts';
 import { liveLines } from './live.ts';
 
@@ -43,8 +43,8 @@ describe('the live view of a run', () => {
       what: '节点'.repeat(100),
     });
     for (let width = 2; width < 120; width++)
-      for (const line of liveLines(state, 2000, 'zh', width)) expect(widthOf(line)).toBeLessThan(width);
-    expect(widthOf(liveLines(state, 2000, 'zh', 60)[1] ?? '')).toBeGreaterThanOrEqual(58);
+      for (const line of liveLines(state, 2000, 'zh', width)) expect(displayWidth(line)).toBeLessThan(width);
+    expect(displayWidth(liveLines(state, 2000, 'zh', 60)[1] ?? '')).toBeGreaterThanOrEqual(58);
   });
 
   test('shows the first of many running steps, and the number of the others', () => {

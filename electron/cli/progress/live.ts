@@ -2,12 +2,12 @@ import type { Language } from '../../../shared/model/language.ts';
 import { reduce } from '../../../shared/operations/run/reduce.ts';
 import { counts, elapsed, running } from '../../../shared/operations/run/selectors.ts';
 import { initialRunState, type RunState, type StepState } from '../../../shared/operations/run/state.ts';
-import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import { waitingWords } from '../../../shared/operations/run/waiting.ts';
+import { stepLabel } from '../../../shared/operations/step-kinds.ts';
+import { describeWaiting } from '../../../shared/operations/run/waiting.ts';
 import { printable } from '../../runtime/printable.ts';
-import { cut } from '../columns.ts';
+import { truncateToWidth } from '../columns.ts';
 import { lineProgress } from './lines.ts';
-import { type Progress, seconds } from './progress.ts';
+import { type Progress, formatElapsed } from './progress.ts';
 
 const redrawMs = 120;
 /** The maximum number of running steps to show. */
@@ -15,7 +15,7 @@ const maxSteps = 12;
 
 /** Describes a running step: what it waits for, the bytes sent, or its last line of output. */
 function describeActivity(step: StepState, language: Language): string {
-  if (step.waitingFor !== undefined) return waitingWords(step.waitingFor, language);
+  if (step.waitingFor !== undefined) return describeWaiting(step.waitingFor, language);
   if (step.progress && step.progress.sent < step.progress.total)
     return `${Math.round(step.progress.sent / 1e6)} / ${Math.round(step.progress.total / 1e6)} MB`;
   return step.lastOutput ?? step.changing ?? '';
@@ -28,16 +28,16 @@ export function liveLines(state: RunState, now: number, language: Language, widt
   const filled = total === 0 ? 0 : Math.round((done / total) * barWidth);
   const steps = running(state);
   const lines = [
-    `${'█'.repeat(filled)}${'░'.repeat(barWidth - filled)} ${done}/${total}  ${seconds(elapsed(state, now))}`,
+    `${'█'.repeat(filled)}${'░'.repeat(barWidth - filled)} ${done}/${total}  ${formatElapsed(elapsed(state, now))}`,
     ...steps
       .slice(0, maxSteps)
       .map(
         (step) =>
-          `  ${step.host.padEnd(12)} ${wordsOf(step.title, language)}  ${seconds(elapsed(step, now))}  ${describeActivity(step, language)}`,
+          `  ${step.host.padEnd(12)} ${stepLabel(step.title, language)}  ${formatElapsed(elapsed(step, now))}  ${describeActivity(step, language)}`,
       ),
     ...(steps.length > maxSteps ? [`  … ${steps.length - maxSteps}`] : []),
   ];
-  return lines.map((line) => cut(printable(line).replaceAll('\n', ' '), width - 1));
+  return lines.map((line) => truncateToWidth(printable(line).replaceAll('\n', ' '), width - 1));
 }
 
 /** Finished steps are printed as lines that scroll away; the running ones are redrawn below them. */

@@ -10,7 +10,7 @@ export interface Progress {
 }
 
 /** Formats a duration compactly: 4.2 s, 1:05. */
-export function seconds(ms: number): string {
+export function formatElapsed(ms: number): string {
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
   const totalSeconds = Math.round(ms / 1000);
   return `${Math.floor(totalSeconds / 60)}:${String(totalSeconds % 60).padStart(2, '0')}`;

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { application, FolderEntry } from '../../../shared/contract/application.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { reasonOf } from '../util/durable-file.ts';
+import { fsErrorReason } from '../util/durable-file.ts';
 import type { EngineState } from './engine-state.ts';
 
 /** The maximum number of directory entries that are listed. */
@@ -31,7 +31,7 @@ export const applicationCalls = ({
       return { path: folder, ...(parent !== undefined && { parent }), entries: await listEntries(folder, signal) };
     } catch (error) {
       signal.throwIfAborted();
-      throw new ProblemError(problem('engine.folder-unreadable', { path: folder, reason: reasonOf(error) }));
+      throw new ProblemError(problem('engine.folder-unreadable', { path: folder, reason: fsErrorReason(error) }));
     }
   },
 });

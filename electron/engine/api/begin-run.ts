@@ -1,9 +1,9 @@
 import type { NewRequest } from '../workspace/journal/request-schema.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { admitSpec, specIn } from '../workspace/spec-text.ts';
+import { admitSpec, parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
-import type { LiveRequest } from './live-run.ts';
+import type { LiveRunOptions } from './live-run.ts';
 
 /** Starts a run for the UI, without waiting for it to end. */
 export async function beginRun(
@@ -16,12 +16,12 @@ export async function beginRun(
   }: Pick<EngineState, 'practiceHosts' | 'previews' | 'runs' | 'questions' | 'file'>,
   workspace: Workspace,
   request: NewRequest,
-  options: Pick<LiveRequest, 'timeoutFactor' | 'beforeStart' | 'afterSuccess'> = {},
+  options: Pick<LiveRunOptions, 'timeoutFactor' | 'beforeStart' | 'afterSuccess'> = {},
 ): Promise<{ run: string }> {
-  const spec = await admitSpec(specIn(request.spec), workspace);
+  const spec = await admitSpec(parseSpecOrThrow(request.spec), workspace);
   // a run without its secrets would fail at once
   if ((await workspace.vault.state()) === 'locked') throw new ProblemError(problem('vault.locked', { path: workspace.dir }));
-  const inProcess = await practiceHosts.reachable(workspace);
+  const inProcess = await practiceHosts.ensureRunning(workspace);
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await file.settings();
   await previews.get(workspace.dir);

@@ -7,12 +7,12 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { mirrorsTo, publishAll } from '../bundle/build/published.fixture.ts';
 import { startServer, type TestServer } from '../bundle/build/server.fixture.ts';
-import { makeKeys } from '../bundle/signature/keys.ts';
+import { createSigningKeys } from '../bundle/signature/keys.ts';
 import { BundleBuilder } from './bundle-builder.ts';
 
 vi.mock(import('../../../shared/catalog/keepalived-image.ts'), async (original) => ({
   ...(await original()),
-  keepalivedImage: (await import('../bundle/build/keepalived-packages.fixture.ts')).small.image,
+  keepalivedImage: (await import('../bundle/build/keepalived-packages.fixture.ts')).smallKeepalived.image,
 }));
 
 let dir: string;
@@ -79,7 +79,7 @@ describe('building a bundle', () => {
   });
 
   it('runs all stages, signs and verifies the bundle, and stores the request', async () => {
-    const { publicKey, files } = await makeKeys(join(dir, 'ours'));
+    const { publicKey, files } = await createSigningKeys(join(dir, 'ours'));
     const builder = new BundleBuilder(join(dir, 'config'));
     const history = collectStates(builder);
     await builder.start({ ...request, key: files[0] ?? '' });
@@ -108,7 +108,7 @@ describe('building a bundle', () => {
     server.handler = ({ url }) => url?.endsWith('/kubelet') ?? false;
     const history = collectStates(builder);
     await builder.start(request);
-    await vi.waitFor(() => expect(server.asked.some((one) => one.endsWith('/kubelet'))).toBe(true), { timeout: 20_000 });
+    await vi.waitFor(() => expect(server.requests.some((one) => one.endsWith('/kubelet'))).toBe(true), { timeout: 20_000 });
     await builder.cancel();
     expect((await history).at(-1)).toMatchObject({ state: 'cancelled', order: request });
     server.handler = undefined;

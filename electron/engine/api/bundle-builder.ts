@@ -61,7 +61,7 @@ export class BundleBuilder {
   async #build(request: BundleRequest, build: BuildOptions, signal: AbortSignal): Promise<void> {
     const rate = new Rate(() => performance.now());
     const enterStage = (stage: NonNullable<BuildProgress['stage']>) => {
-      rate.begin();
+      rate.reset();
       this.#publish({ ...noBuild, state: 'going-on', order: request, stage });
     };
     const progress = ({ done, total }: { readonly done: number; readonly total: number }) =>

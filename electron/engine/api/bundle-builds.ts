@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { BuildProgress, bundleBuilds } from '../../../shared/contract/bundle-builds.ts';
 import { distrustKey, trustedKeys, trustedKeysFile, trustKeys } from '../bundle/signature/trust.ts';
-import { addSignature, makeKeys, trustKeyFile } from '../use-cases/bundles.ts';
+import { addSignature, createSigningKeys, trustKeyFile } from '../use-cases/bundles.ts';
 import type { EngineState } from './engine-state.ts';
 import { Feed } from './feed.ts';
 import { BundleBuilder } from './bundle-builder.ts';
@@ -12,15 +12,15 @@ const updateIntervalMs = 100;
 
 export function bundleBuildCalls({
   config,
-  closing,
+  cleanups,
   runs,
 }: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof bundleBuilds> {
   const builder = new BundleBuilder(config);
-  closing.push(() => builder.cancel());
+  cleanups.push(() => builder.cancel());
   return {
     'making.start': async (request) => {
       await builder.start(request);
-      runs.during(builder.work);
+      runs.trackWork(builder.work);
       return {};
     },
     'making.follow': (_, signal) => follow(builder, signal),
@@ -38,7 +38,7 @@ export function bundleBuildCalls({
     },
     'making.logins': () => Promise.resolve([...builder.logins.keys()].sort()),
     'keys.make': async ({ path }) => {
-      const { publicKey, files } = await makeKeys(path);
+      const { publicKey, files } = await createSigningKeys(path);
       return { publicKey, files: [...files] };
     },
     'keys.sign': async ({ path, key }, signal) => ({ signers: [...(await addSignature(path, key, signal)).signers] }),

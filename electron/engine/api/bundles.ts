@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { bundles } from '../../../shared/contract/bundles.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
-import { inspectBundle, signatureProblems, signersOf, verifyBundle } from '../use-cases/bundles.ts';
+import { inspectBundle, signatureProblems, listSigners, verifyBundle } from '../use-cases/bundles.ts';
 import { Feed, progressStream } from './feed.ts';
 
 type VerifyProgress = Output<'bundles.verify'>;
@@ -11,7 +11,7 @@ export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles
     const { manifest, digest } = await inspectBundle(path, signal);
     return { ...manifest, manifest, digest };
   },
-  'bundles.signers': async ({ path }, signal) => signersOf(await inspectBundle(path, signal)),
+  'bundles.signers': async ({ path }, signal) => listSigners(await inspectBundle(path, signal)),
   'bundles.signatureProblems': async ({ path, practice }, signal) =>
     signatureProblems(await inspectBundle(path, signal), practice),
   'bundles.verify': ({ path }, signal) => {

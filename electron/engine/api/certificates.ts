@@ -2,11 +2,11 @@ import type { certificates } from '../../../shared/contract/certificates.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
 import { issuedCertificates, listCertificates } from '../use-cases/certificates.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { accessTo } from './operator.ts';
+import { openClusterAccess } from './operator.ts';
 
 type ListItem = Output<'certificates.list'>;
 
@@ -16,8 +16,8 @@ export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSigna
     'certificates.list': ({ dir }, signal) =>
       progressStream<ListItem>(async (put, abort) => {
         // checked first: before the first deployment the spec is missing too, and that error would be less helpful
-        await issuedCertificates(await clusters.of(dir));
-        const list = await listCertificates(await accessTo(engine, dir, put, abort), abort);
+        await issuedCertificates(await clusters.get(dir));
+        const list = await listCertificates(await openClusterAccess(engine, dir, put, abort), abort);
         put({
           type: 'certificates',
           ...list,
@@ -26,9 +26,14 @@ export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSigna
         });
       }, signal),
     'certificates.renew': async ({ dir, groups, nodes }) => {
-      const workspace = await clusters.of(dir);
+      const workspace = await clusters.get(dir);
       const selection = { ...(groups && { groups }), ...(nodes && { nodes }) };
-      return beginRun(engine, workspace, { operation: 'renew', spec: await presentSpec(workspace), skipped: [], ...selection });
+      return beginRun(engine, workspace, {
+        operation: 'renew',
+        spec: await readCurrentSpec(workspace),
+        skipped: [],
+        ...selection,
+      });
     },
   };
 };

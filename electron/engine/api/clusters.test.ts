@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { exampleSpec } from '../../../shared/spec/example.ts';
-import { specIn } from '../workspace/spec-text.ts';
-import { handOverVault } from '../workspace/key-custody/hand-over.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
+import { handOverVault } from '../workspace/key-custody/handover.ts';
 import { createWorkspace, openWorkspace } from '../workspace/workspace.ts';
 import { openJournal } from '../workspace/journal/journal.ts';
 import { type Engine, openEngine } from './engine.ts';
@@ -48,7 +48,7 @@ describe('a workspace without a draft', () => {
   };
   const openSummary = async (dir: string) => {
     const { stage, stands, run } = await engine.api['clusters.open']({ dir }, signal);
-    const parsed = specOf(await engine.api['clusters.draft']({ dir }, signal));
+    const parsed = draftToSpec(await engine.api['clusters.draft']({ dir }, signal));
     return { stage, stands, run, spec: 'spec' in parsed ? parsed.spec : parsed.problems };
   };
 
@@ -61,7 +61,7 @@ describe('a workspace without a draft', () => {
       stage: 'finished',
       stands: true,
       run: undefined,
-      spec: clusterSpec.parse(specIn(yaml)),
+      spec: clusterSpec.parse(parseSpecOrThrow(yaml)),
     });
     // the cluster stays deployed even if a later run in the copy fails
     const journal = await openJournal(
@@ -79,7 +79,11 @@ describe('a workspace without a draft', () => {
       cost,
     });
     await rm(join(dir, 'handed-over.json'));
-    expect(await openSummary(dir)).toMatchObject({ stage: 'finished', stands: true, spec: { name: specIn(yaml).name } });
+    expect(await openSummary(dir)).toMatchObject({
+      stage: 'finished',
+      stands: true,
+      spec: { name: parseSpecOrThrow(yaml).name },
+    });
   });
 
   test('that was handed over before its cluster was finished is shown as not deployed', async () => {

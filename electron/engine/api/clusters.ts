@@ -9,8 +9,8 @@ import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from './run-history.ts';
 import type { EngineState } from './engine-state.ts';
-import { discardPending, pendingIn } from '../use-cases/pending.ts';
-import { savedBackups } from '../workspace/backups/backups.ts';
+import { discardPending, listPendingChanges } from '../use-cases/pending.ts';
+import { listBackupSummaries } from '../workspace/backups/backups.ts';
 
 export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof clusters> => {
   const { file, clusters: workspaces, runs } = engine;
@@ -24,7 +24,7 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
     'clusters.create': async ({ name, dir, purpose, bundle = '' }) =>
       clusterSummary(await createCluster(engine, { ...newDraft(name, purpose), bundle }, dir), runs),
     'clusters.open': async ({ dir }) => {
-      const workspace = await workspaces.again(dir);
+      const workspace = await workspaces.reopen(dir);
       await file.remember(workspace.dir);
       return clusterSummary(workspace, runs);
     },
@@ -32,34 +32,34 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       await file.forget(dir);
       return {};
     },
-    'clusters.record': async ({ dir }) => ({ record: await readRecord((await workspaces.of(dir)).dir) }),
+    'clusters.record': async ({ dir }) => ({ record: await readRecord((await workspaces.get(dir)).dir) }),
     'clusters.draft': async ({ dir }) => {
       // a directory that was moved has no draft either, but must not be shown as an empty cluster
-      return currentDraft(await workspaces.again(dir));
+      return currentDraft(await workspaces.reopen(dir));
     },
     'clusters.saveDraft': async ({ dir, draft }) => {
-      await (await workspaces.of(dir)).keepDraft(draft);
+      await (await workspaces.get(dir)).saveDraft(draft);
       return {};
     },
-    'clusters.pending': async ({ dir }) => pendingIn(await workspaces.of(dir)),
-    'clusters.discard': async ({ dir }) => discardPending(await workspaces.of(dir)),
-    'backups.list': async ({ dir }) => savedBackups(await workspaces.of(dir)),
-    'secrets.names': async ({ dir }) => secretNames(await workspaces.of(dir)),
+    'clusters.pending': async ({ dir }) => listPendingChanges(await workspaces.get(dir)),
+    'clusters.discard': async ({ dir }) => discardPending(await workspaces.get(dir)),
+    'backups.list': async ({ dir }) => listBackupSummaries(await workspaces.get(dir)),
+    'secrets.names': async ({ dir }) => secretNames(await workspaces.get(dir)),
     'secrets.set': async ({ dir, name, value }) => {
-      await setSecret(await workspaces.of(dir), name, value);
+      await setSecret(await workspaces.get(dir), name, value);
       return {};
     },
-    'vault.state': async ({ dir }) => (await workspaces.of(dir)).vault.state(),
+    'vault.state': async ({ dir }) => (await workspaces.get(dir)).vault.state(),
     'vault.unlock': async ({ dir, passphrase }) => {
-      await (await workspaces.of(dir)).vault.unlock(passphrase);
+      await (await workspaces.get(dir)).vault.unlock(passphrase);
       return {};
     },
     'vault.lock': async ({ dir }) => {
-      (await workspaces.of(dir)).vault.lock();
+      (await workspaces.get(dir)).vault.lock();
       return {};
     },
     'vault.protect': async ({ dir, from, passphrase }, signal) => {
-      await protectVault(await workspaces.of(dir), { passphrase, current: from }, signal);
+      await protectVault(await workspaces.get(dir), { passphrase, current: from }, signal);
       return {};
     },
   };
@@ -73,7 +73,7 @@ export async function createCluster(
   practice = false,
 ): Promise<Workspace> {
   const workspace = await createDraftWorkspace(draft, { home, dir, practice });
-  clusters.put(workspace);
+  clusters.add(workspace);
   await file.remember(workspace.dir);
   return workspace;
 }
@@ -81,7 +81,7 @@ export async function createCluster(
 /** Summarises a workspace of the recent list, or reports why it is unusable. */
 async function summariseRecent({ clusters, runs }: EngineState, dir: string): Promise<ClusterSummary | UnusableCluster> {
   try {
-    return await clusterSummary(await clusters.again(dir), runs);
+    return await clusterSummary(await clusters.reopen(dir), runs);
   } catch (error) {
     if (error instanceof ProblemError) return { dir, problems: [...error.problems] };
     throw error;

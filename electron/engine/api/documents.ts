@@ -2,9 +2,9 @@ import type { documents } from '../../../shared/contract/documents.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import { changeSheet } from '../reports/documents/delivery.ts';
 import { nodeTemplate } from '../reports/documents/node-template.ts';
-import { readTemplate } from '../reports/documents/own-template.ts';
+import { readTemplate } from '../reports/documents/custom-template.ts';
 import { readWorkbook } from '../reports/documents/read-workbook.ts';
-import { workbookOf } from '../reports/documents/workbook.ts';
+import { buildWorkbook } from '../reports/documents/workbook.ts';
 import { wordTemplate } from '../reports/documents/word-templates.ts';
 
 export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents> => ({
@@ -23,7 +23,7 @@ export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents
   },
   'documents.workbook': async ({ name, sheets }) => ({
     name: `${name}.xlsx`,
-    content: (await workbookOf(sheets)).toString('base64'),
+    content: (await buildWorkbook(sheets)).toString('base64'),
   }),
   'documents.readNodes': async ({ content }, signal) => {
     const sheets = await readWorkbook(Buffer.from(content, 'base64'), signal);

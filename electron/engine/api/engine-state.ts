@@ -1,6 +1,6 @@
 import type { KeyProtector } from '../secrets/vault.ts';
 import type { ApplicationFile } from './application-file.ts';
-import type { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
+import type { PracticeHostsRegistry } from './practice-hosts.ts';
 import type { LiveRuns } from './live-runs.ts';
 import type { OpenClusters } from './open-clusters.ts';
 import type { Questions } from './questions.ts';
@@ -16,7 +16,7 @@ export interface EngineOptions {
   /** The operating system's keyring, if it can be used. */
   readonly systemProtector?: () => KeyProtector | undefined;
   /** Called when the operator has to answer a question. */
-  readonly onAsked?: () => void;
+  readonly onQuestion?: () => void;
 }
 
 /** State that several parts of the API share. */
@@ -26,9 +26,9 @@ export interface EngineState extends EngineOptions {
   readonly clusters: OpenClusters;
   readonly questions: Questions;
   readonly runs: LiveRuns;
-  readonly practiceHosts: PracticeHostsOfWorkspaces;
+  readonly practiceHosts: PracticeHostsRegistry;
   /** For each workspace the latest preview. A cancelled preview may still be closing its connections. */
   readonly previews: Map<string, Promise<unknown>>;
   /** Clean-up functions that run when the engine closes. */
-  readonly closing: (() => Promise<void>)[];
+  readonly cleanups: (() => Promise<void>)[];
 }

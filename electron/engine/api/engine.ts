@@ -6,7 +6,7 @@ import { certificateCalls } from './certificates.ts';
 import { clusterCalls } from './clusters.ts';
 import { documentCalls } from './documents.ts';
 import { handOverCalls } from './hand-over.ts';
-import { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
+import { PracticeHostsRegistry } from './practice-hosts.ts';
 import { hostCalls } from './hosts.ts';
 import { LiveRuns } from './live-runs.ts';
 import { bundleBuildCalls } from './bundle-builds.ts';
@@ -36,17 +36,17 @@ export interface Engine {
 
 export function openEngine(options: EngineOptions): Engine {
   const runs = new LiveRuns();
-  const practiceHosts = new PracticeHostsOfWorkspaces();
+  const practiceHosts = new PracticeHostsRegistry();
   const engine: EngineState = {
     systemProtector: () => undefined,
     ...options,
     file: new ApplicationFile(options.config),
     clusters: new OpenClusters(),
-    questions: new Questions(options.onAsked),
+    questions: new Questions(options.onQuestion),
     runs,
     practiceHosts,
     previews: new Map(),
-    closing: [() => practiceHosts.close()],
+    cleanups: [() => practiceHosts.close()],
   };
   return {
     api: {
@@ -73,7 +73,7 @@ export function openEngine(options: EngineOptions): Engine {
     onBusy: (listener) => runs.onBusy(listener),
     close: async () => {
       await runs.close();
-      await Promise.allSettled(engine.closing.map((close) => close()));
+      await Promise.allSettled(engine.cleanups.map((close) => close()));
     },
   };
 }

@@ -10,7 +10,7 @@ export interface Folders {
 }
 
 /** `~/Barque`, and the operating system's directory for settings; `BARQUE_HOME` and `BARQUE_CONFIG` override them. */
-export function foldersOf(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform = process.platform): Folders {
+export function resolveFolders(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform = process.platform): Folders {
   const userHome = homedir();
   const configByPlatform: Partial<Record<NodeJS.Platform, string>> = {
     darwin: join(userHome, 'Library', 'Application Support', 'Barque'),

@@ -1,21 +1,25 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
-import type { handOver } from '../../../shared/contract/hand-over.ts';
+import type { handOver } from '../../../shared/contract/handover.ts';
 import { exportArchive, exportDeliveryDocument } from '../use-cases/export.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import type { PresentHealth } from '../../../shared/reports/health.ts';
+import type { CurrentHealth } from '../../../shared/reports/health.ts';
 import { healthForDocument } from '../use-cases/status.ts';
-import { presentCluster, storedCluster } from '../use-cases/workspaces.ts';
-import { handOverSummary, readExport } from '../operations/hand-over.ts';
+import { currentCluster, storedCluster } from '../use-cases/workspaces.ts';
+import { buildHandoverSummary, readExport } from '../operations/handover.ts';
 import type { EngineState } from './engine-state.ts';
 import { saveOwner } from '../workspace/owner.ts';
 import { saveProject } from '../workspace/project.ts';
 
 /** Checks a cluster's health with the most recently entered logins. */
-async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string, signal: AbortSignal): Promise<PresentHealth> {
-  const workspace = await clusters.of(dir);
+async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string, signal: AbortSignal): Promise<CurrentHealth> {
+  const workspace = await clusters.get(dir);
   try {
-    const access = { given: new Map<string, string>(), local: undefined, inProcess: await practiceHosts.reachable(workspace) };
-    return await healthForDocument(await presentCluster(workspace), access, signal);
+    const access = {
+      given: new Map<string, string>(),
+      local: undefined,
+      inProcess: await practiceHosts.ensureRunning(workspace),
+    };
+    return await healthForDocument(await currentCluster(workspace), access, signal);
   } catch (error) {
     // for example a copy of a practice cluster, which has no hosts
     if (error instanceof ProblemError) return { at: Date.now(), obstacles: error.problems };
@@ -25,27 +29,33 @@ async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string
 
 export const handOverCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof handOver> => ({
   'handOver.summary': async ({ dir, language = 'en', withoutReport = false }, signal) => {
-    const { workspace, spec } = await storedCluster(await engine.clusters.of(dir));
-    return handOverSummary(workspace, spec, withoutReport ? undefined : await checkHealth(engine, dir, signal), language, signal);
+    const { workspace, spec } = await storedCluster(await engine.clusters.get(dir));
+    return buildHandoverSummary(
+      workspace,
+      spec,
+      withoutReport ? undefined : await checkHealth(engine, dir, signal),
+      language,
+      signal,
+    );
   },
   'handOver.setOwner': async ({ dir, owner }) => {
-    await saveOwner((await engine.clusters.of(dir)).dir, owner);
+    await saveOwner((await engine.clusters.get(dir)).dir, owner);
     return {};
   },
   'handOver.setProject': async ({ dir, ...project }) => {
-    await saveProject((await engine.clusters.of(dir)).dir, project);
+    await saveProject((await engine.clusters.get(dir)).dir, project);
     return {};
   },
   'handOver.read': async function* ({ dir, file }, signal) {
-    for await (const bytes of readExport(await engine.clusters.of(dir), file, signal))
+    for await (const bytes of readExport(await engine.clusters.get(dir), file, signal))
       yield { content: bytes.toString('base64') };
   },
   'handOver.export': async ({ dir, to, keys, passphrase }, signal) => {
-    const cluster = await storedCluster(await engine.clusters.of(dir));
+    const cluster = await storedCluster(await engine.clusters.get(dir));
     return exportArchive(cluster, { to, keys, passphrase, health: await checkHealth(engine, dir, signal) }, signal);
   },
   'handOver.document': async ({ dir, to, template, language }, signal) => {
-    const cluster = await storedCluster(await engine.clusters.of(dir));
+    const cluster = await storedCluster(await engine.clusters.get(dir));
     return exportDeliveryDocument(cluster, { to, template, language, health: await checkHealth(engine, dir, signal) }, signal);
   },
 });

@@ -1,30 +1,30 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
-import type { hosts, Surveyed } from '../../../shared/contract/hosts.ts';
-import type { HostSurveyed } from '../cluster/survey/survey.ts';
+import type { hosts, SurveyEvent } from '../../../shared/contract/hosts.ts';
+import type { SurveyProgressEvent } from '../cluster/survey/survey.ts';
 import { removeHostKey } from '../use-cases/host-keys.ts';
 import { surveyHosts } from '../use-cases/probe.ts';
 import { readSeenHosts } from '../workspace/seen-hosts.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { reachBy } from './operator.ts';
+import { prepareConnections } from './operator.ts';
 
 export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof hosts> => ({
   'hosts.survey': ({ dir, spec, hosts: hostNames }, signal) =>
-    progressStream<Surveyed>(async (put, abort) => {
-      const workspace = await engine.clusters.of(dir);
-      const access = { workspace, ...(await reachBy(engine, workspace, put, abort)) };
+    progressStream<SurveyEvent>(async (put, abort) => {
+      const workspace = await engine.clusters.get(dir);
+      const access = { workspace, ...(await prepareConnections(engine, workspace, put, abort)) };
       await surveyHosts(access, { spec, hosts: hostNames }, (event) => put(toContractEvent(event)), abort);
     }, signal),
-  'hosts.seen': async ({ dir }) => readSeenHosts((await engine.clusters.of(dir)).dir),
+  'hosts.seen': async ({ dir }) => readSeenHosts((await engine.clusters.get(dir)).dir),
   'questions.answer': ({ id, answers }) => {
     engine.questions.answer(id, answers);
     return Promise.resolve({});
   },
   'hosts.forgetKey': async ({ dir, address, port }) => {
-    await removeHostKey(await engine.clusters.of(dir), { address, port });
+    await removeHostKey(await engine.clusters.get(dir), { address, port });
     return {};
   },
 });
 
-const toContractEvent = (event: HostSurveyed): Surveyed =>
+const toContractEvent = (event: SurveyProgressEvent): SurveyEvent =>
   event.type === 'problem' ? { ...event, problems: [...event.problems] } : event;

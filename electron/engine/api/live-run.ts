@@ -1,18 +1,18 @@
 import type { Question } from '../../../shared/contract/hosts.ts';
-import type { Followed } from '../../../shared/contract/runs.ts';
+import type { RunFollowEvent } from '../../../shared/contract/runs.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { openReach, type Operator } from '../hosts/reach.ts';
+import { openConnectionContext, type Operator } from '../hosts/connection-context.ts';
 import type { NewRequest } from '../workspace/journal/request-schema.ts';
 import { Pause } from '../util/scheduler/pause.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { operatorOf } from './operator.ts';
+import { createUiOperator } from './operator.ts';
 import type { Questions } from './questions.ts';
 import { startRun } from '../use-cases/runs.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 
 /** What is needed to start a run. */
-export interface LiveRequest {
+export interface LiveRunOptions {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
   readonly order: NewRequest;
@@ -29,7 +29,7 @@ export interface LiveRequest {
   readonly afterSuccess?: (() => Promise<unknown>) | undefined;
 }
 
-type PreparationStage = Extract<Followed, { type: 'doing' }>['what'];
+type PreparationStage = Extract<RunFollowEvent, { type: 'doing' }>['what'];
 
 /** A run in this process. It continues whether or not anybody watches. */
 export class LiveRun {
@@ -41,7 +41,7 @@ export class LiveRun {
   ended: Promise<void> = Promise.resolve();
   /** Resolves when the webhook notification of its result has been sent. */
   announced: Promise<unknown> = Promise.resolve();
-  readonly #options: LiveRequest;
+  readonly #options: LiveRunOptions;
   readonly #pause = new Pause();
   readonly #cancel = new AbortController();
   readonly #openQuestions = new Map<string, Question>();
@@ -49,7 +49,7 @@ export class LiveRun {
   #preparationStage: PreparationStage | undefined;
   #hasEnded = false;
 
-  constructor(request: LiveRequest) {
+  constructor(request: LiveRunOptions) {
     this.#options = request;
     this.request = request.order;
     this.dir = request.workspace.dir;
@@ -71,14 +71,14 @@ export class LiveRun {
       this.#preparationStage = what;
       this.#notifyChange();
     };
-    const operator = { ...operatorOf(questions, signal, { show, onClosed }, inProcess), timeoutFactor };
-    const { run, request, ended, announced } = await startRun(
+    const operator = { ...createUiOperator(questions, signal, { show, onClosed }, inProcess), timeoutFactor };
+    const { run, request, ended, notified } = await startRun(
       {
         ...{ workspace, spec, speed, language },
         request: order,
         yaml: order.spec,
         skipped: order.skipped,
-        reaching: () => openReach(workspace, operator, signal),
+        reaching: () => openConnectionContext(workspace, operator, signal),
         pausing: this.#pause,
         journalRefusal: true,
       },
@@ -101,14 +101,14 @@ export class LiveRun {
     };
     this.run = run;
     this.request = request;
-    this.announced = announced;
+    this.announced = notified;
     // the outcome is in the journal
     const startNext = (result: Awaited<typeof ended>) =>
       result !== 'declined' && result.outcome === 'success' && !signal.aborted ? this.#options.afterSuccess?.() : undefined;
     this.ended = ended.then(startNext).then(end, end);
   }
 
-  get over(): boolean {
+  get hasEnded(): boolean {
     return this.#hasEnded;
   }
 
@@ -117,12 +117,12 @@ export class LiveRun {
   }
 
   /** The preparation stage that the run is in, before its first step. */
-  get doing(): PreparationStage | undefined {
+  get preparationStage(): PreparationStage | undefined {
     return this.#preparationStage;
   }
 
   /** Questions that wait for an answer. */
-  get asking(): readonly Question[] {
+  get openQuestions(): readonly Question[] {
     return [...this.#openQuestions.values()];
   }
 
@@ -141,7 +141,7 @@ export class LiveRun {
   }
 
   /** Resolves on the next change, or immediately if the run has ended. */
-  next(signal: AbortSignal): Promise<void> {
+  nextChange(signal: AbortSignal): Promise<void> {
     if (this.#hasEnded || signal.aborted) return Promise.resolve();
     return new Promise((resolve) => {
       const done = () => {

@@ -1,4 +1,4 @@
-import { LiveRun, type LiveRequest } from './live-run.ts';
+import { LiveRun, type LiveRunOptions } from './live-run.ts';
 import type { Questions } from './questions.ts';
 
 /** The runs in progress in this engine. */
@@ -15,7 +15,7 @@ export class LiveRuns {
   }
 
   /** Keeps the engine busy during other work, so that it survives the closing of the window. */
-  during(work: Promise<void>): void {
+  trackWork(work: Promise<void>): void {
     this.#otherWork += 1;
     this.#emitBusy(true);
     void work.finally(() => {
@@ -29,13 +29,13 @@ export class LiveRuns {
   }
 
   /** The active run of a workspace; if `run` is passed, only if it has that id. */
-  of(dir: string, run?: string): LiveRun | undefined {
+  find(dir: string, run?: string): LiveRun | undefined {
     const live = this.#runs.get(dir);
     return run === undefined || live?.run === run ? live : undefined;
   }
 
   /** Starts a run, and does not wait for its end. @throws {ProblemError} `workspace.held` */
-  async begin(request: LiveRequest, questions: Questions): Promise<LiveRun> {
+  async begin(request: LiveRunOptions, questions: Questions): Promise<LiveRun> {
     const live = new LiveRun(request);
     await live.start(questions);
     this.#runs.set(live.dir, live);

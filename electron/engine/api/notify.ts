@@ -5,7 +5,7 @@ import type { EngineState } from './engine-state.ts';
 
 export const notifyCalls = ({ clusters, file }: EngineState): Pick<Calls<AbortSignal>, keyof typeof notify> => ({
   'notify.test': async ({ dir }, signal) => {
-    await testWebhook(await clusters.of(dir), (await file.settings()).language, signal);
+    await testWebhook(await clusters.get(dir), (await file.settings()).language, signal);
     return {};
   },
 });

@@ -1,37 +1,37 @@
 import type { Question } from '../../../shared/contract/hosts.ts';
-import { openReach, type Operator, type Reaching } from '../hosts/reach.ts';
+import { openConnectionContext, type Operator, type ConnectionContext } from '../hosts/connection-context.ts';
 import type { ClusterAccess } from '../use-cases/session.ts';
-import { presentCluster } from '../use-cases/workspaces.ts';
+import { currentCluster } from '../use-cases/workspaces.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { OpenClusters } from './open-clusters.ts';
-import type { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
+import type { PracticeHostsRegistry } from './practice-hosts.ts';
 import type { Questions } from './questions.ts';
 
 /** Opens a workspace's cluster with the means to connect to its hosts. Their prompts are sent to `put` as stream items. */
-export async function accessTo(
-  engine: { readonly clusters: OpenClusters } & Parameters<typeof reachBy>[0],
+export async function openClusterAccess(
+  engine: { readonly clusters: OpenClusters } & Parameters<typeof prepareConnections>[0],
   dir: string,
   put: (item: { type: 'question'; question: Question }) => void,
   signal: AbortSignal,
 ): Promise<ClusterAccess> {
-  const cluster = await presentCluster(await engine.clusters.of(dir));
-  return { ...cluster, ...(await reachBy(engine, cluster.workspace, put, signal)) };
+  const cluster = await currentCluster(await engine.clusters.get(dir));
+  return { ...cluster, ...(await prepareConnections(engine, cluster.workspace, put, signal)) };
 }
 
 /** Prepares connections to the hosts of a workspace. Their prompts are sent to `put` as stream items. */
-export async function reachBy(
-  { questions, practiceHosts }: { readonly questions: Questions; readonly practiceHosts: PracticeHostsOfWorkspaces },
+export async function prepareConnections(
+  { questions, practiceHosts }: { readonly questions: Questions; readonly practiceHosts: PracticeHostsRegistry },
   workspace: Workspace,
   put: (item: { type: 'question'; question: Question }) => void,
   signal: AbortSignal,
-): Promise<Reaching> {
+): Promise<ConnectionContext> {
   const show = (question: Question) => put({ type: 'question', question });
-  const operator = operatorOf(questions, signal, { show }, await practiceHosts.reachable(workspace));
-  return openReach(workspace, operator, signal);
+  const operator = createUiOperator(questions, signal, { show }, await practiceHosts.ensureRunning(workspace));
+  return openConnectionContext(workspace, operator, signal);
 }
 
 /** An `Operator` backed by the UI: each prompt of a host is shown there and waits for the answer. */
-export function operatorOf(
+export function createUiOperator(
   questions: Questions,
   signal: AbortSignal,
   listeners: { readonly show: (question: Question) => void; readonly onClosed?: (question: Question) => void },

@@ -4,11 +4,11 @@ import type { plans, Preview } from '../../../shared/contract/plans.ts';
 import { runbookMarkdown } from '../../../shared/reports/runbook/markdown.ts';
 import { runbookShell } from '../../../shared/reports/runbook/shell.ts';
 import { planRun } from '../use-cases/plans.ts';
-import { admitSpec, specIn } from '../workspace/spec-text.ts';
-import { bundleOf } from './bundle-of.ts';
+import { admitSpec, parseSpecOrThrow } from '../workspace/spec-text.ts';
+import { requireBundlePath } from './bundle-path.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { reachBy } from './operator.ts';
+import { prepareConnections } from './operator.ts';
 
 /** How much of a plan is sent in one message. */
 const chunkSize = { steps: 20, characters: 200_000 };
@@ -19,7 +19,7 @@ function* splitIntoChunks(text: string): Generator<string> {
 }
 
 /** Queues a preview behind earlier ones: each holds the workspace's lease, and a cancelled one may not have released it yet. */
-export function afterEarlierPreviews(
+export function enqueuePreview(
   { previews }: Pick<EngineState, 'previews'>,
   dir: string,
   signal: AbortSignal,
@@ -40,11 +40,11 @@ export function afterEarlierPreviews(
 export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof plans> => {
   const preview = async (input: Input<'plans.preview'>, put: (item: Preview) => void, signal: AbortSignal): Promise<void> => {
     const { spec: yaml, accepted, language = 'en' } = input;
-    const workspace = await engine.clusters.of(input.dir);
-    const spec = await admitSpec(specIn(yaml), workspace);
-    const request = { operation: 'deploy', bundle: await bundleOf(workspace), accepted } as const;
+    const workspace = await engine.clusters.get(input.dir);
+    const spec = await admitSpec(parseSpecOrThrow(yaml), workspace);
+    const request = { operation: 'deploy', bundle: await requireBundlePath(workspace), accepted } as const;
     const { plan, steps, warnings } = await planRun(
-      { ...(await reachBy(engine, workspace, put, signal)), workspace, spec, yaml, request },
+      { ...(await prepareConnections(engine, workspace, put, signal)), workspace, spec, yaml, request },
       { stage: (what) => put({ type: 'doing', what }), blocked: (blockers) => put({ type: 'blocked', blockers: [...blockers] }) },
       signal,
     );
@@ -61,9 +61,6 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
 
   return {
     'plans.preview': (input, signal) =>
-      progressStream<Preview>(
-        (put, abort) => afterEarlierPreviews(engine, input.dir, abort, () => preview(input, put, abort)),
-        signal,
-      ),
+      progressStream<Preview>((put, abort) => enqueuePreview(engine, input.dir, abort, () => preview(input, put, abort)), signal),
   };
 };

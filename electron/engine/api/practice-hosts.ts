@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { upgradeBundleOf } from '../../../shared/bundle/practice/practice.ts';
+import { practiceUpgradeBundlePath } from '../../../shared/bundle/practice/practice.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { makePracticeBundle, practiceUpgrade } from '../simulator/practice-bundle.ts';
 import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from '../simulator/practice-hosts.ts';
@@ -11,7 +11,7 @@ const maxHostsOverSsh = 100;
 const spareCount = 3;
 
 /** The practice hosts of all workspaces that have some. They start when they are first needed and run until the engine ends. */
-export class PracticeHostsOfWorkspaces {
+export class PracticeHostsRegistry {
   readonly #byWorkspace = new Map<string, Promise<PracticeHosts | undefined>>();
   readonly #closing = new AbortController();
 
@@ -32,16 +32,16 @@ export class PracticeHostsOfWorkspaces {
   /**
    * Returns the practice hosts of an existing workspace, restarting them if needed. @throws {ProblemError} `engine.practice-over`
    */
-  async of(workspace: Workspace): Promise<PracticeHosts> {
+  async get(workspace: Workspace): Promise<PracticeHosts> {
     const hosts = await this.#restore(workspace);
     if (hosts === undefined) throw new ProblemError(problem('engine.practice-over', {}));
     return hosts;
   }
 
   /** Ensures that a workspace's practice hosts are running. Returns their in-process transports if SSH is not used. */
-  async reachable(workspace: Workspace): Promise<((host: string) => Transport | undefined) | undefined> {
+  async ensureRunning(workspace: Workspace): Promise<((host: string) => Transport | undefined) | undefined> {
     if (workspace.cluster.practice !== true) return undefined;
-    const hosts = await this.of(workspace);
+    const hosts = await this.get(workspace);
     if (hosts.all.length <= maxHostsOverSsh) return undefined;
     // a replaced node keeps its name but has another host
     const addressByName = new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
@@ -54,7 +54,7 @@ export class PracticeHostsOfWorkspaces {
 
   /** How many times faster than real hosts the hosts of a workspace are; undefined for real hosts. */
   async speedOf(workspace: Workspace): Promise<number | undefined> {
-    return workspace.cluster.practice === true ? (await this.of(workspace)).speed : undefined;
+    return workspace.cluster.practice === true ? (await this.get(workspace)).speed : undefined;
   }
 
   async close(): Promise<void> {
@@ -79,7 +79,7 @@ const practiceDirectory = ({ dir }: Workspace): string => join(dir, 'practice');
 
 async function withUpgradeBundle(hosts: PracticeHosts): Promise<PracticeHosts> {
   try {
-    await makePracticeBundle(upgradeBundleOf(hosts.bundle), practiceUpgrade);
+    await makePracticeBundle(practiceUpgradeBundlePath(hosts.bundle), practiceUpgrade);
     return hosts;
   } catch (error) {
     await hosts.close();

@@ -1,21 +1,21 @@
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import type { practice } from '../../../shared/contract/practice.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import { newDraft } from '../../../shared/spec/draft/new-draft.ts';
 import { createCluster } from './clusters.ts';
 import type { EngineState } from './engine-state.ts';
 import { clusterSummary } from './run-history.ts';
 
 export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof practice> => {
-  const getHosts = async (dir: string) => engine.practiceHosts.of(await engine.clusters.of(dir));
+  const getHosts = async (dir: string) => engine.practiceHosts.get(await engine.clusters.get(dir));
   return {
     'practice.start': async ({ purpose, ...size }, signal) => {
       const draft = newDraft('practice', purpose);
       const workspace = await createCluster(engine, draft, undefined, true);
       const { spec, bundle, credentials } = await engine.practiceHosts.start(workspace, size, signal);
       await workspace.vault.set(credentials.secret, credentials.password);
-      await workspace.keepDraft({ ...draft, ...draftOf(spec), name: workspace.cluster.name, bundle });
+      await workspace.saveDraft({ ...draft, ...specToDraft(spec), name: workspace.cluster.name, bundle });
       return clusterSummary(workspace, engine.runs);
     },
     'practice.hosts': async ({ dir }) => {
@@ -30,18 +30,18 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
     },
     'practice.faults': async ({ dir }) => [...(await getHosts(dir)).faults()],
     'practice.inject': async ({ dir, host, fault }) => {
-      (await getHosts(dir)).inject(host, fault);
+      (await getHosts(dir)).injectFault(host, fault);
       return {};
     },
     'practice.damage': async ({ dir, masters, host }) => {
-      const { harm } = await getHosts(dir);
+      const { onHost } = await getHosts(dir);
       for (const master of masters)
-        for (const pod of ['keepalived', 'kube-scheduler']) harm(master).removeFile(`${layout.staticPods}/${pod}.yaml`);
-      harm(host).disableUnit(layout.kubeletUnit);
+        for (const pod of ['keepalived', 'kube-scheduler']) onHost(master).removeFile(`${layout.staticPods}/${pod}.yaml`);
+      onHost(host).disableUnit(layout.kubeletUnit);
       return {};
     },
     'practice.mend': async ({ dir, host, fault }) => {
-      (await getHosts(dir)).mend(host, fault);
+      (await getHosts(dir)).clearFault(host, fault);
       return {};
     },
   };

@@ -12,7 +12,7 @@ export class Rate {
   }
 
   /** Discards the samples. */
-  begin(): void {
+  reset(): void {
     this.#samples = [];
   }
 

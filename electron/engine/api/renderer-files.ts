@@ -1,11 +1,11 @@
 import { extname } from 'node:path';
 
 /** A file of the UI, held in memory, so that requests never reach the file system. */
-export interface Served {
+export interface ServedFile {
   readonly content: Buffer;
   readonly type: string;
   /** Whether its name contains a content hash, so that it can be cached forever. */
-  readonly lasting: boolean;
+  readonly isImmutable: boolean;
 }
 
 const types: Readonly<Record<string, string>> = {
@@ -34,11 +34,11 @@ export const contentPolicy = (connect: string): string =>
   ].join('; ');
 
 /** The files of the UI by their URL paths: all those with a known type. */
-export function rendererFiles(files: ReadonlyMap<string, Buffer>): ReadonlyMap<string, Served> {
+export function rendererFiles(files: ReadonlyMap<string, Buffer>): ReadonlyMap<string, ServedFile> {
   const served = [...files].flatMap(([name, content]) => {
     const type = types[extname(name)];
     const path = name === 'index.html' ? '/' : `/${name}`;
-    return type === undefined ? [] : [[path, { content, type, lasting: path !== '/' }] as const];
+    return type === undefined ? [] : [[path, { content, type, isImmutable: path !== '/' }] as const];
   });
   return new Map(served);
 }

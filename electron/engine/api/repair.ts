@@ -3,19 +3,19 @@ import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import type { repair } from '../../../shared/contract/repair.ts';
 import { planRun } from '../use-cases/plans.ts';
 import { repairRequest } from '../use-cases/run-requests.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { accessTo } from './operator.ts';
-import { afterEarlierPreviews } from './plans.ts';
+import { openClusterAccess } from './operator.ts';
+import { enqueuePreview } from './plans.ts';
 
 export const repairCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof repair> => ({
   'repair.preview': ({ dir, discardEdits }, signal) =>
     progressStream<OperationPreview>(
       (put, abort) =>
-        afterEarlierPreviews(engine, dir, abort, async () => {
-          const access = await accessTo(engine, dir, put, abort);
+        enqueuePreview(engine, dir, abort, async () => {
+          const access = await openClusterAccess(engine, dir, put, abort);
           const options = { ...access, request: await repairRequest(access.workspace, { discardEdits }) };
           const { steps, warnings, notes } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
           put({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
@@ -23,8 +23,8 @@ export const repairCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
       signal,
     ),
   'repair.begin': async ({ dir, discardEdits }) => {
-    const workspace = await engine.clusters.of(dir);
+    const workspace = await engine.clusters.get(dir);
     const request = await repairRequest(workspace, { discardEdits });
-    return beginRun(engine, workspace, { ...request, spec: await presentSpec(workspace), skipped: [] });
+    return beginRun(engine, workspace, { ...request, spec: await readCurrentSpec(workspace), skipped: [] });
   },
 });

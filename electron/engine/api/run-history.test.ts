@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { openJournal } from '../workspace/journal/journal.ts';
-import { practise } from '../simulator/practise.fixture.ts';
+import { startPractice } from '../simulator/practice.fixture.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { LiveRuns } from './live-runs.ts';
 import { clusterSummary } from './run-history.ts';
@@ -47,7 +47,7 @@ test('a cluster counts as deployed from its first successful run on, even if lat
 });
 
 test('a summary reports a registry on the masters only after it was deployed', async () => {
-  const practice = await practise(1, 0, 1000, 'memory');
+  const practice = await startPractice(1, 0, 1000, 'memory');
   onTestFinished(() => practice.close());
   const ownRegistry = async () => (await clusterSummary(practice.workspace, new LiveRuns())).ownRegistry;
   await practice.deploy();

@@ -2,27 +2,27 @@ import type { ClusterSummary, Stage } from '../../../shared/contract/clusters.ts
 import type { RunSummary } from '../../../shared/contract/runs.ts';
 import { settingsRevision } from '../../../shared/spec/draft/settings-revision.ts';
 import { parseSpec } from '../../../shared/spec/parse.ts';
-import { wasFinished } from '../workspace/journal/was-finished.ts';
-import { journalEnds } from '../workspace/journal/journal-ends.ts';
+import { wasDeployed } from '../workspace/journal/was-deployed.ts';
+import { readJournalEnds } from '../workspace/journal/journal-ends.ts';
 import { readRunRequest } from '../workspace/journal/run-request.ts';
 import { hasEndedCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { LiveRuns } from './live-runs.ts';
-import { runNameOf } from '../../../shared/operations/requests.ts';
+import { buildRunName } from '../../../shared/operations/requests.ts';
 import { readLastCheck } from '../workspace/last-check.ts';
-import { conditionOf } from '../workspace/condition.ts';
+import { readClusterCondition } from '../workspace/condition.ts';
 
 /** A summary of a run; undefined if it ended before its first event. */
 async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Promise<RunSummary | undefined> {
-  const ends = await journalEnds(workspace.journalOf(run));
-  const localRun = runs.of(workspace.dir, run);
+  const ends = await readJournalEnds(workspace.journalOf(run));
+  const localRun = runs.find(workspace.dir, run);
   // another process, such as the CLI, may be running it
   const live = localRun !== undefined || (ends?.end === undefined && (await isInProgress(workspace.dir, run)));
   // a damaged request must not prevent the runs from being listed
   const request = localRun?.request ?? (await readRunRequest(workspace, run).catch(() => undefined));
-  const identity = { id: run, ...(request && runNameOf(request)) };
+  const identity = { id: run, ...(request && buildRunName(request)) };
   if (ends === undefined) return live ? { ...identity, startedAt: timeOfRun(run), live } : undefined;
   const { startedAt, end } = ends;
   return {
@@ -61,8 +61,8 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     latest === undefined || latest.live || latest.outcome === 'success'
       ? undefined
       : await readRequestedSettings(workspace, latest.id);
-  const isDeployed = await wasFinished(workspace);
-  const storedCondition = await conditionOf(workspace).catch(() => undefined);
+  const isDeployed = await wasDeployed(workspace);
+  const storedCondition = await readClusterCondition(workspace).catch(() => undefined);
   // a run in progress is not unfinished
   const condition = latest?.live === true ? undefined : storedCondition;
   const isEnded = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
@@ -89,7 +89,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
             ...(latest.backup !== undefined && { backup: latest.backup }),
             startedAt: latest.startedAt,
             ...(latest.outcome === undefined ? {} : { outcome: latest.outcome }),
-            ...(runs.of(dir, latest.id)?.paused === true && { paused: true }),
+            ...(runs.find(dir, latest.id)?.paused === true && { paused: true }),
             ...(requested && { ordered: requested }),
           },
         }),

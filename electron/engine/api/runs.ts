@@ -1,20 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
-import type { Followed, runs } from '../../../shared/contract/runs.ts';
+import type { RunFollowEvent, runs } from '../../../shared/contract/runs.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { JournalFollower } from '../workspace/journal/follow.ts';
-import { isInProgress, refuseHeld } from '../workspace/lease.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
-import { isBegun } from '../workspace/record.ts';
+import { isInProgress, refuseIfLocked } from '../workspace/lease.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
+import { hasDeploymentStarted } from '../workspace/record.ts';
 import { runIdPattern } from '../workspace/run-id.ts';
 import { resumeRequest, verifyRequest } from '../use-cases/run-requests.ts';
 import { StepLog } from '../workspace/journal/step-log.ts';
 import { beginRun } from './begin-run.ts';
-import { bundleOf } from './bundle-of.ts';
+import { requireBundlePath } from './bundle-path.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
-import { finishedEarlier, withSteps } from '../workspace/journal/earlier-attempts.ts';
+import { listPreviouslyFinishedSteps, addFinishedSteps } from '../workspace/journal/earlier-attempts.ts';
 
 /** How many log indexes are cached. One for a journal with millions of lines takes a few MB, and users view one or two runs. */
 const maxCachedLogs = 4;
@@ -47,40 +47,41 @@ const batchIntervalMs = 33;
 const pollIntervalMs = 500;
 
 export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof runs> => {
-  const { clusters, runs: live, closing } = engine;
+  const { clusters, runs: live, cleanups } = engine;
   const logs = new StepLogs();
-  closing.push(() => logs.close());
+  cleanups.push(() => logs.close());
 
   const resolveJournal = async (dir: string, run: string): Promise<string> => {
-    const workspace = await clusters.of(dir);
+    const workspace = await clusters.get(dir);
     // a value that is not a run's id could be a path to another directory
     if (!runIdPattern.test(run)) throw new ProblemError(problem('engine.not-understood', { call: 'runs', issues: ['run'] }));
     return workspace.journalOf(run);
   };
   const findLiveRun = async (dir: string, run: string): Promise<LiveRun | undefined> =>
-    live.of((await clusters.of(dir)).dir, run);
+    live.find((await clusters.get(dir)).dir, run);
   /** Undefined if the run has ended. @throws {ProblemError} `workspace.held` if another process runs it, which cannot be controlled from here */
   const findControllableRun = async (dir: string, run: string): Promise<LiveRun | undefined> => {
     const localRun = await findLiveRun(dir, run);
-    if (localRun === undefined && (await isInProgress(dir, run))) await refuseHeld(dir);
+    if (localRun === undefined && (await isInProgress(dir, run))) await refuseIfLocked(dir);
     return localRun;
   };
 
   return {
     'runs.start': async ({ dir, spec, accepted, timeoutFactor }) => {
-      const workspace = await clusters.of(dir);
-      const bundle = await bundleOf(workspace);
+      const workspace = await clusters.get(dir);
+      const bundle = await requireBundlePath(workspace);
       return beginRun(engine, workspace, { operation: 'deploy', spec, bundle, accepted, skipped: [] }, { timeoutFactor });
     },
     'runs.verify': async ({ dir, timeoutFactor }) => {
-      const workspace = await clusters.of(dir);
-      if (!(await isBegun(workspace.dir))) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
+      const workspace = await clusters.get(dir);
+      if (!(await hasDeploymentStarted(workspace.dir)))
+        throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
       const request = await verifyRequest(workspace);
       if (request === undefined) throw new ProblemError(problem('engine.no-package', {}));
-      return beginRun(engine, workspace, { ...request, spec: await presentSpec(workspace), skipped: [] }, { timeoutFactor });
+      return beginRun(engine, workspace, { ...request, spec: await readCurrentSpec(workspace), skipped: [] }, { timeoutFactor });
     },
     'runs.resume': async ({ dir, skip = [], confirm = '', skipBackup = false, timeoutFactor }, signal) => {
-      const workspace = await clusters.of(dir);
+      const workspace = await clusters.get(dir);
       const { request, yaml, skipped } = await resumeRequest(
         workspace,
         { skip, skipBackup, askName: () => Promise.resolve(confirm) },
@@ -91,14 +92,14 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     'runs.follow': async function* ({ dir, run, withEarlier = false }, signal) {
       const journal = await resolveJournal(dir, run);
       const live = await findLiveRun(dir, run);
-      const earlier = withEarlier ? await finishedEarlier(await clusters.of(dir), run, signal) : [];
+      const earlier = withEarlier ? await listPreviouslyFinishedSteps(await clusters.get(dir), run, signal) : [];
       const items = live ? followLiveRun(journal, live, signal) : followJournal(journal, () => isInProgress(dir, run), signal);
       for await (const item of items)
         yield item.type === 'events' && earlier.length > 0
-          ? { ...item, events: item.events.flatMap((event) => withSteps(event, earlier)) }
+          ? { ...item, events: item.events.flatMap((event) => addFinishedSteps(event, earlier)) }
           : item;
     },
-    'runs.list': async ({ dir }) => runHistory(await clusters.of(dir), live),
+    'runs.list': async ({ dir }) => runHistory(await clusters.get(dir), live),
     'runs.pause': async ({ dir, run }) => {
       (await findControllableRun(dir, run))?.pause();
       return {};
@@ -119,20 +120,20 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
 };
 
 /** Streams a run's events from its beginning until it ends. State that is not in events is sent first and on each change. */
-async function* followLiveRun(path: string, live: LiveRun, signal: AbortSignal): AsyncGenerator<Followed, undefined> {
+async function* followLiveRun(path: string, live: LiveRun, signal: AbortSignal): AsyncGenerator<RunFollowEvent, undefined> {
   const journal = new JournalFollower(path);
   const sent = { paused: false, doing: '', questions: new Set<string>() };
   try {
     for (;;) {
       signal.throwIfAborted();
       // checked before the journal is read, so that the last events are not missed
-      const { over: hasEnded } = live;
-      const changed = live.next(signal);
+      const { hasEnded } = live;
+      const changed = live.nextChange(signal);
       yield* stateChanges(live, sent);
       for (let events = await journal.next(); events !== undefined; events = await journal.next()) {
         signal.throwIfAborted();
         yield { type: 'events', events };
-        if (!live.over) await sleep(batchIntervalMs, undefined, { signal });
+        if (!live.hasEnded) await sleep(batchIntervalMs, undefined, { signal });
       }
       if (hasEnded) return;
       await changed;
@@ -148,7 +149,7 @@ async function* followJournal(
   path: string,
   isInProgress: () => Promise<boolean>,
   signal: AbortSignal,
-): AsyncGenerator<Followed, undefined> {
+): AsyncGenerator<RunFollowEvent, undefined> {
   const journal = new JournalFollower(path);
   try {
     for (;;) {
@@ -169,16 +170,16 @@ async function* followJournal(
 function* stateChanges(
   live: LiveRun,
   sent: { paused: boolean; doing: string; questions: Set<string> },
-): Generator<Followed, undefined> {
+): Generator<RunFollowEvent, undefined> {
   if (live.paused !== sent.paused) {
     sent.paused = live.paused;
     yield { type: 'paused', paused: live.paused };
   }
-  if (live.doing !== undefined && live.doing !== sent.doing) {
-    sent.doing = live.doing;
-    yield { type: 'doing', what: live.doing };
+  if (live.preparationStage !== undefined && live.preparationStage !== sent.doing) {
+    sent.doing = live.preparationStage;
+    yield { type: 'doing', what: live.preparationStage };
   }
-  for (const question of live.asking) {
+  for (const question of live.openQuestions) {
     if (sent.questions.has(question.id)) continue;
     sent.questions.add(question.id);
     yield { type: 'question', question };

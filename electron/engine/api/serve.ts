@@ -11,7 +11,13 @@ import {
   type StreamName,
   type Streams,
 } from '../../../shared/contract/engine-api.ts';
-import { type FromEngine, fromRenderer, itemsUnderWay, type Port, questionsAtOnce } from '../../../shared/contract/wire.ts';
+import {
+  type FromEngine,
+  fromRenderer,
+  maxUnacknowledgedItems,
+  type Port,
+  maxOpenRequests,
+} from '../../../shared/contract/wire.ts';
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /**
@@ -40,7 +46,7 @@ export function serve(api: EngineApi<AbortSignal>, port: Port): void {
         return;
       case 'ask': {
         const { id, name, input } = message;
-        if (open.has(id) || open.size >= questionsAtOnce) {
+        if (open.has(id) || open.size >= maxOpenRequests) {
           port.close();
           return;
         }
@@ -77,7 +83,7 @@ class PendingRequest {
 
   /** Resolves when one more item may be sent, or at once if the request was aborted. */
   async waitForCapacity(): Promise<void> {
-    while (this.#inFlight >= itemsUnderWay && !this.signal.aborted) {
+    while (this.#inFlight >= maxUnacknowledgedItems && !this.signal.aborted) {
       await new Promise<void>((resolve) => (this.#wake = resolve));
     }
     this.#inFlight += 1;

@@ -1,13 +1,13 @@
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { status } from '../../../shared/contract/status.ts';
-import { differing } from '../../../shared/cluster/scan/scan.ts';
-import { clusterObserver } from '../cluster/observer.ts';
+import { groupDeviations } from '../../../shared/cluster/scan/scan.ts';
+import { createClusterObserver } from '../cluster/observer.ts';
 import { Watch } from '../cluster/watch.ts';
 import { scanNodes } from '../use-cases/scan.ts';
 import { saveLastCheck } from '../workspace/last-check.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { accessTo } from './operator.ts';
+import { openClusterAccess } from './operator.ts';
 import { readNodeDetails, readServiceLog } from '../use-cases/node-details.ts';
 
 type StatusItem = Output<'status.look'>;
@@ -17,12 +17,12 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
   const startWatch = (dir: string) =>
     new Watch<StatusItem>(
       async (emit, signal) => {
-        const { workspace, reach } = await accessTo(engine, dir, emit, signal);
-        const observer = await clusterObserver(workspace, reach, () => engine.runs.of(workspace.dir) !== undefined);
+        const { workspace, reach } = await openClusterAccess(engine, dir, emit, signal);
+        const observer = await createClusterObserver(workspace, reach, () => engine.runs.find(workspace.dir) !== undefined);
         return {
           ...observer,
-          look: async (abort) => {
-            const current = await observer.look(abort);
+          poll: async (abort) => {
+            const current = await observer.poll(abort);
             await saveLastCheck(workspace, current);
             return current;
           },
@@ -34,31 +34,34 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
     'status.look': ({ dir }, signal) =>
       progressStream<StatusItem>(async (put, abort) => {
         const existing = watches.get(dir);
-        const watch = existing === undefined || existing.isOver ? startWatch(dir) : existing;
+        const watch = existing === undefined || existing.isStopped ? startWatch(dir) : existing;
         watches.set(dir, watch);
         try {
-          await watch.follow(put, abort);
+          await watch.subscribe(put, abort);
         } finally {
-          if (watch.isOver && watches.get(dir) === watch) watches.delete(dir);
+          if (watch.isStopped && watches.get(dir) === watch) watches.delete(dir);
         }
       }, signal),
     'status.node': ({ dir, node, via }, signal) =>
       progressStream<Output<'status.node'>>(async (put, abort) => {
-        put({ type: 'details', details: await readNodeDetails(await accessTo(engine, dir, put, abort), node, via, abort) });
+        put({
+          type: 'details',
+          details: await readNodeDetails(await openClusterAccess(engine, dir, put, abort), node, via, abort),
+        });
       }, signal),
     'status.log': ({ dir, node, service }, signal) =>
       progressStream<Output<'status.log'>>(async (put, abort) => {
-        put({ type: 'log', lines: await readServiceLog(await accessTo(engine, dir, put, abort), node, service, abort) });
+        put({ type: 'log', lines: await readServiceLog(await openClusterAccess(engine, dir, put, abort), node, service, abort) });
       }, signal),
     'status.scan': ({ dir }, signal) =>
       progressStream<Output<'status.scan'>>(async (put, abort) => {
-        const { scan, unreachable } = await scanNodes(await accessTo(engine, dir, put, abort), abort);
+        const { scan, unreachable } = await scanNodes(await openClusterAccess(engine, dir, put, abort), abort);
         const { items, listeners } = scan;
         put({
           type: 'scan',
           all: items.length,
           recommended: items.filter(({ state }) => state === 'recommended').length,
-          differing: differing(items).map((one) => ({ ...one, hosts: [...one.hosts] })),
+          differing: groupDeviations(items).map((one) => ({ ...one, hosts: [...one.hosts] })),
           listeners,
           unreachable: [...unreachable],
         });

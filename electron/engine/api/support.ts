@@ -1,19 +1,19 @@
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { support } from '../../../shared/contract/support.ts';
 import { createSupportBundle, optionalSpec } from '../use-cases/support.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { reachBy } from './operator.ts';
+import { prepareConnections } from './operator.ts';
 
 type SupportItem = Output<'support.make'>;
 
 export const supportCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof support> => ({
   'support.make': ({ dir, hideAddresses }, signal) =>
     progressStream<SupportItem>(async (put, abort) => {
-      const workspace = await engine.clusters.of(dir);
-      const spec = await optionalSpec(presentSpec(workspace));
-      const { reach } = await reachBy(engine, workspace, put, abort);
+      const workspace = await engine.clusters.get(dir);
+      const spec = await optionalSpec(readCurrentSpec(workspace));
+      const { reach } = await prepareConnections(engine, workspace, put, abort);
       const bundle = await createSupportBundle({ workspace, spec, reach }, { hideAddresses, version: engine.version }, abort);
       put({ type: 'made', ...bundle, unreachable: [...bundle.unreachable] });
     }, signal),

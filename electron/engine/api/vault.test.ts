@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { KeyProtector } from '../secrets/vault.ts';
 import { type Engine, openEngine } from './engine.ts';
 
@@ -94,6 +94,6 @@ test('a run is refused up front while the vault is locked', async () => {
   const dir = await createProtectedCluster(api);
   await api['clusters.saveDraft']({ dir, draft: { ...emptyDraft('demo'), bundle: '/media/site.barque' } }, signal);
   await api['vault.lock']({ dir }, signal);
-  await expect(api['runs.start']({ dir, spec: yaml(specOf()), accepted: [] }, signal)).rejects.toThrow('vault.locked');
+  await expect(api['runs.start']({ dir, spec: yaml(buildTestSpec()), accepted: [] }, signal)).rejects.toThrow('vault.locked');
   expect(await api['runs.list']({ dir }, signal)).toEqual([]);
 });

@@ -6,7 +6,7 @@ import type { EngineState } from './engine-state.ts';
 
 export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Calls<AbortSignal>, keyof typeof vault> => ({
   'vault.status': async ({ dir }) => {
-    const { protectors, handedOver, erased, ...status } = await vaultStatus(await clusters.of(dir));
+    const { protectors, handedOver, erased, ...status } = await vaultStatus(await clusters.get(dir));
     return {
       ...status,
       protectors: [...protectors],
@@ -16,23 +16,23 @@ export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Cal
     };
   },
   'vault.trustSystem': async ({ dir, trusted }) => {
-    const { vault } = await clusters.of(dir);
+    const { vault } = await clusters.get(dir);
     const system = systemProtector();
     if (system === undefined) throw new ProblemError(problem('vault.no-system', {}));
     await (trusted ? vault.trust(system) : vault.revoke(system.name));
     return {};
   },
   'vault.unlockBySystem': async ({ dir }) => {
-    const { vault } = await clusters.of(dir);
+    const { vault } = await clusters.get(dir);
     const system = systemProtector();
     return { opened: system !== undefined && (await vault.unlockWith(system)) };
   },
   'vault.handOver': async ({ dir, to, passphrase }, signal) => {
-    const { record, leftOut } = await handOverKeys(await clusters.of(dir), { to, passphrase }, signal);
+    const { record, leftOut } = await handOverKeys(await clusters.get(dir), { to, passphrase }, signal);
     return { to: record.to, secrets: record.secrets, leftOut: [...leftOut] };
   },
   'vault.forget': async ({ dir, confirmed }) => {
-    const record = await eraseKeys(await clusters.of(dir), confirmed);
+    const record = await eraseKeys(await clusters.get(dir), confirmed);
     return { secrets: record.secrets.length, files: record.files.length };
   },
 });

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { blobsOf } from '../../../shared/bundle/blobs.ts';
+import { indexBlobs } from '../../../shared/bundle/blobs.ts';
 import type { BundlePart } from '../../../shared/model/bundle.ts';
 import { bundleManifest } from '../../../shared/model/bundle.ts';
 import { blobName } from './store/store.ts';
-import { documentsFor } from './write/documents.ts';
+import { buildDocuments } from './write/documents.ts';
 import type { Contents } from './write/write-bundle.ts';
 
 export const digestOf = (content: Buffer): string => `sha256:${createHash('sha256').update(content).digest('hex')}`;
@@ -45,8 +45,8 @@ export const parts: readonly BundlePart[] = [
 
 /** A small bundle, ready to be written. */
 export function smallBundle(bundleParts: readonly BundlePart[] = parts): Contents {
-  const documents = documentsFor('1.34.4', bundleParts, '1970-01-01T00:00:00Z');
-  const listed = blobsOf(bundleManifest.parse(JSON.parse(documents.get('barque.json')?.toString() ?? '')));
+  const documents = buildDocuments('1.34.4', bundleParts, '1970-01-01T00:00:00Z');
+  const listed = indexBlobs(bundleManifest.parse(JSON.parse(documents.get('barque.json')?.toString() ?? '')));
   if ('fault' in listed) throw new Error(listed.fault);
   return {
     documents,

@@ -1,4 +1,4 @@
-import type { Listed } from '../../../shared/bundle/blobs.ts';
+import type { ListedBlob } from '../../../shared/bundle/blobs.ts';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -58,7 +58,8 @@ export interface VerifyOptions {
  * @throws {ProblemError} `bundle.not-a-bundle`, `bundle.manifest-invalid`, `bundle.signature-wrong`, `bundle.file-size`,
  * `bundle.not-canonical`, `bundle.unsafe`, `bundle.unreadable`
  */
-export const openBundle = async (path: string, signal: AbortSignal): Promise<Bundle> => (await openStored(path, signal)).bundle;
+export const openBundle = async (path: string, signal: AbortSignal): Promise<Bundle> =>
+  (await openBundleWithStore(path, signal)).bundle;
 
 /** Opens a bundle for the duration of some work. @throws {ProblemError} `bundle.*` */
 export async function withBundle<T>(path: string, signal: AbortSignal, work: (bundle: Bundle) => T | Promise<T>): Promise<T> {
@@ -71,14 +72,14 @@ export async function withBundle<T>(path: string, signal: AbortSignal, work: (bu
 }
 
 /** Opens a bundle together with its store, and the bytes of the manifest that the bundle was read from. The bundle closes the store. */
-export async function openStored(
+export async function openBundleWithStore(
   path: string,
   signal: AbortSignal,
 ): Promise<{ readonly bundle: Bundle; readonly store: Store; readonly manifest: Buffer }> {
   const store = await openStore(path, signal);
   try {
     const documents = await readDocuments(store, signal);
-    await store.arrange(new Map([...documents.blobs].map(([digest, { size }]) => [digest, size])));
+    await store.setBlobSizes(new Map([...documents.blobs].map(([digest, { size }]) => [digest, size])));
     return { bundle: new StoredBundle(store, documents), store, manifest: documents.bytes };
   } catch (error) {
     await store.close();
@@ -92,7 +93,7 @@ class StoredBundle implements Bundle {
   readonly digest: string;
   readonly signers: readonly string[];
   readonly #store: Store;
-  readonly #blobs: ReadonlyMap<string, Listed>;
+  readonly #blobs: ReadonlyMap<string, ListedBlob>;
 
   constructor(store: Store, { manifest, digest, signers, blobs }: Documents) {
     this.path = store.path;
@@ -187,7 +188,7 @@ class StoredBundle implements Bundle {
   /**
    * Only blobs in the manifest have a path, and their digests are 64 hexadecimal digits, so path traversal is impossible.
    */
-  #listed(digest: string): Listed {
+  #listed(digest: string): ListedBlob {
     const listed = this.#blobs.get(digest);
     if (listed !== undefined) return listed;
     throw new ProblemError(problem('bundle.blob-unlisted', { path: this.#store.placeOf('barque.json'), digest }));

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { type Listed, blobsOf } from '../../../shared/bundle/blobs.ts';
+import { type ListedBlob, indexBlobs } from '../../../shared/bundle/blobs.ts';
 import { type BundleManifest, bundleManifest } from '../../../shared/model/bundle.ts';
 import { digest } from '../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { signersOf } from './signature/signature.ts';
+import { verifySigners } from './signature/signature.ts';
 import type { DocumentName, Store } from './store/store.ts';
 
 /** The OCI image layout's marker, https://github.com/opencontainers/image-spec/blob/main/image-layout.md */
@@ -26,7 +26,7 @@ export interface Documents {
   readonly bytes: Buffer;
   /** SHA-256 of `barque.json`. */
   readonly digest: string;
-  readonly blobs: ReadonlyMap<string, Listed>;
+  readonly blobs: ReadonlyMap<string, ListedBlob>;
   /** The keys with a valid signature of the manifest. */
   readonly signers: readonly string[];
 }
@@ -41,14 +41,14 @@ export async function readDocuments(store: DocumentSource, signal: AbortSignal):
   parseDocument(store, 'index.json', ociIndex, index);
   const bytes = await requireDocument(store, 'barque.json', signal);
   const manifest = parseDocument(store, 'barque.json', bundleManifest, bytes);
-  const signers = signersOf(bytes, await store.document('barque.json.sig', signal), store.placeOf('barque.json.sig'));
+  const signers = verifySigners(bytes, await store.document('barque.json.sig', signal), store.placeOf('barque.json.sig'));
   for (const { name, digest: expected, size } of manifest.documents ?? []) {
     const document = name === 'index.json' ? index : await requireDocument(store, name, signal);
     const found = digestOf(document);
     if (document.length !== size || found !== expected)
       throw invalid(store, name, `it has the digest ${found}, the manifest says ${expected}`);
   }
-  const listed = blobsOf(manifest);
+  const listed = indexBlobs(manifest);
   if ('fault' in listed) throw invalid(store, 'barque.json', listed.fault);
   return { manifest, bytes, digest: digestOf(bytes), signers, ...listed };
 }

@@ -2,17 +2,17 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { inventoryOf } from '../../../shared/needs/inventory.ts';
+import { buildInventory } from '../../../shared/needs/inventory.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import { buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { readInventory } from './inventory-file.ts';
 
 let dir: string;
 beforeEach(async () => (dir = await mkdtemp(join(tmpdir(), 'barque-inventory-'))));
 afterEach(() => rm(dir, { recursive: true }));
 
-const spec = specOf();
-const inventory = inventoryOf(spec, factsOfAll(spec));
+const spec = buildTestSpec();
+const inventory = buildInventory(spec, buildAllFacts(spec));
 
 it('reads the file that `barque probe` writes', async () => {
   await writeFile(join(dir, 'site.json'), JSON.stringify(inventory));

@@ -31,7 +31,7 @@ export async function openPlainFile(path: string): Promise<{ file: FileHandle; s
  * Refuses anything that is not a real directory.
  * @throws {ProblemError} `bundle.unsafe`, `bundle.not-a-bundle`, `bundle.unreadable`
  */
-export async function refuseUnlessPlainDirectory(path: string): Promise<void> {
+export async function requirePlainDirectory(path: string): Promise<void> {
   try {
     const stats = await lstat(path);
     if (!stats.isDirectory()) throw unsafe(path, stats);

@@ -7,7 +7,7 @@ import type { BinaryPart, BundlePart, ImagePart } from '../../../shared/model/bu
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { digestOf, smallBundle } from './bundle.fixture.ts';
 import { openBundle } from './bundle.ts';
-import { makeKeys, readPrivateKey } from './signature/keys.ts';
+import { createSigningKeys, readPrivateKey } from './signature/keys.ts';
 import { signBundle } from './signature/sign-bundle.ts';
 import { verifyNeeded, verifyWhole } from './verify-contents.ts';
 import { writeBundle } from './write/write-bundle.ts';
@@ -91,13 +91,13 @@ describe('an image', () => {
 describe('a decompression bomb', () => {
   it('is refused before a run changes anything, if no trusted key signed the bundle', async () => {
     expect(await codesOf([bombPart], [bomb], needed)).toEqual(['bundle.program-wrong']);
-    const { files } = await makeKeys(join(dir, 'stranger'));
+    const { files } = await createSigningKeys(join(dir, 'stranger'));
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
     expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
   it('is checked for if no trusted key signed the bundle, or on request', async () => {
-    const { files } = await makeKeys(join(dir, 'ours'));
+    const { files } = await createSigningKeys(join(dir, 'ours'));
     expect(await codesOf([bombPart], [bomb], verifyWhole)).toEqual(['bundle.program-wrong']);
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
     const thorough: typeof verifyWhole = (bundle, options) => verifyWhole(bundle, { ...options, programs: true });
@@ -110,7 +110,7 @@ describe('a decompression bomb', () => {
   });
 
   it('verification reports whether binaries were decompressed, and counts their bytes in the progress', async () => {
-    const { files } = await makeKeys(join(dir, 'ours'));
+    const { files } = await createSigningKeys(join(dir, 'ours'));
     const [program, installed] = [gzipSync(Buffer.from('runc')), Buffer.from('runc')];
     const part: BinaryPart = { ...bombPart, ...blob(program), installed: blob(installed) };
     await codesOf([part], [program], verifyWhole);

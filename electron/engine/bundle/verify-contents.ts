@@ -1,8 +1,8 @@
-import { digestsIn } from '../../../shared/bundle/blobs.ts';
+import { listBlobDigests } from '../../../shared/bundle/blobs.ts';
 import type { Bundle, VerifyOptions } from './bundle.ts';
 import { isTrusted } from './signature/trust.ts';
 import { verifyImages } from './verify-images.ts';
-import { compressedBytes, verifyPrograms } from './verify-programs.ts';
+import { compressedBytes, verifyBinaries } from './verify-binaries.ts';
 
 /** What was verified besides the digests of blobs and the completeness of images. */
 export interface Verified {
@@ -16,7 +16,7 @@ export interface Verified {
  * @throws {ProblemError} `bundle.*`
  */
 export const verifyWhole = (bundle: Bundle, options: VerifyOptions & { readonly programs?: boolean }): Promise<Verified> =>
-  verifyNeeded(bundle, digestsIn(bundle.manifest), options);
+  verifyNeeded(bundle, listBlobDigests(bundle.manifest), options);
 
 /**
  * Verifies what a run will send, before it changes anything. If no trusted key signed the bundle, its binaries are decompressed
@@ -35,6 +35,6 @@ export async function verifyNeeded(
   const report = (done: number) => onProgress?.({ done, total: hashed + compressedTotal });
   await bundle.verify(digests, { signal, onProgress: ({ done }) => report(done) });
   await verifyImages(bundle, digests, signal);
-  if (decompresses) await verifyPrograms(bundle, digests, { signal, onBytes: (done) => report(hashed + done) });
+  if (decompresses) await verifyBinaries(bundle, digests, { signal, onBytes: (done) => report(hashed + done) });
   return { programs: decompresses };
 }

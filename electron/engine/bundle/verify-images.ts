@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { digest } from '../../../shared/model/scalars.ts';
 import { problem, type Problem, throwAll } from '../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../shared/model/text/json.ts';
 import type { Bundle } from './bundle.ts';
 
 /**
@@ -34,7 +34,7 @@ export async function verifyImages(bundle: Bundle, digests: ReadonlySet<string>,
 
 async function findDefect({ digest: manifestDigest, size, blobs }: ImagePart, bundle: Bundle): Promise<string | undefined> {
   if (size > maxManifestBytes) return `a manifest of ${size} bytes`;
-  const value = jsonIn((await buffer(bundle.open(manifestDigest))).toString('utf8'));
+  const value = tryParseJson((await buffer(bundle.open(manifestDigest))).toString('utf8'));
   if (value === undefined) return 'its manifest is not JSON';
   const { data } = imageManifest.safeParse(value);
   if (!data) return "its manifest is not an image's";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
-import { createToken, deleteToken, joinCommand, listTokens, mastersOnly, tokensIn } from './bootstrap-tokens.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import { createToken, deleteToken, joinCommand, listTokens, mastersOnly, parseTokens } from './bootstrap-tokens.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { MemoryNode } from '../resources/memory-node.fixture.ts';
 
@@ -62,12 +62,12 @@ describe('listTokens', () => {
   });
 
   test('handles an empty list, a token that never expires, and control characters in a description', () => {
-    expect(tokensIn('')).toEqual([]);
-    expect(tokensIn(line('abcdef', '', ''))).toEqual([{ id: 'abcdef', expires: undefined, description: '' }]);
-    expect(tokensIn(line('abcdef', 'soon', '\x1b[31mred\x1b[0m'))).toEqual([
+    expect(parseTokens('')).toEqual([]);
+    expect(parseTokens(line('abcdef', '', ''))).toEqual([{ id: 'abcdef', expires: undefined, description: '' }]);
+    expect(parseTokens(line('abcdef', 'soon', '\x1b[31mred\x1b[0m'))).toEqual([
       { id: 'abcdef', expires: undefined, description: 'red' },
     ]);
-    expect(tokensIn(`${line('NOT AN ID', expires, '')}garbage\n`)).toEqual([]);
+    expect(parseTokens(`${line('NOT AN ID', expires, '')}garbage\n`)).toEqual([]);
   });
 });
 
@@ -82,11 +82,11 @@ describe('deleteToken', () => {
 });
 
 test("joinCommand matches the command in Kubernetes' documentation", () => {
-  expect(joinCommand(specOf(), secret, 'sha256:00ff')).toBe(
+  expect(joinCommand(buildTestSpec(), secret, 'sha256:00ff')).toBe(
     `kubeadm join 10.0.0.5:6443 --token ${secret} --discovery-token-ca-cert-hash sha256:00ff`,
   );
 });
 
 test('mastersOnly removes the workers from a spec', () => {
-  expect(mastersOnly(specOf({ masters: 3, workers: 2 })).nodes.map((n) => n.name)).toEqual(['m1', 'm2', 'm3']);
+  expect(mastersOnly(buildTestSpec({ masters: 3, workers: 2 })).nodes.map((n) => n.name)).toEqual(['m1', 'm2', 'm3']);
 });

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { endpointOf } from '../../../shared/components/chosen.ts';
+import { resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError, type Problem } from '../../../shared/problems/problem.ts';
 import { masters } from '../../../shared/spec/resolve.ts';
-import { commandLine } from '../../../shared/model/text/shell-words.ts';
+import { commandLine } from '../../../shared/model/text/shell-quoting.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
-import { evidenceOf } from '../ssh/evidence.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
 
 // See https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
 
@@ -55,11 +55,11 @@ export async function listTokens(fleet: Fleet, signal: AbortSignal): Promise<Boo
       ...['-o', `jsonpath={range .items[*]}${fields}{"\\n"}{end}`],
     );
   const { output } = await onAnyMaster(fleet, 'list', argv, signal);
-  return tokensIn(output);
+  return parseTokens(output);
 }
 
 /** Parses the output of `listTokens`: one line for each token, with base64 fields separated by tabs. */
-export function tokensIn(output: string): BootstrapToken[] {
+export function parseTokens(output: string): BootstrapToken[] {
   return output
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -67,7 +67,7 @@ export function tokensIn(output: string): BootstrapToken[] {
       const [id = '', expires = '', description = ''] = line
         .split('\t')
         .map((field) => Buffer.from(field, 'base64').toString('utf8'));
-      const [firstLine = ''] = evidenceOf(description, 1);
+      const [firstLine = ''] = extractEvidence(description, 1);
       const expiresAt = Date.parse(expires);
       return tokenId.safeParse(id).success
         ? [
@@ -95,7 +95,7 @@ export async function deleteToken(fleet: Fleet, id: string, signal: AbortSignal)
 export function joinCommand(spec: ClusterSpec, secretToken: string, caCertHash: string): string {
   const { address, port } = spec.endpoint;
   const join = `kubeadm join ${address}:${port} --token ${secretToken} --discovery-token-ca-cert-hash ${caCertHash}`;
-  if (!endpointOf(spec.endpoint).onNodesOnly) return join;
+  if (!resolveEndpoint(spec.endpoint).onNodesOnly) return join;
   const lines = masters(spec).map(({ nodeAddress }) => `${nodeAddress} ${address}`);
   return `${commandLine(['printf', '%s\\n', ...lines])} >>/etc/hosts && ${join}`;
 }
@@ -112,13 +112,13 @@ async function onAnyMaster(
   for (const [host, node] of fleet.nodes) {
     const result = await runOn(node, argv, signal);
     if (result.status === 0 && isValidResult(result)) return result;
-    failures.push(problem('token.failed', { verb }, { host, evidence: evidenceOf(result.errors) }));
+    failures.push(problem('token.failed', { verb }, { host, evidence: extractEvidence(result.errors) }));
   }
   const [first = problem('token.failed', { verb }), ...more] = failures;
   throw new ProblemError(first, ...more);
 }
 
 async function runOn(node: Node, argv: (layout: HostLayout) => readonly string[], signal: AbortSignal): Promise<CommandResult> {
-  const [result] = await node.ask([run(30, argv(node.layout))], signal);
+  const [result] = await node.request([run(30, argv(node.layout))], signal);
   return result;
 }

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { clones, newMachineIds } from '../../../shared/preflight/clones.ts';
 import { planSite } from '../../../shared/operations/planner/plan.ts';
-import { recordFor } from '../../../test/fixtures/cluster.ts';
-import { siteWith } from '../../../test/fixtures/findings.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { buildTestSite } from '../../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { recordAtBegin } from './record.ts';
 
 const same = { machineId: 'x' };
 const change = { spec: { clones: 'renew' }, facts: { m1: same, m2: same, w1: same } } as const;
 
 test('cloned hosts get new machine ids, which the record stores so that the hosts do not later count as replaced', () => {
-  const site = siteWith(change);
+  const site = buildTestSite(change);
   const planned = new Map(
     planSite(site).steps.flatMap(({ host, resources }) =>
       resources.filter((one) => one.kind === 'machine-id').map(({ id }) => [host, id] as const),
@@ -27,7 +27,7 @@ test('cloned hosts get new machine ids, which the record stores so that the host
 });
 
 test('nodes that are already in the cluster keep their machine ids', () => {
-  const site = siteWith({ ...change, known: { record: recordFor(specOf({ workers: 0 })) } });
+  const site = buildTestSite({ ...change, known: { record: buildTestRecord(buildTestSpec({ workers: 0 })) } });
   expect([...newMachineIds(site).keys()]).toEqual(['w1']);
   expect(clones.run(site).map(({ problem }) => problem.host)).toEqual(['m2']);
 });

@@ -1,4 +1,4 @@
-import { type EndpointHost, siteNode } from '../../../shared/cluster/site.ts';
+import { type EndpointHost, buildSiteNode } from '../../../shared/cluster/site.ts';
 import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { declarationOfHost, endpointHostRows } from '../../../shared/spec/endpoint-hosts.ts';
@@ -27,7 +27,7 @@ export async function probeEndpointHosts(
     const query = { programs: probe.programs, paths: [program, ...leftoverPaths], addresses };
     const { facts, answers } = await probeWith(node, query, [run(10, probe.command)], signal);
     const [{ status, output }] = answers;
-    return [{ ...siteNode(spec, row, facts), probeOutput: status === 0 ? output : undefined }];
+    return [{ ...buildSiteNode(spec, row, facts), probeOutput: status === 0 ? output : undefined }];
   });
   return found.flat();
 }

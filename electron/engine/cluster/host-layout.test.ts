@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { barquePathsIn, foreignLayout } from '../../../test/fixtures/foreign-layout.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
-import { Pace } from '../node/pace.ts';
-import { probesOf } from '../resources/diff.ts';
+import { HostSpeed } from '../node/host-speed.ts';
+import { collectProbes } from '../resources/diff.ts';
 import { observeCluster } from './observe.ts';
 import { scanCluster } from './scan/scan-cluster.ts';
 
 /** Records the first requests that `work` sends to a master with a non-default layout. */
 async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promise<unknown>): Promise<string[]> {
   const sent: string[] = [];
-  const ask: Node['ask'] = (requests) => {
+  const request: Node['request'] = (requests) => {
     sent.push(...requests.flatMap(({ args }) => args));
     // a probe first reads the clock to start the helper, and ignores the result
     return sent.length === 0 ? Promise.resolve([] as never) : Promise.reject(new Error('recorded'));
   };
-  const node: Node = { host: 'm1', layout: foreignLayout, pace: new Pace(), ask, close: () => undefined };
+  const node: Node = { host: 'm1', layout: foreignLayout, pace: new HostSpeed(), request, close: () => undefined };
   const done = () => Promise.resolve();
   const fleet: Fleet = { nodes: new Map([['m1', node]]), unreachable: [], reconnect: done, close: done };
   await expect(work(fleet, new AbortController().signal)).rejects.toThrow('recorded');
@@ -27,7 +27,7 @@ async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promis
 test.each(['external', 'stacked'] as const)(
   "observing a master uses the binaries of the host's layout (%s etcd)",
   async (topology) => {
-    const sent = await firstRequests((fleet, signal) => observeCluster(specOf({ topology }), fleet, signal));
+    const sent = await firstRequests((fleet, signal) => observeCluster(buildTestSpec({ topology }), fleet, signal));
     // skip the facts probe, which also checks for leftovers of a Barque installation
     const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
     expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
@@ -36,7 +36,7 @@ test.each(['external', 'stacked'] as const)(
 );
 
 test("the CIS scan reads the files of the host's layout", async () => {
-  const sent = await firstRequests((fleet, signal) => scanCluster(specOf(), fleet, signal));
+  const sent = await firstRequests((fleet, signal) => scanCluster(buildTestSpec(), fleet, signal));
   expect(sent).toContain(foreignLayout.kubeletConfig);
   expect(barquePathsIn(sent)).toEqual([]);
 });
@@ -49,7 +49,7 @@ test.each<Resource>([
   { kind: 'restarted', containers: [{ namespace: 'kube-system' }], watch: '/var/lib/barque/restored' },
   { kind: 'static-pods', node: 'm1', pods: [{ component: 'etcd', watch: [], flags: [] }], graceSeconds: 10, timeoutSeconds: 60 },
 ])("a $kind resource is observed with the binaries of the host's layout", (resource) => {
-  const probes = probesOf([resource], foreignLayout);
+  const probes = collectProbes([resource], foreignLayout);
   expect(JSON.stringify(probes)).toContain('/usr/bin/');
   expect(barquePathsIn(probes)).toEqual([]);
 });

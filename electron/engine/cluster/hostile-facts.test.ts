@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hostileCases } from '../../../test/fixtures/cases.ts';
-import { recordFor } from '../../../test/fixtures/cluster.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
-import { wantedLeaves } from '../../../shared/cluster/certificates/wanted-leaves.ts';
+import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
+import { selectLeavesToIssue } from '../../../shared/cluster/certificates/wanted-leaves.ts';
 import type { Scope } from '../../../shared/cluster/changes.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { planSite } from '../../../shared/operations/planner/plan.ts';
 import { planRenewal, renewedLeaves } from '../../../shared/operations/renew/renew.ts';
 import { leafGroups } from '../../../shared/cluster/certificates/leaves.ts';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { siteOf } from '../../../shared/cluster/site.ts';
+import { assembleSite } from '../../../shared/cluster/site.ts';
 
-const spec = clusterSpec.parse({ ...specOf({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
+const spec = clusterSpec.parse({ ...buildTestSpec({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
 const names = spec.nodes.map(({ name }) => name);
 const trust = new Map(names.map((name) => [name, `ssh-ed25519 ${name}`]));
 const scope: Scope = {
@@ -21,9 +21,9 @@ const scope: Scope = {
   started: new Set(),
   settings: new Set(['time', 'registry', 'mutualTrust']),
   left: new Set(),
-  ailing: new Set(),
+  brokenMasters: new Set(),
 };
-const record = recordFor(spec);
+const record = buildTestRecord(spec);
 const joined = { ...record, nodes: record.nodes.filter(({ name }) => name !== 'w2') };
 
 /**
@@ -31,10 +31,13 @@ const joined = { ...record, nodes: record.nodes.filter(({ name }) => name !== 'w
  * names.
  */
 function serializeOtherHosts(reported: Partial<HostFacts>): string {
-  const site = siteOf(spec, clusterUid, factsOfAll(spec, { w1: reported }), bundleOf(spec), { record: joined, scope });
+  const site = assembleSite(spec, clusterUid, buildAllFacts(spec, { w1: reported }), buildTestBundle(spec), {
+    record: joined,
+    scope,
+  });
   const renewal = { groups: leafGroups, nodes: names };
   const steps = [...planSite({ ...site, trust }).steps, ...planRenewal(site, renewal, 'in-turns').steps];
-  const leaves = [wantedLeaves(site, new Set(['w2']), 'standing'), renewedLeaves(site, renewal)];
+  const leaves = [selectLeavesToIssue(site, new Set(['w2']), 'standing'), renewedLeaves(site, renewal)];
   return JSON.stringify([leaves, steps.filter(({ host }) => host !== 'w1')], (_, value: unknown) =>
     Array.isArray(value) ? value.filter((line) => !(typeof line === 'string' && line.startsWith('w1,'))) : value,
   );

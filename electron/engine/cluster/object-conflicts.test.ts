@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import type { Scope } from '../../../shared/cluster/changes.ts';
-import { applicationOf, applicationSchema } from '../../../shared/components/chosen.ts';
+import { resolveApplication, applicationSchema } from '../../../shared/components/chosen.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
-import { kubeletSettings, kubeProxySettings } from '../../../shared/templates/cluster-settings.ts';
+import { kubeletConfigMap, kubeProxySettings } from '../../../shared/templates/cluster-settings.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { siteWith } from '../../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../../test/fixtures/findings.ts';
 import { MemoryNode } from '../resources/memory-node.fixture.ts';
-import { objectConflicts } from './object-conflicts.ts';
+import { findObjectConflicts } from './object-conflicts.ts';
 
 const { signal } = new AbortController();
-const site = siteWith();
+const site = buildTestSite();
 const none = new Set<never>();
-const follow: Scope = { kind: 'follow', joining: none, started: none, settings: none, left: none, ailing: none };
+const follow: Scope = { kind: 'follow', joining: none, started: none, settings: none, left: none, brokenMasters: none };
 
-const addOn = (settings: object): readonly Resource[] => applicationOf(applicationSchema.parse(settings)).resources(site);
+const addOn = (settings: object): readonly Resource[] => resolveApplication(applicationSchema.parse(settings)).resources(site);
 const manifest = (content: string): Resource => ({ kind: 'manifest', path: '/a.yaml', content });
 const nfs = (isDefault: boolean) => addOn({ kind: 'nfs', export: 'nas:/data', default: isDefault });
 const classManifest = (apiVersion: string, kind: string, name: string, isDefault: boolean): Resource => {
@@ -44,7 +44,7 @@ async function blockers(resources: readonly Resource[], run: MemoryNode['run'], 
   const node = new MemoryNode();
   node.run = run;
   const diffs = resources.map((resource) => ({ resource, state: 'unsatisfied', detail: [] }) as const);
-  const found = await objectConflicts({ ...site, scope }, diffs, { nodes: new Map([[site.first.name, node]]) }, signal);
+  const found = await findObjectConflicts({ ...site, scope }, diffs, { nodes: new Map([[site.first.name, node]]) }, signal);
   return found.map(({ problem: { code, params } }) => [code, params['objects'] ?? params['names']]);
 }
 
@@ -65,7 +65,7 @@ describe("existing objects with the names of a manifest's objects", () => {
   });
 
   test('may be changed if they are namespaces or kubeadm’s', async () => {
-    const settings = [kubeProxySettings(site.spec), kubeletSettings(site.spec)].map(manifest);
+    const settings = [kubeProxySettings(site.spec), kubeletConfigMap(site.spec)].map(manifest);
     const existing = [
       'Namespace/metrics-server',
       'ConfigMap/kube-proxy',

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { apiViewOf, clusterQuery } from '../../../shared/cluster/kubernetes-answers.ts';
-import { etcdViewOf } from '../../../shared/cluster/etcd-answers.ts';
+import { parseApiView, clusterQuery } from '../../../shared/cluster/api-view.ts';
+import { parseEtcdView } from '../../../shared/cluster/etcd-view.ts';
 import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
 import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
@@ -8,19 +8,19 @@ import type { HostView, Observed } from '../../../shared/model/observed.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
-import { etcdClientPkiOf, etcdServerFilesOf } from '../../../shared/operations/planner/etcd.ts';
+import { etcdClientPki, etcdServerFiles } from '../../../shared/operations/planner/etcd.ts';
 import { etcdOwnStatusQuery } from '../../../shared/cluster/health/etcd-leader.ts';
 import { etcdMembersQuery } from '../../../shared/cluster/health/etcd-members.ts';
 import { apiPort, resolveNode } from '../../../shared/spec/resolve.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { look } from '../node/command-verbs.ts';
-import type { Results } from '../node/ask.ts';
+import { queryCommand } from '../node/command-verbs.ts';
+import type { Results } from '../node/request.ts';
 import { probeWith } from '../node/facts.ts';
 import type { Node } from '../node/node.ts';
 import { read, run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
-import { ownQueryOf, probeQueryOf } from './survey/survey.ts';
+import { buildNodeFactsQuery, buildSpecFactsQuery } from './survey/survey.ts';
 
 /** The facts of the hosts, and the state of the cluster on them. */
 export interface Observation {
@@ -45,7 +45,7 @@ export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSig
  * address, and benchmarks its disk.
  */
 export const observeForPreflight = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
-  observeWith(spec, fleet, (row) => ownQueryOf(spec, row), signal);
+  observeWith(spec, fleet, (row) => buildNodeFactsQuery(spec, row), signal);
 
 async function observeWith(
   spec: ClusterSpec,
@@ -53,7 +53,7 @@ async function observeWith(
   nodeQuery: (row: NodeSpec) => Partial<FactsQuery>,
   signal: AbortSignal,
 ): Promise<Observation> {
-  const query = probeQueryOf(spec);
+  const query = buildSpecFactsQuery(spec);
   const facts = new Map<string, HostFacts>();
   const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<HostView> => {
     const node = fleet.nodes.get(row.name);
@@ -77,8 +77,8 @@ async function observeHost(
   const tracePaths = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
   const paths = [...new Set([...query.paths, ...tracePaths, barqueFiles.completed, layout.etcdutl])];
   const probed = master
-    ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...masterRequests(spec, layout, nodeAddress)], signal)
-    : await probeWith(node, { ...query, paths }, [look('kubeadm')], signal);
+    ? await probeWith(node, { ...query, paths }, [queryCommand('kubeadm'), ...masterRequests(spec, layout, nodeAddress)], signal)
+    : await probeWith(node, { ...query, paths }, [queryCommand('kubeadm')], signal);
   const { facts, answers } = probed;
   const [kubeadm, ...masterResults] = answers;
   return {
@@ -104,14 +104,14 @@ function parseMasterView(
   layout: HostLayout,
   [status, list, api, ...certificates]: MasterResults,
 ): Pick<HostView, 'etcd' | 'api' | 'expired'> {
-  const etcd = etcdViewOf(status.output, list.output);
+  const etcd = parseEtcdView(status.output, list.output);
   const expired = servingCertificates(spec, layout).filter((_, i) => hasExpired(certificates[i]));
-  return { api: apiViewOf(api), ...(etcd && { etcd }), ...(expired.length > 0 && { expired }) };
+  return { api: parseApiView(api), ...(etcd && { etcd }), ...(expired.length > 0 && { expired }) };
 }
 
 /** The certificates of an API server and of an etcd member. */
 const servingCertificates = (spec: ClusterSpec, layout: HostLayout) =>
-  [`${layout.kubernetesPki}/apiserver.crt`, etcdServerFilesOf(spec, layout).certificate] as const;
+  [`${layout.kubernetesPki}/apiserver.crt`, etcdServerFiles(spec, layout).certificate] as const;
 /** A certificate has only a few thousand bytes. */
 const MAX_CERTIFICATE_BYTES = 64 * 1024;
 
@@ -126,7 +126,7 @@ function hasExpired(pem: Buffer | undefined): boolean {
 }
 
 const masterRequests = (spec: ClusterSpec, layout: HostLayout, nodeAddress: string) => {
-  const pki = etcdClientPkiOf(spec, layout);
+  const pki = etcdClientPki(spec, layout);
   const { etcdctl } = layout;
   const [server, member] = servingCertificates(spec, layout);
   return [

@@ -1,11 +1,11 @@
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { concurrently } from '../util/concurrently.ts';
-import { handshakesFor, type ConnectOptions, reaching } from '../hosts/fleet.ts';
+import { maxParallelHandshakes, type ConnectOptions, createHostConnector } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { statusOf } from './status.ts';
+import { queryClusterStatus } from './status.ts';
 import type { ClusterObserver } from './watch.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
@@ -14,12 +14,12 @@ import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
  * poll and stays connected.
  * @throws {ProblemError} `workspace.broken` before the first deployment
  */
-export async function clusterObserver(
+export async function createClusterObserver(
   workspace: Workspace,
   connectOptions: ConnectOptions,
   isBusy: () => boolean,
 ): Promise<ClusterObserver> {
-  const { open, reconnect, close } = reaching(specIn(await presentSpec(workspace)), connectOptions);
+  const { open, reconnect, close } = createHostConnector(parseSpecOrThrow(await readCurrentSpec(workspace)), connectOptions);
   const nodes = new Map<string, Node>();
   let unreachable: readonly Problem[] = [];
   /** Each node's address when it was first tried. */
@@ -29,8 +29,8 @@ export async function clusterObserver(
     unreachable = unreachable.filter(({ host = '' }) => !hosts.includes(host));
   };
   return {
-    look: async (signal) => {
-      const spec = specIn(await presentSpec(workspace));
+    poll: async (signal) => {
+      const spec = parseSpecOrThrow(await readCurrentSpec(workspace));
       // a removed or replaced node must not be observed through its former host
       const hosts = withEndpointHosts(spec).nodes;
       const currentAddresses = new Map(hosts.map(({ name, address, port }) => [name, `${address} ${port}`]));
@@ -39,14 +39,14 @@ export async function clusterObserver(
       const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
       const rows = hosts.filter(({ name }) => !known.has(name));
       try {
-        await concurrently(rows, handshakesFor(spec), async (row) => void nodes.set(row.name, await open(row, signal)));
+        await concurrently(rows, maxParallelHandshakes(spec), async (row) => void nodes.set(row.name, await open(row, signal)));
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
         unreachable = [...unreachable, ...error.problems];
       }
-      return statusOf(workspace, spec, { nodes, unreachable, reconnect, close }, signal);
+      return queryClusterStatus(workspace, spec, { nodes, unreachable, reconnect, close }, signal);
     },
-    tryAgain: forget,
+    retryHosts: forget,
     isBusy,
     close,
   };

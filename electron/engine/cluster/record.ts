@@ -10,12 +10,12 @@ import { problem, type Problem, throwAll } from '../../../shared/problems/proble
 import type { Site, SiteNode } from '../../../shared/cluster/site.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import type { Observation } from './observe.ts';
-import { describe } from '../secrets/pki/inspect.ts';
-import { journalEnds } from '../workspace/journal/journal-ends.ts';
-import { skippedInLatest } from '../workspace/journal/skips.ts';
-import { specIn } from '../workspace/spec-text.ts';
-import { readOwn } from '../util/own-file.ts';
-import { isFromEarlier, readRecord } from '../workspace/record.ts';
+import { describeCertificate } from '../secrets/pki/inspect.ts';
+import { readJournalEnds } from '../workspace/journal/journal-ends.ts';
+import { listSkippedSteps } from '../workspace/journal/skips.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
+import { readOwnedFile } from '../util/owned-file.ts';
+import { isLegacyWorkspace, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { newMachineIds } from '../../../shared/preflight/clones.ts';
 import { lostEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
@@ -27,10 +27,13 @@ import { endpointHostAddresses } from '../../../shared/spec/endpoint-hosts.ts';
  * reports for itself is never trusted.
  * @throws {ProblemError} `cluster.identity-unknown`, for every node whose name cannot be determined
  */
-export async function recordOf(workspace: Workspace, { observed, facts }: Observation): Promise<ClusterRecord | undefined> {
+export async function loadOrDeriveRecord(
+  workspace: Workspace,
+  { observed, facts }: Observation,
+): Promise<ClusterRecord | undefined> {
   const stored = await readRecord(workspace.dir);
-  if (stored !== undefined || !(await isFromEarlier(workspace.dir))) return stored;
-  const spec = specIn(await workspace.readSpec());
+  if (stored !== undefined || !(await isLegacyWorkspace(workspace.dir))) return stored;
+  const spec = parseSpecOrThrow(await workspace.readSpec());
   const isDeployed = await hasSucceeded(workspace);
   const problems: Problem[] = [];
   const nodes: NodeIdentity[] = [];
@@ -39,18 +42,18 @@ export async function recordOf(workspace: Workspace, { observed, facts }: Observ
     const name = (await findNodeName(workspace, row, observed)) ?? reportedName;
     if (name === undefined)
       problems.push(problem('cluster.identity-unknown', { address: nodeAddressOf(row) }, { host: row.name }));
-    else nodes.push(identity(spec, row, name, isDeployed, observed));
+    else nodes.push(buildNodeIdentity(spec, row, name, isDeployed, observed));
   }
   throwAll(problems);
   const firstMaster = nodes.find((node) => node.master)?.name ?? '';
-  const left = [...(await skippedInLatest(workspace))];
+  const left = [...(await listSkippedSteps(workspace))];
   return { schema: recordSchema, stage: isDeployed ? 'standing' : 'founding', founder: firstMaster, nodes, spec, left };
 }
 
 /** Whether any run of the workspace has succeeded. */
 async function hasSucceeded(workspace: Workspace): Promise<boolean> {
   for (const run of await workspace.runs()) {
-    const ends = await journalEnds(workspace.journalOf(run));
+    const ends = await readJournalEnds(workspace.journalOf(run));
     if (ends?.end?.outcome === 'success') return true;
   }
   return false;
@@ -59,10 +62,10 @@ async function hasSucceeded(workspace: Workspace): Promise<boolean> {
 export const nodeAddressOf = (row: NodeSpec): string => row.nodeAddress ?? row.address;
 
 const findNodeName = async (workspace: Workspace, row: NodeSpec, observed: Observed): Promise<string | undefined> =>
-  row.hostname ?? nodeObjectOf(row, observed)?.name ?? (await readNameFromCertificate(workspace, row.name));
+  row.hostname ?? findNodeObject(row, observed)?.name ?? (await readNameFromCertificate(workspace, row.name));
 
 /** Finds the Node object for a node of the spec, by its address. */
-export const nodeObjectOf = (row: NodeSpec, { hosts }: Observed): KubeNode | undefined =>
+export const findNodeObject = (row: NodeSpec, { hosts }: Observed): KubeNode | undefined =>
   hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
     .find(({ address, name }) => address === nodeAddressOf(row) && hostname.safeParse(name).success);
@@ -74,15 +77,21 @@ export const nodeObjectOf = (row: NodeSpec, { hosts }: Observed): KubeNode | und
 async function readNameFromCertificate(workspace: Workspace, node: string): Promise<string | undefined> {
   const files = [pkiNames.kubelet(node), pkiNames.etcdPeer(node)].map((names) => names.certificate);
   for (const file of files) {
-    const pem = await readOwn(join(workspace.pki, file));
+    const pem = await readOwnedFile(join(workspace.pki, file));
     if (pem === undefined) continue;
-    const [, name = ''] = /CN=(?:system:node:)?([^,/\n]+)/.exec(describe(pem).subject) ?? [];
+    const [, name = ''] = /CN=(?:system:node:)?([^,/\n]+)/.exec(describeCertificate(pem).subject) ?? [];
     if (hostname.safeParse(name).success) return name;
   }
   return undefined;
 }
 
-export function identity(spec: ClusterSpec, row: NodeSpec, name: string, joined: boolean, observed: Observed): NodeIdentity {
+export function buildNodeIdentity(
+  spec: ClusterSpec,
+  row: NodeSpec,
+  name: string,
+  joined: boolean,
+  observed: Observed,
+): NodeIdentity {
   const { nodeAddress, master, storage } = resolveNode(spec, row);
   const machineId = observed.hosts.find(({ host }) => host === row.name)?.machineId;
   return { name: row.name, hostname: name, nodeAddress, master, storage, ...(machineId !== undefined && { machineId }), joined };
@@ -140,7 +149,7 @@ export const recordAtEnd = (
 ): ClusterRecord => {
   const reached = new Set(site.nodes.map(({ name }) => name));
   // steps that an unreachable node has missed are still pending
-  const pendingSteps = (started.left ?? []).filter((step) => site.away.some(({ name }) => step.endsWith(`/${name}`)));
+  const pendingSteps = (started.left ?? []).filter((step) => site.unreachable.some(({ name }) => step.endsWith(`/${name}`)));
   // a lost host cannot return to an address that another host now uses
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
   const lost = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);

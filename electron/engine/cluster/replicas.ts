@@ -1,10 +1,10 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { differ, generationOf, nextGeneration, type Replica } from '../../../shared/cluster/generation.ts';
+import { recordsDiffer, generationOf, nextGeneration, type Replica } from '../../../shared/cluster/generation.ts';
 import { type ClusterRecord, clusterRecord, type Generation, generation } from '../../../shared/cluster/record.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { jsonIn } from '../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { put, read } from '../node/verbs.ts';
@@ -15,7 +15,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
 
 /** A master's replica of the record. `record` returns undefined if it has a newer format. */
-export interface ReadReplica extends Replica {
+export interface LoadedReplica extends Replica {
   readonly record: () => ClusterRecord | undefined;
 }
 
@@ -31,7 +31,7 @@ export async function readReplicas(
   masters: readonly string[],
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
-): Promise<ReadReplica[]> {
+): Promise<LoadedReplica[]> {
   const requests = [
     read(barqueFiles.mark, 100),
     read(barqueFiles.record, MAX_FILE_BYTES),
@@ -43,10 +43,10 @@ export async function readReplicas(
     if (!specs.has(text)) specs.set(text, clusterSpec.safeParse(tryParseYaml(text)).data);
     return specs.get(text);
   };
-  const found = masters.map(async (host): Promise<ReadReplica[]> => {
-    const [clusterMarker, record, applied] = (await nodes.get(host)?.ask(requests, signal)) ?? [];
+  const found = masters.map(async (host): Promise<LoadedReplica[]> => {
+    const [clusterMarker, record, applied] = (await nodes.get(host)?.request(requests, signal)) ?? [];
     if (clusterMarker === undefined || (uid !== undefined && clusterMarker.toString('utf8').trim() !== uid)) return [];
-    const json = record && jsonIn(record.toString('utf8'));
+    const json = record && tryParseJson(record.toString('utf8'));
     return [
       {
         host,
@@ -68,13 +68,14 @@ function tryParseYaml(text: string): unknown {
 }
 
 /** The replica with the highest generation; undefined if none has one. */
-export function newestIn(replicas: readonly ReadReplica[]): ReadReplica | undefined {
+export function findNewestReplica(replicas: readonly LoadedReplica[]): LoadedReplica | undefined {
   const numberOf = ({ generation: replicaGeneration }: Replica): number =>
     typeof replicaGeneration === 'object' ? replicaGeneration.number : 0;
   return replicas.filter((replica) => numberOf(replica) > 0).sort((a, b) => numberOf(b) - numberOf(a))[0];
 }
 
-export const mastersIn = ({ nodes }: ClusterRecord): string[] => nodes.filter(({ master }) => master).map(({ name }) => name);
+export const recordedMasterNames = ({ nodes }: ClusterRecord): string[] =>
+  nodes.filter(({ master }) => master).map(({ name }) => name);
 
 /** Stores the record during one run: in the workspace first, then on the masters. */
 export class RecordStore {
@@ -94,9 +95,9 @@ export class RecordStore {
   }
 
   /** Saves a record in the workspace, as a new generation if the change must reach the other copies. */
-  async keep(record: ClusterRecord): Promise<void> {
+  async save(record: ClusterRecord): Promise<void> {
     const generations = this.#current?.generations;
-    const next = differ(this.#current, record)
+    const next = recordsDiffer(this.#current, record)
       ? nextGeneration(record, generations ?? [], this.author)
       : { ...record, ...(generations && { generations }) };
     await saveRecord(this.workspace.dir, next);
@@ -116,12 +117,12 @@ export class RecordStore {
     const isBehind = ({ generation: replicaGeneration }: Replica): boolean =>
       typeof replicaGeneration !== 'object' || replicaGeneration.number !== latest.number || replicaGeneration.run !== latest.run;
     const results = await Promise.all(
-      mastersIn(record).map(async (host): Promise<readonly Problem[] | undefined> => {
+      recordedMasterNames(record).map(async (host): Promise<readonly Problem[] | undefined> => {
         try {
           const [replica] = await readReplicas(this.workspace.cluster.uid, [host], this.fleet, signal);
           // `secret` syncs the file to disk and keeps no backup copy
           if (replica && isBehind(replica))
-            await this.fleet.nodes.get(host)?.ask([put(barqueFiles.record, 0o600, content, 'secret')], signal);
+            await this.fleet.nodes.get(host)?.request([put(barqueFiles.record, 0o600, content, 'secret')], signal);
           return replica && [];
         } catch (error) {
           if (error instanceof ProblemError) return error.problems;

@@ -1,33 +1,39 @@
-import { endpointOf } from '../../../shared/components/chosen.ts';
-import { type ClusterStatus, isWorking, type Seen, type SeenSchedule, statusIn } from '../../../shared/cluster/status.ts';
+import { resolveEndpoint } from '../../../shared/components/chosen.ts';
+import {
+  type ClusterStatus,
+  isWorking,
+  type StatusInput,
+  type ObservedSchedule,
+  buildClusterStatus,
+} from '../../../shared/cluster/status.ts';
 import { unitPath } from '../../../shared/model/layout.ts';
-import { timeOf } from '../../../shared/cluster/backups/backup.ts';
-import { scheduledIn, scheduledQuery } from '../../../shared/cluster/backups/scheduled.ts';
-import { etcdQuotaIn, etcdQuotaQuery } from '../../../shared/cluster/health/etcd-space.ts';
+import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import { findNewestSnapshot, scheduledQuery } from '../../../shared/cluster/backups/scheduled.ts';
+import { parseEtcdQuota, etcdQuotaQuery } from '../../../shared/cluster/health/etcd-space.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { isUserCertificate } from '../../../shared/model/pki-names.ts';
-import { summariesOf } from './certificates/summaries.ts';
-import { savedCertificates } from './material/cluster-material.ts';
-import { recordOf } from './record.ts';
-import { withoutFaulty } from '../hosts/faulty-hosts.ts';
+import { summarizeCertificates } from './certificates/summaries.ts';
+import { loadCertificates } from './material/cluster-material.ts';
+import { loadOrDeriveRecord } from './record.ts';
+import { retryWithoutFaultyHosts } from '../hosts/faulty-hosts.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { paths, run } from '../node/verbs.ts';
+import { statPaths, run } from '../node/verbs.ts';
 import { type Observation, observeCluster } from './observe.ts';
-import { holdersOf } from './health/single-vip.ts';
-import { skippedInLatest } from '../workspace/journal/skips.ts';
+import { findAddressHolders } from './health/single-vip.ts';
+import { listSkippedSteps } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { usageOf, usageQuery } from '../../../shared/cluster/usage.ts';
-import { conditionOf, noteStarted } from '../workspace/condition.ts';
+import { parseHostUsage, usageQuery } from '../../../shared/cluster/usage.ts';
+import { readClusterCondition, recordClusterRestarted } from '../workspace/condition.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { assess, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
-import { examine } from './examine/examine.ts';
+import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
+import { examineCluster } from './examine/examine.ts';
 import { probeEndpointHosts } from './endpoint-hosts.ts';
 
 /** A cluster's status, plus the health details that repair and preflight need. */
-export interface Checked {
+export interface ClusterCheckResult {
   readonly status: ClusterStatus;
   /** Undefined until a deployment has finished. */
   readonly health: (Evidence & Assessment) | undefined;
@@ -37,7 +43,7 @@ export interface Checked {
  * Queries the cluster's status once; changes nothing and does not wait. A host that is lost meanwhile counts as unreachable.
  * @throws {ProblemError} `cluster.identity-unknown`
  */
-export async function statusOf(
+export async function queryClusterStatus(
   workspace: Workspace,
   spec: ClusterSpec,
   fleet: Fleet,
@@ -46,7 +52,7 @@ export async function statusOf(
   const { status } = await checkCluster(workspace, spec, fleet, signal);
   if (status.condition?.kind !== 'shut-down' || !isWorking(status.state)) return status;
   // a read-only workspace has a status too
-  await noteStarted(workspace).catch(() => undefined);
+  await recordClusterRestarted(workspace).catch(() => undefined);
   const { condition: _, ...started } = status;
   return started;
 }
@@ -61,43 +67,44 @@ export async function checkCluster(
   spec: ClusterSpec,
   fleet: Fleet,
   signal: AbortSignal,
-  known?: { readonly look?: Observation; readonly record: ClusterRecord },
-): Promise<Checked> {
+  known?: { readonly observation?: Observation; readonly record: ClusterRecord },
+): Promise<ClusterCheckResult> {
   // read before querying the hosts, because a shutdown may finish meanwhile; a damaged run must not hide the status
-  const condition = await conditionOf(workspace).catch(() => undefined);
-  const [{ observation, record, examined, ...details }] = await withoutFaulty(
+  const condition = await readClusterCondition(workspace).catch(() => undefined);
+  const [{ observation, record, examined, ...details }] = await retryWithoutFaultyHosts(
     fleet,
     new Set(fleet.nodes.keys()),
     async (hosts) => {
-      const observation = hosts === fleet && known?.look ? known.look : await observeCluster(spec, hosts, signal);
-      const record = known?.record ?? (await recordOf(workspace, observation));
+      const observation = hosts === fleet && known?.observation ? known.observation : await observeCluster(spec, hosts, signal);
+      const record = known?.record ?? (await loadOrDeriveRecord(workspace, observation));
       // sequentially: concurrent requests would open a second session, with its own sudo, on every host
       const collected = await collectStatusDetails(spec, hosts, observation, signal);
-      const examined = record?.stage === 'standing' ? await examine(workspace, record, observation, hosts, signal) : undefined;
+      const examined =
+        record?.stage === 'standing' ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
       return { ...collected, observation, record, examined };
     },
   );
   const expires = await firstToExpire(workspace, spec);
   const { uid } = workspace.cluster;
-  const baseStatus = statusIn(spec, uid, {
+  const baseStatus = buildClusterStatus(spec, uid, {
     ...details,
     record,
     observed: observation.observed,
-    skipped: [...(await skippedInLatest(workspace))],
+    skipped: [...(await listSkippedSteps(workspace))],
     mounts: new Map([...observation.facts].map(([host, { mounts }]) => [host, mounts])),
-    backups: (await listBackups(workspace)).map(({ name, kubeSystem }) => ({ name, at: timeOf(name), kubeSystem })),
+    backups: (await listBackups(workspace)).map(({ name, kubeSystem }) => ({ name, at: parseBackupTime(name), kubeSystem })),
     ...(expires && { expires }),
   });
   const status = { ...baseStatus, ...(condition && { condition }) };
   if (record === undefined || examined === undefined) return { status, health: undefined };
   const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed };
-  const assessment = assess(evidence);
+  const assessment = assessHealth(evidence);
   return { status: { ...status, health: assessment.report }, health: { ...evidence, ...assessment } };
 }
 
 /** Finds the first to expire among the workspace's certificates that a renewal covers. */
 async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<ClusterStatus['expires']> {
-  const leaves = summariesOf(spec, await savedCertificates(workspace)).filter(
+  const leaves = summarizeCertificates(spec, await loadCertificates(workspace)).filter(
     ({ name, authority }) => !authority && !isUserCertificate(name),
   );
   const [first] = leaves.sort((a, b) => Date.parse(a.notAfter) - Date.parse(b.notAfter));
@@ -106,7 +113,7 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
 }
 
-type StatusDetails = Required<Pick<Seen, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
+type StatusDetails = Required<Pick<StatusInput, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
 
 async function collectStatusDetails(
   spec: ClusterSpec,
@@ -114,11 +121,11 @@ async function collectStatusDetails(
   observation: Observation,
   signal: AbortSignal,
 ): Promise<StatusDetails> {
-  const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
+  const { virtualService, vip = virtualService?.address } = resolveEndpoint(spec.endpoint);
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
   const endpointHosts = await probeEndpointHosts([spec], fleet.nodes, signal);
   const candidates = virtualService ? endpointHosts.map(({ name }) => name) : masters;
-  const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, candidates, virtualAddress, signal);
+  const vipHolders = vip === undefined ? [] : await findAddressHolders(fleet.nodes, candidates, vip, signal);
   const scheduled = await queryScheduledBackups(fleet, masters, observation.observed.at, signal);
   const quotas = await queryQuotas(fleet, observation, signal);
   const usages = await queryUsages(spec, fleet, observation, signal);
@@ -132,11 +139,11 @@ async function queryUsages(
   signal: AbortSignal,
 ): Promise<StatusDetails['usages']> {
   const pending = spec.nodes.map(async (row) => {
-    const [answer] = (await nodes.get(row.name)?.ask([run(5, usageQuery)], signal)) ?? [];
+    const [answer] = (await nodes.get(row.name)?.request([run(5, usageQuery)], signal)) ?? [];
     const { storage, master } = resolveNode(spec, row);
     const directories = [storage.containerd, storage.kubelet, ...(master ? [storage.etcd] : [])];
     const hostFacts = facts.get(row.name);
-    return [row.name, answer && hostFacts && usageOf(answer.output, hostFacts, directories)] as const;
+    return [row.name, answer && hostFacts && parseHostUsage(answer.output, hostFacts, directories)] as const;
   });
   return new Map(await Promise.all(pending));
 }
@@ -147,8 +154,8 @@ async function queryQuotas({ nodes }: Fleet, { observed }: Observation, signal: 
     .filter(({ etcd }) => etcd !== undefined && etcd.quota === undefined)
     .map(async ({ host }) => {
       const node = nodes.get(host);
-      const [answer] = (await node?.ask([run(5, etcdQuotaQuery(node.layout))], signal)) ?? [];
-      return [host, etcdQuotaIn(answer?.output ?? '')] as const;
+      const [answer] = (await node?.request([run(5, etcdQuotaQuery(node.layout))], signal)) ?? [];
+      return [host, parseEtcdQuota(answer?.output ?? '')] as const;
     });
   return new Map(await Promise.all(pending));
 }
@@ -159,20 +166,20 @@ async function queryScheduledBackups(
   masters: readonly string[],
   now: number,
   signal: AbortSignal,
-): Promise<SeenSchedule> {
+): Promise<ObservedSchedule> {
   const answers = await Promise.all(
     masters.map(async (host) => {
-      const requests = [run(5, scheduledQuery), paths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;
-      const [listed, files, clock] = (await nodes.get(host)?.ask(requests, signal)) ?? [];
+      const requests = [run(5, scheduledQuery), statPaths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;
+      const [listed, files, clock] = (await nodes.get(host)?.request(requests, signal)) ?? [];
       const timer = files?.[0];
       return { host, listed, age: timer?.type === 'file' ? (Number(clock?.output) - timer.changed) * 1000 : NaN };
     }),
   );
-  const { newest, unknown } = scheduledIn(new Map(answers.map(({ host, listed }) => [host, listed])), now);
+  const { newest, unknown } = findNewestSnapshot(new Map(answers.map(({ host, listed }) => [host, listed])), now);
   // if the clock was set back by more than an hour since, the age is unknown
   const ages = answers.map(({ age }) => age).filter((age) => age >= -3_600_000);
   return {
-    ...(newest && { latest: { host: newest.host, at: timeOf(newest.name) } }),
+    ...(newest && { latest: { host: newest.host, at: parseBackupTime(newest.name) } }),
     unknown,
     timerAge: ages.length === 0 ? undefined : Math.max(...ages),
   };

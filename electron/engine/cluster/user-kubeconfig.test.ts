@@ -7,17 +7,17 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { siteWith } from '../../../test/fixtures/findings.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
-import { clusterMaterial, savedMaterial } from './material/cluster-material.ts';
-import { describe as inspect } from '../secrets/pki/inspect.ts';
-import { userFindings, writeUserKubeconfig } from './user-kubeconfig.ts';
+import { buildTestSite } from '../../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import { ensureClusterPki, loadClusterPki } from './material/cluster-material.ts';
+import { describeCertificate as inspect } from '../secrets/pki/inspect.ts';
+import { checkUserRequest, writeUserKubeconfig } from './user-kubeconfig.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 
 const clock = new Date('2026-01-02T03:04:05Z');
 const { signal } = new AbortController();
-const certificates = { ...specOf().certificates, algorithm: 'ecdsa-p256' as const };
-const site = siteWith({ masters: 1, workers: 0, spec: { certificates } });
+const certificates = { ...buildTestSpec().certificates, algorithm: 'ecdsa-p256' as const };
+const site = buildTestSite({ masters: 1, workers: 0, spec: { certificates } });
 const alice = { user: 'alice', groups: ['developers', 'ops'], days: 30 };
 
 let dir = '';
@@ -28,7 +28,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-const createPki = () => clusterMaterial({ workspace, site, secrets: (name) => Promise.reject(new Error(name)) }, clock, signal);
+const createPki = () => ensureClusterPki({ workspace, site, secrets: (name) => Promise.reject(new Error(name)) }, clock, signal);
 const problemCodes = async (work: () => unknown) => {
   const error: unknown = await Promise.resolve()
     .then(work)
@@ -63,7 +63,7 @@ describe('a kubeconfig for a user', () => {
     await createPki();
     const { path } = await writeUserKubeconfig(workspace, site.spec, alice, clock);
     const { users } = kubeconfigSchema.parse(load(await readFile(path, 'utf8')));
-    const saved = await savedMaterial(workspace);
+    const saved = await loadClusterPki(workspace);
     expect(saved?.certificates['pki.user.alice.crt']).toBe(decoded(users[0].user['client-certificate-data']));
     expect(Object.values(saved?.secrets ?? {})).not.toContain(decoded(users[0].user['client-key-data']));
   });
@@ -86,7 +86,7 @@ describe('a kubeconfig for a user', () => {
 });
 
 describe('validating a user kubeconfig request', () => {
-  const warningCodes = (change: Partial<typeof alice>) => userFindings({ ...alice, ...change }).map((f) => f.problem.code);
+  const warningCodes = (change: Partial<typeof alice>) => checkUserRequest({ ...alice, ...change }).map((f) => f.problem.code);
 
   test('warns of nothing for a normal user', () => {
     expect(warningCodes({})).toEqual([]);

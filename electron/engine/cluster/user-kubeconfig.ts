@@ -2,16 +2,16 @@ import { join } from 'node:path';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import { pkiNames, userCertificate } from '../../../shared/model/pki-names.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { outsideUrl } from '../../../shared/spec/resolve.ts';
+import { externalApiUrl } from '../../../shared/spec/resolve.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { savedMaterial } from './material/cluster-material.ts';
-import { anchorOf } from '../secrets/pki/cluster-pki.ts';
+import { loadClusterPki } from './material/cluster-material.ts';
+import { trustAnchor } from '../secrets/pki/cluster-pki.ts';
 import { namedUser } from '../secrets/pki/identities.ts';
-import { describe } from '../secrets/pki/inspect.ts';
+import { describeCertificate } from '../secrets/pki/inspect.ts';
 import { kubeconfig } from '../secrets/pki/kubeconfig.ts';
 import { issue } from '../secrets/pki/leaf.ts';
 import { writeDurably } from '../util/durable-file.ts';
-import { makeOwnDirectory } from '../util/own-file.ts';
+import { makeOwnedDirectory } from '../util/owned-file.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** The user of a kubeconfig, and how long it is valid. */
@@ -36,7 +36,7 @@ const mastersGroup = 'system:masters';
  * Validates a request, and returns warnings before the kubeconfig is created, because a certificate cannot be revoked.
  * @throws {ProblemError} `kubeconfig.name`, `kubeconfig.days`
  */
-export function userFindings({ user, groups, days }: UserRequest): readonly Finding[] {
+export function checkUserRequest({ user, groups, days }: UserRequest): readonly Finding[] {
   const invalidNames = [user, ...groups].filter((one) => !namePattern.test(one));
   throwAll(invalidNames.map((one) => problem('kubeconfig.name', { name: one.slice(0, 80) })));
   if (!Number.isInteger(days) || days < 1 || days > maxDays)
@@ -59,20 +59,20 @@ export async function writeUserKubeconfig(
   request: UserRequest,
   clock: Date,
 ): Promise<UserKubeconfig> {
-  userFindings(request);
+  checkUserRequest(request);
   const { user } = request;
-  const pki = await savedMaterial(workspace);
+  const pki = await loadClusterPki(workspace);
   const { certificate, key } = pkiNames.kubernetesAuthority;
   const authority = { certificate: pki?.certificates[certificate], key: pki?.secrets[key] };
-  const anchor = pki && anchorOf(pki.certificates);
+  const anchor = pki && trustAnchor(pki.certificates);
   if (authority.certificate === undefined || authority.key === undefined || anchor === undefined)
     throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));
   const signer = { certificate: authority.certificate, key: authority.key };
   const leaf = await issue(signer, namedUser(request), clock, spec.certificates.algorithm);
-  const { notAfter } = describe(leaf.certificate);
+  const { notAfter } = describeCertificate(leaf.certificate);
   const text = kubeconfig({
     cluster: spec.name,
-    server: outsideUrl(spec),
+    server: externalApiUrl(spec),
     user,
     ca: anchor,
     ...leaf,
@@ -80,7 +80,7 @@ export async function writeUserKubeconfig(
   // some file systems do not allow colons in names
   const file = user.replaceAll(':', '_');
   const directory = join(workspace.exports, 'users');
-  await makeOwnDirectory(workspace.dir, directory);
+  await makeOwnedDirectory(workspace.dir, directory);
   // an earlier certificate of the same user stays valid, so its file is kept
   const isFirst = pki?.certificates[userCertificate(file)] === undefined;
   const name = userCertificate(isFirst ? file : `${file}.${clock.getTime()}`);

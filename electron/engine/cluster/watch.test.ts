@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { type ClusterObserver, looksUntilRetry, pauseAfter, Watch } from './watch.ts';
+import { type ClusterObserver, pollsUntilRetry, pauseAfter, Watch } from './watch.ts';
 
 const statusWith = (...problems: Problem[]): ClusterStatus => ({
   at: 0,
@@ -23,12 +23,12 @@ function createWatch(poll: () => ClusterStatus | Promise<ClusterStatus>) {
   const pauses: number[] = [];
   let next = (): void => undefined;
   const observer: ClusterObserver = {
-    look: async (signal) => {
+    poll: async (signal) => {
       log.push('poll');
       signal.throwIfAborted();
       return poll();
     },
-    tryAgain: (hosts) => void log.push(`retry ${hosts.join()}`),
+    retryHosts: (hosts) => void log.push(`retry ${hosts.join()}`),
     isBusy: () => false,
     close: () => Promise.resolve(void log.push('close')),
   };
@@ -51,7 +51,7 @@ async function receiveUpdates<T>(watch: Watch<T>, times: number, onUpdate: () =>
   const unsubscribe = new AbortController();
   let remaining = times;
   await watch
-    .follow(() => {
+    .subscribe(() => {
       remaining -= 1;
       if (remaining === 0) unsubscribe.abort();
       else setImmediate(onUpdate);
@@ -65,7 +65,7 @@ test('a watch polls over the same connections, and closes them when the last sub
   const { watch, log, next } = createWatch(statusWith);
   await receiveUpdates(watch, 3, next);
   expect(log).toEqual(['poll', 'poll', 'poll', 'close']);
-  expect(watch.isOver).toBe(true);
+  expect(watch.isStopped).toBe(true);
 });
 
 test('several subscribers share the same polls', async () => {
@@ -79,7 +79,7 @@ test('a lost host is retried with backoff, but a host that refused the login is 
   const { watch, log, next } = createWatch(() => statusWith(lost, refused));
   await receiveUpdates(watch, 5, next);
   expect(log).toEqual(['poll', 'retry m3', 'poll', 'poll', 'retry m3', 'poll', 'poll', 'close']);
-  expect([1, 2, 3, 20].map(looksUntilRetry)).toEqual([1, 2, 4, 64]);
+  expect([1, 2, 3, 20].map(pollsUntilRetry)).toEqual([1, 2, 4, 64]);
 });
 
 test('a polling error reaches every subscriber', async () => {

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { mayRetry } from '../../../shared/problems/problem.ts';
-import { orAborted } from '../ssh/abort.ts';
+import { raceAbort } from '../ssh/abort.ts';
 
 /** Polls a cluster repeatedly over the same connections. */
 export interface ClusterObserver {
-  readonly look: (signal: AbortSignal) => Promise<ClusterStatus>;
+  readonly poll: (signal: AbortSignal) => Promise<ClusterStatus>;
   /** Makes the next poll reconnect to these unreachable hosts. */
-  readonly tryAgain: (hosts: readonly string[]) => void;
+  readonly retryHosts: (hosts: readonly string[]) => void;
   /** Whether a run of the cluster is in progress, which must not be slowed down. */
   readonly isBusy: () => boolean;
   readonly close: () => Promise<void>;
@@ -25,7 +25,7 @@ export const pauseAfter = (durationMs: number, isBusy: boolean): number =>
   Math.min(pauses.longest, Math.max(isBusy ? pauses.busy : pauses.shortest, durationMs * pauseRatio));
 
 /** The number of polls before unreachable hosts are retried, after this many failures: 1, 2, 4 and so on. */
-export const looksUntilRetry = (failures: number): number => Math.min(64, 2 ** Math.max(0, failures - 1));
+export const pollsUntilRetry = (failures: number): number => Math.min(64, 2 ** Math.max(0, failures - 1));
 
 /** Waits for a time in ms, or until the signal is aborted. */
 type Wait = (ms: number, signal: AbortSignal) => Promise<void>;
@@ -54,7 +54,7 @@ export class Watch<Update> {
     this.#wait = waitFn;
   }
 
-  get isOver(): boolean {
+  get isStopped(): boolean {
     return this.#stop.signal.aborted;
   }
 
@@ -62,16 +62,16 @@ export class Watch<Update> {
    * Sends updates to the listener until the signal is aborted. The first poll starts immediately and retries unreachable hosts.
    * @throws polling errors, to every subscriber
    */
-  async follow(emit: (update: Update) => void, signal: AbortSignal): Promise<void> {
+  async subscribe(emit: (update: Update) => void, signal: AbortSignal): Promise<void> {
     this.#subscribers.add(emit);
     this.#pause.abort();
     this.#work ??= this.#pollLoop().finally(() => this.#stop.abort());
     try {
-      await orAborted(this.#work, signal);
+      await raceAbort(this.#work, signal);
     } finally {
       this.#subscribers.delete(emit);
       if (this.#subscribers.size === 0) this.#stop.abort();
-      if (this.isOver) await this.#work.catch(() => undefined);
+      if (this.isStopped) await this.#work.catch(() => undefined);
     }
   }
 
@@ -87,7 +87,7 @@ export class Watch<Update> {
       for (;;) {
         this.#pause = new AbortController();
         const startedAt = performance.now();
-        const status = await observer.look(signal);
+        const status = await observer.poll(signal);
         this.#emit(this.#toUpdate(status));
         polls += 1;
         const unreachable = status.problems.filter(mayRetry);
@@ -98,10 +98,10 @@ export class Watch<Update> {
         await this.#wait(pause, AbortSignal.any([signal, this.#pause.signal]));
         signal.throwIfAborted();
         // a refused login is retried only when a new subscriber arrives
-        const toRetry = this.#pause.signal.aborted ? status.problems : polls < looksUntilRetry(failures + 1) ? [] : unreachable;
+        const toRetry = this.#pause.signal.aborted ? status.problems : polls < pollsUntilRetry(failures + 1) ? [] : unreachable;
         if (toRetry.length === 0) continue;
         [failures, polls] = [failures + 1, 0];
-        observer.tryAgain(toRetry.flatMap(({ host }) => host ?? []));
+        observer.retryHosts(toRetry.flatMap(({ host }) => host ?? []));
       }
     } finally {
       await observer.close();

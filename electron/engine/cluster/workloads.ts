@@ -1,5 +1,5 @@
-import { baselineQuery, beyondBaselineIn } from '../../../shared/cluster/pod-security.ts';
-import { daemonSetImagesQuery, runningImagesIn } from '../../../shared/cluster/running-images.ts';
+import { baselineQuery, parseBaselineViolations } from '../../../shared/cluster/pod-security.ts';
+import { daemonSetImagesQuery, parseRunningImages } from '../../../shared/cluster/running-images.ts';
 import { changesHardening } from '../../../shared/operations/planner/hardening.ts';
 import type { Site } from '../../../shared/cluster/site.ts';
 import type { Fleet } from '../hosts/fleet.ts';
@@ -7,7 +7,7 @@ import { run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
 
 /** Queries an existing cluster's workloads, as far as the planned changes depend on them. Changes nothing. */
-export async function askWorkloads(
+export async function queryWorkloads(
   site: Site,
   { nodes }: Fleet,
   signal: AbortSignal,
@@ -15,11 +15,11 @@ export async function askWorkloads(
   const { spec, scope, first } = site;
   if (scope.kind !== 'follow') return {};
   const runKubectl = async (seconds: number, query: readonly string[]) =>
-    (await nodes.get(first.name)?.ask([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];
+    (await nodes.get(first.name)?.request([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];
   // the only master may be unresponsive because of an earlier attempt, which has already run this query
-  const becomesStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.ailing.has(first.name);
+  const becomesStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.brokenMasters.has(first.name);
   return {
-    ...(scope.joining.size > 0 && { running: runningImagesIn((await runKubectl(10, daemonSetImagesQuery))?.output ?? '') }),
-    ...(becomesStrict && { beyondBaseline: beyondBaselineIn(await runKubectl(120, baselineQuery)) }),
+    ...(scope.joining.size > 0 && { running: parseRunningImages((await runKubectl(10, daemonSetImagesQuery))?.output ?? '') }),
+    ...(becomesStrict && { beyondBaseline: parseBaselineViolations(await runKubectl(120, baselineQuery)) }),
   };
 }

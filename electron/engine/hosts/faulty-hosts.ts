@@ -8,7 +8,7 @@ import type { Fleet } from './fleet.ts';
  * @returns the result, and the remaining fleet
  * @throws any other error of the work
  */
-export async function withoutFaulty<T>(
+export async function retryWithoutFaultyHosts<T>(
   fleet: Fleet,
   optionalHosts: ReadonlySet<string>,
   work: (fleet: Fleet) => Promise<T>,
@@ -20,10 +20,14 @@ export async function withoutFaulty<T>(
     const faulty = new Set(error.problems.map(({ host = '' }) => host));
     if (![...faulty].every((host) => optionalHosts.has(host) && fleet.nodes.has(host))) throw error;
     const nodes = new Map([...fleet.nodes].filter(([name]) => !faulty.has(name)));
-    return withoutFaulty({ ...fleet, nodes, unreachable: [...fleet.unreachable, ...error.problems] }, optionalHosts, work);
+    return retryWithoutFaultyHosts(
+      { ...fleet, nodes, unreachable: [...fleet.unreachable, ...error.problems] },
+      optionalHosts,
+      work,
+    );
   }
 }
 
 /** The nodes that are only workers. A compromised worker must not be able to prevent a renewal or a backup. */
-export const workersOf = ({ nodes }: ClusterSpec): ReadonlySet<string> =>
+export const listWorkerNames = ({ nodes }: ClusterSpec): ReadonlySet<string> =>
   new Set(nodes.filter(({ roles }) => !roles.includes('master')).map(({ name }) => name));

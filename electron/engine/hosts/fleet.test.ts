@@ -121,7 +121,7 @@ describe('connecting to all hosts', () => {
       expect.stringMatching(/^ssh\.credential-refused m\d$/),
       expect.stringMatching(/^ssh\.login-refused m\d$/),
     ]);
-    expect(servers.flatMap(({ tried }) => tried)).toEqual(['password:lab']);
+    expect(servers.flatMap(({ loginAttempts }) => loginAttempts)).toEqual(['password:lab']);
   });
 });
 

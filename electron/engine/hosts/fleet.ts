@@ -3,16 +3,16 @@ import { type Problem, ProblemError } from '../../../shared/problems/problem.ts'
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type Node, openNode } from '../node/node.ts';
-import { Pace } from '../node/pace.ts';
+import { HostSpeed } from '../node/host-speed.ts';
 import { Bastions } from '../ssh/bastion.ts';
 import { CredentialGate } from '../ssh/credential-gate.ts';
 import type { HostKeys } from '../ssh/host-keys.ts';
 import { openLocal } from '../ssh/local.ts';
 import type { Secrets } from '../ssh/secrets.ts';
-import { type Reopening, reopening } from '../ssh/reopening.ts';
+import { type ReconnectingTransport, openReconnecting } from '../ssh/reconnecting.ts';
 import { connect, type ConnectDeps } from '../ssh/ssh-connect.ts';
 import type { Transport } from '../ssh/transport.ts';
-import { type BootWaitOptions, untilStarted } from './starting-hosts.ts';
+import { type BootWaitOptions, waitForBoot } from './wait-for-boot.ts';
 
 /** The credentials, prompts and settings for connecting to hosts. */
 export interface ConnectOptions extends Pick<ConnectDeps, 'ask' | 'onFirstContact'> {
@@ -40,7 +40,8 @@ export interface Fleet {
  * The number of parallel handshakes: each takes some 90 ms of processor time on the operator's machine. If all hosts are behind one sshd, it
  * drops connections once ten are unauthenticated (MaxStartups).
  */
-export const handshakesFor = ({ access }: Pick<ClusterSpec, 'access'>): number => (access.bastion?.login === undefined ? 32 : 8);
+export const maxParallelHandshakes = ({ access }: Pick<ClusterSpec, 'access'>): number =>
+  access.bastion?.login === undefined ? 32 : 8;
 
 /**
  * Connects to every host of the spec. All are tried; if `all` are required and one fails, the others are closed again.
@@ -54,10 +55,10 @@ export async function openFleet(
   mode: 'all' | 'whoever-answers' | BootWaitOptions = 'all',
 ): Promise<Fleet> {
   const nodes = new Map<string, Node>();
-  const { open, reconnect, close } = reaching(spec, options);
+  const { open, reconnect, close } = createHostConnector(spec, options);
   const attempt = async (rows: readonly NodeSpec[]): Promise<readonly Problem[]> => {
     try {
-      await concurrently(rows, handshakesFor(spec), async (node) => void nodes.set(node.name, await open(node, signal)));
+      await concurrently(rows, maxParallelHandshakes(spec), async (node) => void nodes.set(node.name, await open(node, signal)));
       return [];
     } catch (error) {
       if (mode === 'all' || !(error instanceof ProblemError)) throw error;
@@ -67,7 +68,7 @@ export async function openFleet(
   try {
     const initialProblems = await attempt(spec.nodes);
     const retry = (hosts: readonly string[]) => attempt(spec.nodes.filter(({ name }) => hosts.includes(name)));
-    const unreachable = typeof mode === 'object' ? await untilStarted(initialProblems, retry, mode, signal) : initialProblems;
+    const unreachable = typeof mode === 'object' ? await waitForBoot(initialProblems, retry, mode, signal) : initialProblems;
     return { nodes, unreachable, reconnect, close };
   } catch (error) {
     await close();
@@ -91,18 +92,18 @@ export async function withFleet<T>(
 }
 
 /** Connects to single hosts, sharing bastion connections and the protection against account lockout. */
-export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, options: ConnectOptions) {
+export function createHostConnector(spec: Pick<ClusterSpec, 'access' | 'storage'>, options: ConnectOptions) {
   const bastions = new Bastions();
   const deps = { ...options, gate: new CredentialGate(), bastions };
-  const opened = new Map<string, { readonly node: Node; readonly transport: Transport | Reopening }>();
+  const opened = new Map<string, { readonly node: Node; readonly transport: Transport | ReconnectingTransport }>();
   return {
     /** @throws {ProblemError} `ssh.*` and `root.*` */
     open: async (nodeSpec: NodeSpec, signal: AbortSignal): Promise<Node> => {
       const { name, address, port, access, layout } = resolveNode(spec, nodeSpec);
       const localTransport = name === options.local ? openLocal(name, access.become, deps) : options.inProcess?.(name);
       const transport =
-        localTransport ?? (await reopening((abort) => connect({ name, address, port, access }, deps, abort), signal));
-      const node = openNode(transport, undefined, new Pace(options.timeoutFactor), layout);
+        localTransport ?? (await openReconnecting((abort) => connect({ name, address, port, access }, deps, abort), signal));
+      const node = openNode(transport, undefined, new HostSpeed(options.timeoutFactor), layout);
       const previous = opened.get(name);
       opened.set(name, { node, transport });
       previous?.node.close();

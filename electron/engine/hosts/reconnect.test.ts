@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { Reconnecting } from './reconnect.ts';
+import { Reconnector } from './reconnect.ts';
 
 const signal = new AbortController().signal;
 const longPolicy = { within: 60_000, firstPause: 1, longestPause: 20 };
@@ -21,7 +21,7 @@ function fakeHosts(connectErrors: (Error | undefined)[] = [], limits = longPolic
     const failure = connectErrors.shift();
     return failure ? Promise.reject(failure) : Promise.resolve();
   };
-  return { reached: attempts, reconnecting: new Reconnecting(reconnect, (host) => ['m1', 'm2'].includes(host), limits) };
+  return { reached: attempts, reconnecting: new Reconnector(reconnect, (host) => ['m1', 'm2'].includes(host), limits) };
 }
 /** Work that fails with these errors one after the other, and then succeeds. */
 const work =
@@ -52,8 +52,8 @@ describe('a step that loses its connection to a host', () => {
         vi.advanceTimersByTime(600_000);
         return Promise.reject(failed);
       };
-      expect(await reconnecting.lasting(sleeping, ignoreWait, signal)).toBe('done');
-      await expect(reconnecting.lasting(work(failed), ignoreWait, signal)).rejects.toBe(failed);
+      expect(await reconnecting.runWithRetry(sleeping, ignoreWait, signal)).toBe('done');
+      await expect(reconnecting.runWithRetry(work(failed), ignoreWait, signal)).rejects.toBe(failed);
     } finally {
       vi.useRealTimers();
     }
@@ -62,7 +62,7 @@ describe('a step that loses its connection to a host', () => {
   it('is retried when the host is back, and reports which host it waits for', async () => {
     const { reached: attempts, reconnecting } = fakeHosts([unreachable, unreachable]);
     const waiting: string[] = [];
-    expect(await reconnecting.lasting(work(lost('m1'), lost('m2')), (host) => waiting.push(host), signal)).toBe('done');
+    expect(await reconnecting.runWithRetry(work(lost('m1'), lost('m2')), (host) => waiting.push(host), signal)).toBe('done');
     expect(waiting).toEqual(['m1', 'm2']);
     expect(attempts).toEqual(['m1', 'm1', 'm1', 'm2']);
   });
@@ -72,7 +72,7 @@ describe('a step that loses its connection to a host', () => {
       Array.from({ length: 1000 }, () => unreachable),
       shortPolicy,
     );
-    const [reported] = await catchProblems(reconnecting.lasting(work(lost('m1')), ignoreWait, signal));
+    const [reported] = await catchProblems(reconnecting.runWithRetry(work(lost('m1')), ignoreWait, signal));
     expect(reported).toMatchObject({ code: 'ssh.connection-lost', host: 'm1', params: { attempts: attempts.length } });
     expect(reported?.params).toHaveProperty('seconds');
   });
@@ -80,20 +80,20 @@ describe('a step that loses its connection to a host', () => {
   it('fails after a limited time if the connection keeps flapping', async () => {
     const { reconnecting } = fakeHosts([], shortPolicy);
     const alwaysLost = () => Promise.reject(lost('m1'));
-    expect(await catchProblems(reconnecting.lasting(alwaysLost, ignoreWait, signal))).toMatchObject([
+    expect(await catchProblems(reconnecting.runWithRetry(alwaysLost, ignoreWait, signal))).toMatchObject([
       { code: 'ssh.connection-lost' },
     ]);
   });
 
   it('fails at once if reconnecting cannot help, or if no connection was lost', async () => {
     const { reconnecting, reached: attempts } = fakeHosts([refused]);
-    expect(await catchProblems(reconnecting.lasting(work(lost('m1')), ignoreWait, signal))).toMatchObject([
+    expect(await catchProblems(reconnecting.runWithRetry(work(lost('m1')), ignoreWait, signal))).toMatchObject([
       { code: 'ssh.login-refused' },
     ]);
-    expect(await catchProblems(reconnecting.lasting(work(refused), ignoreWait, signal))).toMatchObject([
+    expect(await catchProblems(reconnecting.runWithRetry(work(refused), ignoreWait, signal))).toMatchObject([
       { code: 'ssh.login-refused' },
     ]);
-    expect(await catchProblems(reconnecting.lasting(work(lost('a stranger')), ignoreWait, signal))).toMatchObject([
+    expect(await catchProblems(reconnecting.runWithRetry(work(lost('a stranger')), ignoreWait, signal))).toMatchObject([
       { host: 'a stranger' },
     ]);
     expect(attempts).toEqual(['m1']);
@@ -101,17 +101,17 @@ describe('a step that loses its connection to a host', () => {
 
   it('distinguishes a host that is slow with one request from one that does not answer at all', async () => {
     const slowHost = fakeHosts();
-    expect(await catchProblems(slowHost.reconnecting.lasting(work(slow), ignoreWait, signal))).toMatchObject([
+    expect(await catchProblems(slowHost.reconnecting.runWithRetry(work(slow), ignoreWait, signal))).toMatchObject([
       { code: 'node.no-answer' },
     ]);
     const unresponsiveHost = fakeHosts([lost('m1'), unreachable]);
-    expect(await unresponsiveHost.reconnecting.lasting(work(slow), ignoreWait, signal)).toBe('done');
+    expect(await unresponsiveHost.reconnecting.runWithRetry(work(slow), ignoreWait, signal)).toBe('done');
     expect(unresponsiveHost.reached).toHaveLength(3);
   });
 
   it('shares one reconnection attempt with the other steps of the host', async () => {
     const { reconnecting, reached: attempts } = fakeHosts();
-    const both = [1, 2].map(() => reconnecting.lasting(work(lost('m1')), ignoreWait, signal));
+    const both = [1, 2].map(() => reconnecting.runWithRetry(work(lost('m1')), ignoreWait, signal));
     expect(await Promise.all(both)).toEqual(['done', 'done']);
     expect(attempts).toEqual(['m1']);
   });
@@ -119,7 +119,7 @@ describe('a step that loses its connection to a host', () => {
   it('stops waiting when the run is cancelled', async () => {
     const { reconnecting } = fakeHosts(Array.from({ length: 1000 }, () => unreachable));
     const cancel = new AbortController();
-    const attempt = reconnecting.lasting(work(lost('m1')), () => setImmediate(() => cancel.abort()), cancel.signal);
+    const attempt = reconnecting.runWithRetry(work(lost('m1')), () => setImmediate(() => cancel.abort()), cancel.signal);
     await expect(attempt).rejects.toMatchObject({ name: 'AbortError' });
   });
 });

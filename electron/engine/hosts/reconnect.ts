@@ -44,7 +44,7 @@ export interface ReconnectPolicy {
 }
 
 /** A restarting switch needs a minute or two, a host somewhat longer. */
-export const persistence: ReconnectPolicy = { within: 180_000, firstPause: 500, longestPause: 15_000 };
+export const defaultReconnectPolicy: ReconnectPolicy = { within: 180_000, firstPause: 500, longestPause: 15_000 };
 
 /** If a connection has worked for this long (in ms), the next loss counts as a new one. */
 const STABLE_MS = 30_000;
@@ -64,7 +64,7 @@ interface Loss {
  * Reconnects lost hosts and retries the work of a run, which diffs its resources again and reattaches to supervised commands.
  * If a host does not come back, or its connection keeps flapping, the work fails after a limited time.
  */
-export class Reconnecting {
+export class Reconnector {
   readonly #losses = new Map<string, Loss>();
 
   /**
@@ -74,14 +74,14 @@ export class Reconnecting {
   constructor(
     readonly reconnect: (host: string, signal: AbortSignal) => Promise<void>,
     readonly canReconnect: (host: string) => boolean,
-    readonly limits: ReconnectPolicy = persistence,
+    readonly limits: ReconnectPolicy = defaultReconnectPolicy,
   ) {}
 
   /**
    * `onWait` is called with each host that the work waits for. Work that failed after a suspend is retried too.
    * @throws the errors of `work`, except lost connections; `ssh.connection-lost` if a host did not come back
    */
-  async lasting<T>(work: () => Promise<T>, onWait: (host: string) => void, signal: AbortSignal): Promise<T> {
+  async runWithRetry<T>(work: () => Promise<T>, onWait: (host: string) => void, signal: AbortSignal): Promise<T> {
     for (;;) {
       const sleep = watchForSleep();
       try {

@@ -1,7 +1,7 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { onAbort } from '../ssh/abort.ts';
 import type { Transport } from '../ssh/transport.ts';
-import type { Answer, Ask } from './ask.ts';
+import type { Answer, NodeRequest } from './request.ts';
 import { Channel, type HelperDirectories } from './channel.ts';
 
 /** By default sshd allows ten sessions on a connection (MaxSessions); this many are enough for a host. */
@@ -34,7 +34,7 @@ export class ChannelPool {
   }
 
   /** Sends requests over a free channel, or waits for one. */
-  async exchange(requests: readonly Ask<unknown>[], signal: AbortSignal): Promise<Answer[]> {
+  async exchange(requests: readonly NodeRequest<unknown>[], signal: AbortSignal): Promise<Answer[]> {
     const long = requests.some((request) => request.long);
     const channel = await this.#acquire(long, signal);
     try {

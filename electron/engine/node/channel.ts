@@ -1,8 +1,8 @@
 import { nodePath, barqueFiles } from '../../../shared/model/layout.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { onAbort, orAborted } from '../ssh/abort.ts';
+import { onAbort, raceAbort } from '../ssh/abort.ts';
 import type { RootStream, Transport } from '../ssh/transport.ts';
-import type { Answer, Ask, Payload } from './ask.ts';
+import type { Answer, NodeRequest, Payload } from './request.ts';
 import { FrameReader, type Frame } from './frames.ts';
 import { helperText, loader } from './helper-text.ts';
 import { encodeToken, requestLine } from './tokens.ts';
@@ -51,7 +51,7 @@ export class Channel {
       return new Channel(transport.host, stream, output);
     };
     try {
-      return await orAborted(greet(), deadline);
+      return await raceAbort(greet(), deadline);
     } catch (error) {
       stream.destroy();
       if (deadline.aborted && !signal.aborted)
@@ -96,7 +96,7 @@ export class Channel {
    * Sends requests and returns their answers. If a request with a payload fails, the later ones are not answered. After an
    * exception the channel is broken.
    */
-  async exchange(requests: readonly Ask<unknown>[], signal: AbortSignal): Promise<Answer[]> {
+  async exchange(requests: readonly NodeRequest<unknown>[], signal: AbortSignal): Promise<Answer[]> {
     if (this.#failure) throw this.#failure;
     const firstId = this.#nextId;
     this.#nextId += requests.length;
@@ -137,7 +137,7 @@ export class Channel {
     }
   }
 
-  async #send(requests: readonly Ask<unknown>[], firstId: number, timer: NodeJS.Timeout): Promise<void> {
+  async #send(requests: readonly NodeRequest<unknown>[], firstId: number, timer: NodeJS.Timeout): Promise<void> {
     let lines = '';
     for (const [i, request] of requests.entries()) {
       lines += requestLine(firstId + i, request.verb, request.args);

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Guard } from '../../../shared/plan/resources/command.ts';
-import { okay, type Ask } from './ask.ts';
+import { requireSuccess, type NodeRequest } from './request.ts';
 
 /**
  * The state of a supervised command. `lost`: it was interrupted (the host lost power, its unit was stopped), and its exit status
@@ -16,12 +16,12 @@ const unitPart = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$/);
 const identifier = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
 
 /** The result of starting a command; `guarded` says what prevented it. */
-export type Started = 'started' | 'running' | { readonly guarded: string };
+export type StartResult = 'started' | 'running' | { readonly guarded: string };
 
 const startResult = z
   .string()
   .regex(/^(started|running|guarded .*)$/s)
-  .transform((text): Started => {
+  .transform((text): StartResult => {
     if (text === 'started' || text === 'running') return text;
     return {
       guarded: text
@@ -36,13 +36,13 @@ const startResult = z
  * Starts a command that continues if the connection breaks, in the transient unit `barque-UNIT.service`. `running`: the unit was
  * already running, and nothing was started. The guard is checked in the same request, and nothing is started if it fails.
  */
-export const start = (unit: string, cluster: string, argv: readonly string[], guard?: Guard): Ask<Started> => {
+export const startCommand = (unit: string, cluster: string, argv: readonly string[], guard?: Guard): NodeRequest<StartResult> => {
   const { absent = '-', silent: guardCommand = [] } = guard ?? {};
   return {
     verb: 'start',
     args: [unitPart.parse(unit), identifier.parse(cluster), absent, String(guardCommand.length), ...guardCommand, ...argv],
     seconds: 60,
-    read: (answer) => startResult.parse(okay(answer).toString('utf8').trim()),
+    read: (answer) => startResult.parse(requireSuccess(answer).toString('utf8').trim()),
   };
 };
 
@@ -50,13 +50,13 @@ export const start = (unit: string, cluster: string, argv: readonly string[], gu
 const MAX_OUTPUT_BYTES = 64 * 1024;
 
 /** The state of a command and its output from `offset` on (at most 64 KiB); waits up to `seconds` for its end. */
-export const wait = (unit: string, offset: number, seconds: number): Ask<CommandState> => ({
+export const waitForCommand = (unit: string, offset: number, seconds: number): NodeRequest<CommandState> => ({
   verb: 'wait',
   args: [unitPart.parse(unit), String(offset), String(seconds)],
   seconds: seconds + 60,
   long: seconds > 0,
   read: (answer) => {
-    const all = okay(answer);
+    const all = requireSuccess(answer);
     const end = all.indexOf('\n');
     const head = all.subarray(0, end).toString('utf8');
     const output = all.subarray(end + 1);
@@ -70,12 +70,12 @@ export const wait = (unit: string, offset: number, seconds: number): Ask<Command
 });
 
 /** The state of a command, without waiting and without its output. */
-export const look = (unit: string): Ask<CommandState> => wait(unit, Number.MAX_SAFE_INTEGER - 1, 0);
+export const queryCommand = (unit: string): NodeRequest<CommandState> => waitForCommand(unit, Number.MAX_SAFE_INTEGER - 1, 0);
 
 /** Stops a command and all processes that it started. */
-export const stop = (unit: string): Ask<void> => ({
+export const stopCommand = (unit: string): NodeRequest<void> => ({
   verb: 'stop',
   args: [unitPart.parse(unit)],
   seconds: 120,
-  read: (answer) => void okay(answer),
+  read: (answer) => void requireSuccess(answer),
 });

@@ -28,7 +28,7 @@ export class Deadline {
   }
 
   /** Records the current state. Only a new state counts as progress, because a crash loop returns to its earlier states. */
-  reached(state: string): void {
+  recordState(state: string): void {
     if (this.#knownStates.size > 0 && !this.#knownStates.has(state)) this.#lastProgressAt = performance.now();
     this.#knownStates.add(state);
   }

@@ -1,19 +1,19 @@
 import { randomUUID } from 'node:crypto';
-import { clockMs, parseFacts } from '../../../shared/cluster/facts/parse.ts';
+import { parseClockMs, parseFacts } from '../../../shared/cluster/facts/parse.ts';
 import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
 import { splitSections, type Sections } from '../../../shared/cluster/facts/sections.ts';
 import { hostFacts, type HostFacts } from '../../../shared/model/facts.ts';
-import { okay, type Ask, type Results } from './ask.ts';
+import { requireSuccess, type NodeRequest, type Results } from './request.ts';
 import type { Node } from './node.ts';
 
-const readClock = (): Ask<{ hostMs: number; receivedMs: number }> => ({
+const readClock = (): NodeRequest<{ hostMs: number; receivedMs: number }> => ({
   verb: 'clock',
   args: [],
   seconds: 60,
-  read: (answer) => ({ hostMs: clockMs(okay(answer).toString('utf8')), receivedMs: answer.at }),
+  read: (answer) => ({ hostMs: parseClockMs(requireSuccess(answer).toString('utf8')), receivedMs: answer.at }),
 });
 
-function readSections({ programs, paths, addresses, accounts = [], disk }: FactsQuery): Ask<Sections> {
+function readSections({ programs, paths, addresses, accounts = [], disk }: FactsQuery): NodeRequest<Sections> {
   const marker = randomUUID();
   return {
     verb: 'facts',
@@ -26,7 +26,7 @@ function readSections({ programs, paths, addresses, accounts = [], disk }: Facts
       ...(disk === undefined ? [] : [`disk:${disk}`]),
     ],
     seconds: 60,
-    read: (answer) => splitSections(okay(answer).toString('utf8'), marker),
+    read: (answer) => splitSections(requireSuccess(answer).toString('utf8'), marker),
   };
 }
 
@@ -40,14 +40,14 @@ export async function probe(node: Node, query: FactsQuery, signal: AbortSignal):
 }
 
 /** Probes a host and sends more requests in the same round trip. @throws {ProblemError} `node.*`, `ssh.*`, `root.*` */
-export async function probeWith<const A extends readonly Ask<unknown>[]>(
+export async function probeWith<const A extends readonly NodeRequest<unknown>[]>(
   node: Node,
   query: FactsQuery,
   extraRequests: A,
   signal: AbortSignal,
 ): Promise<{ readonly facts: HostFacts; readonly answers: Results<A> }> {
-  await node.ask([readClock()], signal);
+  await node.request([readClock()], signal);
   const sentMs = Date.now();
-  const [clock, sections, ...answers] = await node.ask([readClock(), readSections(query), ...extraRequests], signal);
+  const [clock, sections, ...answers] = await node.request([readClock(), readSections(query), ...extraRequests], signal);
   return { facts: hostFacts.parse(parseFacts(sections, query, { ...clock, sentMs })), answers };
 }

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hostileCases } from '../../../test/fixtures/cases.ts';
-import { etcdViewOf } from '../../../shared/cluster/etcd-answers.ts';
-import { evictionOf } from '../../../shared/cluster/eviction.ts';
-import { apiViewOf } from '../../../shared/cluster/kubernetes-answers.ts';
+import { parseEtcdView } from '../../../shared/cluster/etcd-view.ts';
+import { analyzeEviction } from '../../../shared/cluster/eviction.ts';
+import { parseApiView } from '../../../shared/cluster/api-view.ts';
 import { parseFacts } from '../../../shared/cluster/facts/parse.ts';
 import { splitSections } from '../../../shared/cluster/facts/sections.ts';
 import { hostFacts } from '../../../shared/model/facts.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { etcdUnmet } from '../../../shared/cluster/health/etcd.ts';
-import { etcdStates } from '../../../shared/cluster/health/etcd-leader.ts';
-import { etcdMembersOf } from '../../../shared/cluster/health/etcd-members.ts';
+import { checkEtcdHealthOutput } from '../../../shared/cluster/health/etcd.ts';
+import { parseEtcdStates } from '../../../shared/cluster/health/etcd-leader.ts';
+import { parseEtcdMembers } from '../../../shared/cluster/health/etcd-members.ts';
 import { nodesNotReady } from '../../../shared/cluster/health/nodes-ready.ts';
-import { relays, stored } from '../hosts/distribution/relay-verbs.ts';
+import { resetRelays, queryBlobStore } from '../hosts/distribution/relay-verbs.ts';
 import type { Transport } from '../ssh/transport.ts';
-import type { Ask } from './ask.ts';
-import { left } from './cleaning-verbs.ts';
-import { look, start, wait } from './command-verbs.ts';
-import { content, images } from './image-verbs.ts';
-import { showLease } from './lease.ts';
+import type { NodeRequest } from './request.ts';
+import { queryLeftovers } from './cleanup-verbs.ts';
+import { queryCommand, startCommand, waitForCommand } from './command-verbs.ts';
+import { queryContentStore, queryImages } from './image-verbs.ts';
+import { queryHostLease } from './lease.ts';
 import { openNode } from './node.ts';
 import * as verbs from './verbs.ts';
 
@@ -119,23 +119,23 @@ const arbitraryAnswer = fc.oneof(
   fc.uint8Array().map((bytes) => Buffer.from(bytes)),
 );
 
-const requests: readonly Ask<unknown>[] = [
-  verbs.paths(['/a', '/b', '/c']),
+const requests: readonly NodeRequest<unknown>[] = [
+  verbs.statPaths(['/a', '/b', '/c']),
   verbs.read('/a', 100),
-  verbs.sysctls(['a.b', 'c.d']),
-  verbs.modules(['br_netfilter']),
-  verbs.units(['a.service', 'b.service']),
+  verbs.readSysctls(['a.b', 'c.d']),
+  verbs.queryModules(['br_netfilter']),
+  verbs.queryUnits(['a.service', 'b.service']),
   verbs.run(5, ['true']),
   verbs.mkdir('/a', 0o700),
-  start('kubeadm', 'cluster', ['kubeadm', 'init']),
-  wait('kubeadm', 0, 1),
-  look('kubeadm'),
-  images('/run/containerd.sock'),
-  content('/run/containerd.sock'),
-  left('files', []),
-  relays('ops'),
-  stored('ab'),
-  showLease(),
+  startCommand('kubeadm', 'cluster', ['kubeadm', 'init']),
+  waitForCommand('kubeadm', 0, 1),
+  queryCommand('kubeadm'),
+  queryImages('/run/containerd.sock'),
+  queryContentStore('/run/containerd.sock'),
+  queryLeftovers('files', []),
+  resetRelays('ops'),
+  queryBlobStore('ab'),
+  queryHostLease(),
 ];
 
 describe('with arbitrary output from a compromised host', () => {
@@ -143,7 +143,7 @@ describe('with arbitrary output from a compromised host', () => {
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...requests), arbitraryAnswer, async (request, answer) => {
         const node = openNode(compromisedHost(answer));
-        const thrown: unknown = await node.ask([request], signal).then(
+        const thrown: unknown = await node.request([request], signal).then(
           () => undefined,
           (error: unknown) => error,
         );
@@ -188,12 +188,12 @@ describe('with arbitrary output from a compromised host', () => {
   it('the parsers of etcdctl and kubectl output do not throw', () => {
     fc.assert(
       fc.property(text, text, (one, other) => {
-        etcdViewOf(one, other);
-        apiViewOf({ status: 0, output: one, errors: other });
-        evictionOf(one, other);
-        etcdStates(one);
-        etcdMembersOf(one);
-        etcdUnmet(one, 3);
+        parseEtcdView(one, other);
+        parseApiView({ status: 0, output: one, errors: other });
+        analyzeEviction(one, other);
+        parseEtcdStates(one);
+        parseEtcdMembers(one);
+        checkEtcdHealthOutput(one, 3);
         nodesNotReady(one, ['m1']);
       }),
       hostileCases,

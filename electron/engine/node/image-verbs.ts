@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { okay, type Answer, type Ask, type Payload } from './ask.ts';
+import { requireSuccess, type Answer, type NodeRequest, type Payload } from './request.ts';
 
 const lines = (answer: Answer): string[] =>
-  okay(answer)
+  requireSuccess(answer)
     .toString('utf8')
     .split('\n')
     .filter((line) => line !== '');
@@ -15,7 +15,7 @@ export interface ImageState {
 }
 
 /** The images that containerd has; empty if it does not run. */
-export const images = (socket: string): Ask<ImageState[]> => ({
+export const queryImages = (socket: string): NodeRequest<ImageState[]> => ({
   verb: 'images',
   args: [socket, '30'],
   limitAt: 1,
@@ -32,7 +32,7 @@ export const images = (socket: string): Ask<ImageState[]> => ({
 });
 
 /** The digests in containerd's content store; empty if it does not run. */
-export const content = (socket: string): Ask<ReadonlySet<string>> => ({
+export const queryContentStore = (socket: string): NodeRequest<ReadonlySet<string>> => ({
   verb: 'content',
   args: [socket, '30'],
   limitAt: 1,
@@ -41,7 +41,7 @@ export const content = (socket: string): Ask<ReadonlySet<string>> => ({
 });
 
 /** An archive in parts: bytes that are sent, or a blob that the host already has, by its digest. */
-export interface Pieces extends Payload {
+export interface SegmentedPayload extends Payload {
   readonly pieces: readonly (number | string)[];
 }
 
@@ -49,24 +49,24 @@ export interface Pieces extends Payload {
  * Imports an OCI archive, unpacks it and pins its images. Their names come from the index's `io.containerd.image.name`
  * annotations.
  */
-export const importImages = (socket: string, archive: Payload & Partial<Pieces>): Ask<void> => ({
+export const importImages = (socket: string, archive: Payload & Partial<SegmentedPayload>): NodeRequest<void> => ({
   verb: 'import',
   args: [String(archive.size), socket, ...(archive.pieces ?? [archive.size]).map(pieceName)],
   seconds: 600,
   long: true,
   payload: archive,
-  read: (answer) => void okay(answer),
+  read: (answer) => void requireSuccess(answer),
 });
 
 const pieceName = (piece: number | string): string =>
   typeof piece === 'number' ? String(piece) : `/${piece.replace('sha256:', '')}`;
 
 /** Protects existing images from the kubelet's garbage collection. */
-export const pin = (socket: string, names: readonly string[]): Ask<void> => ({
+export const pin = (socket: string, names: readonly string[]): NodeRequest<void> => ({
   verb: 'pin',
   args: [socket, ...names],
   seconds: 60,
-  read: (answer) => void okay(answer),
+  read: (answer) => void requireSuccess(answer),
 });
 
-export const unpin = (socket: string, names: readonly string[]): Ask<void> => ({ ...pin(socket, names), verb: 'unpin' });
+export const unpin = (socket: string, names: readonly string[]): NodeRequest<void> => ({ ...pin(socket, names), verb: 'unpin' });

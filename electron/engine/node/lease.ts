@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { renewalLease } from '../../../shared/templates/auto-renewal.ts';
 import { printable } from '../../runtime/printable.ts';
-import { okay, type Answer, type Ask } from './ask.ts';
+import { requireSuccess, type Answer, type NodeRequest } from './request.ts';
 import type { Node } from './node.ts';
 
 /**
@@ -32,27 +32,27 @@ const leaseLines = z
 const parseLease = (output: Buffer): Lease | undefined =>
   output.length === 0 ? undefined : leaseLines.parse(output.toString('utf8').trimEnd().split('\n'));
 
-const acquireRequest = (owner: string, run: string, who: string): Ask<Lease | undefined> => ({
+const acquireRequest = (owner: string, run: string, who: string): NodeRequest<Lease | undefined> => ({
   verb: 'lease',
   args: ['take', identifier.parse(owner), identifier.parse(run), printable(who).replace(/\s+/g, ' ').trim()],
   seconds: 60,
-  read: (answer: Answer) => (answer.status === 3 ? parseLease(answer.output) : (okay(answer), undefined)),
+  read: (answer: Answer) => (answer.status === 3 ? parseLease(answer.output) : (requireSuccess(answer), undefined)),
 });
 
 /** Releases the lease, if this run holds it. */
-export const dropLease = (owner: string, run: string): Ask<void> => ({
+export const releaseHostLease = (owner: string, run: string): NodeRequest<void> => ({
   verb: 'lease',
   args: ['drop', identifier.parse(owner), identifier.parse(run)],
   seconds: 60,
-  read: (answer) => void okay(answer),
+  read: (answer) => void requireSuccess(answer),
 });
 
 /** The current holder of the lease, if there is one. */
-export const showLease = (): Ask<Lease | undefined> => ({
+export const queryHostLease = (): NodeRequest<Lease | undefined> => ({
   verb: 'lease',
   args: ['show'],
   seconds: 60,
-  read: (answer) => parseLease(okay(answer)),
+  read: (answer) => parseLease(requireSuccess(answer)),
 });
 
 /**
@@ -63,7 +63,7 @@ export const showLease = (): Ask<Lease | undefined> => ({
  */
 export async function takeLease(node: Node, owner: string, run: string, who: string, signal: AbortSignal): Promise<void> {
   for (let waited = 0; ; waited += 0.5) {
-    const [holder] = await node.ask([acquireRequest(owner, run, who)], signal);
+    const [holder] = await node.request([acquireRequest(owner, run, who)], signal);
     if (!holder) return;
     if (holder.owner === renewalLease.owner) {
       if (holder.run === renewalLease.turn || waited >= RENEWAL_WAIT_SECONDS)

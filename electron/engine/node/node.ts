@@ -1,9 +1,9 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Dial, Transport } from '../ssh/transport.ts';
-import { VerbFailed, type Answer, type Ask, type Results } from './ask.ts';
+import { VerbFailed, type Answer, type NodeRequest, type Results } from './request.ts';
 import { productionDirectories, type HelperDirectories } from './channel.ts';
 import { ChannelPool } from './channel-pool.ts';
-import { Pace } from './pace.ts';
+import { HostSpeed } from './host-speed.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import { barqueLayout } from '../../../shared/model/layout.ts';
 
@@ -18,9 +18,9 @@ export interface Node {
    * or a timeout it is unknown whether a request has run.
    * @throws {ProblemError} `node.*`, `ssh.*`, `root.*`; the signal's reason if it was aborted
    */
-  readonly ask: <const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal) => Promise<Results<A>>;
+  readonly request: <const A extends readonly NodeRequest<unknown>[]>(requests: A, signal: AbortSignal) => Promise<Results<A>>;
   /** The host's measured speed, which scales all its timeouts. */
-  readonly pace: Pace;
+  readonly pace: HostSpeed;
   /** Opens a TCP connection from the host; absent if that is impossible. */
   readonly dial?: Dial | undefined;
   /** Stops the helper's processes on the host. Supervised commands continue. */
@@ -31,7 +31,7 @@ export interface Node {
 export function openNode(
   transport: Transport,
   directories: HelperDirectories = productionDirectories,
-  pace = new Pace(),
+  pace = new HostSpeed(),
   layout: HostLayout = barqueLayout,
 ): Node {
   const pool = new ChannelPool(transport, directories);
@@ -40,7 +40,7 @@ export function openNode(
     host,
     layout,
     pace,
-    ask: async <const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal) => {
+    request: async <const A extends readonly NodeRequest<unknown>[]>(requests: A, signal: AbortSignal) => {
       if (requests.length === 0) return parseAnswers(host, requests, []);
       const answers = await pace.exchange(requests, (scaled) => pool.exchange(scaled, signal));
       return parseAnswers(host, requests, answers);
@@ -50,7 +50,7 @@ export function openNode(
   };
 }
 
-function parseAnswers<const A extends readonly Ask<unknown>[]>(
+function parseAnswers<const A extends readonly NodeRequest<unknown>[]>(
   host: string,
   requests: A,
   answers: readonly Answer[],
@@ -64,7 +64,7 @@ function parseAnswers<const A extends readonly Ask<unknown>[]>(
   return results as Results<A>;
 }
 
-function parseAnswer(host: string, request: Ask<unknown>, answer: Answer): unknown {
+function parseAnswer(host: string, request: NodeRequest<unknown>, answer: Answer): unknown {
   try {
     return request.read(answer);
   } catch (error) {

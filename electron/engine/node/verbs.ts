@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { okay, type Answer, type Ask, type Payload } from './ask.ts';
+import { requireSuccess, type Answer, type NodeRequest, type Payload } from './request.ts';
 
 // One function for each request that a host can answer. Paths are absolute; digests are `sha256:<hex>`.
 
@@ -12,12 +12,12 @@ function request<T>(
   verb: string,
   args: readonly (string | number)[],
   read: (answer: Answer) => T,
-  more: Partial<Pick<Ask<T>, 'seconds' | 'limitAt' | 'payload' | 'long'>> = {},
-): Ask<T> {
+  more: Partial<Pick<NodeRequest<T>, 'seconds' | 'limitAt' | 'payload' | 'long'>> = {},
+): NodeRequest<T> {
   return { verb, args: args.map(String), seconds: QUICK_SECONDS, ...more, read };
 }
-const ignoreOutput = (answer: Answer): void => void okay(answer);
-const outputLines = (answer: Answer): string[] => okay(answer).toString('utf8').split('\n').slice(0, -1);
+const ignoreOutput = (answer: Answer): void => void requireSuccess(answer);
+const outputLines = (answer: Answer): string[] => requireSuccess(answer).toString('utf8').split('\n').slice(0, -1);
 const octal = (mode: number): string => mode.toString(8).padStart(4, '0');
 const hex = (digest: string): string => digest.replace(/^sha256:/, '');
 /**
@@ -49,7 +49,7 @@ interface Status {
 }
 
 /** The entries at these paths, in order. Links are not followed; `path/.` means the directory that a link leads to. */
-export function paths(absolutePaths: readonly string[]): Ask<PathState[]> {
+export function statPaths(absolutePaths: readonly string[]): NodeRequest<PathState[]> {
   if (absolutePaths.some((path) => !/^\/[^\n]*$/.test(path)))
     throw new TypeError('a path that is not absolute or has more than one line');
   return request('paths', absolutePaths, (answer) => parsePathStates(outputLines(answer), absolutePaths.length), {
@@ -87,13 +87,13 @@ function parsePathStates(lines: readonly string[], count: number): PathState[] {
 }
 
 /** A file's content: at most `limit` bytes, starting at byte `from`. Undefined if there is no such file. */
-export const read = (path: string, limit: number, from?: number): Ask<Buffer | undefined> =>
+export const read = (path: string, limit: number, from?: number): NodeRequest<Buffer | undefined> =>
   request('read', [path, limit, ...(from === undefined ? [] : [from])], (answer) =>
-    answer.status === 4 ? undefined : okay(answer),
+    answer.status === 4 ? undefined : requireSuccess(answer),
   );
 
 /** The values of kernel settings, with single spaces between words; undefined for unknown settings. */
-export const sysctls = (keys: readonly string[]): Ask<(string | undefined)[]> =>
+export const readSysctls = (keys: readonly string[]): NodeRequest<(string | undefined)[]> =>
   request('sysctls', keys.map(sysctlPath), (answer) =>
     outputLines(answer).map((line) => (line.startsWith('=') ? line.slice(1).trim().replace(/\s+/g, ' ') : undefined)),
   );
@@ -116,7 +116,7 @@ const moduleName = (name: string): string =>
     .regex(/^[A-Za-z0-9_-]+$/)
     .parse(name)
     .replaceAll('-', '_');
-export const modules = (names: readonly string[]): Ask<ModuleState[]> =>
+export const queryModules = (names: readonly string[]): NodeRequest<ModuleState[]> =>
   request('modules', names.map(moduleName), (answer) => outputLines(answer).map((line) => moduleState.parse(line)));
 
 /** The state of a systemd unit, in systemd's terms. */
@@ -133,7 +133,7 @@ export interface UnitState {
   readonly stamp: string | undefined;
 }
 const unitName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9:_.@-]*\.[a-z]+$/);
-export const units = (names: readonly string[]): Ask<UnitState[]> =>
+export const queryUnits = (names: readonly string[]): NodeRequest<UnitState[]> =>
   request('units', z.array(unitName).min(1).parse(names), (answer) => {
     const lines = outputLines(answer);
     const blocks = lines.slice(names.length).join('\n').split(/\n\n+/);
@@ -165,7 +165,7 @@ export interface CommandResult {
   readonly errors: string;
 }
 /** Runs a read-only command, for at most `seconds`; binaries are looked up in `nodePath`. */
-export const run = (seconds: number, argv: readonly string[]): Ask<CommandResult> =>
+export const run = (seconds: number, argv: readonly string[]): NodeRequest<CommandResult> =>
   request(
     'run',
     [seconds, ...argv],
@@ -174,32 +174,38 @@ export const run = (seconds: number, argv: readonly string[]): Ask<CommandResult
   );
 
 /** Runs a short command that changes the host and may be repeated. It must succeed. */
-export const change = (argv: readonly string[]): Ask<void> =>
+export const runMutatingCommand = (argv: readonly string[]): NodeRequest<void> =>
   request('run', [QUICK_SECONDS - 15, ...argv], ignoreOutput, { limitAt: 0 });
 
 // ---- Files ----
 
 /** Writes a file atomically. With `expect`, only if the existing file has that digest. */
-export const put = (path: string, mode: number, content: Buffer, ownership: Ownership, expect?: string): Ask<void> =>
+export const put = (path: string, mode: number, content: Buffer, ownership: Ownership, expect?: string): NodeRequest<void> =>
   request('put', [path, octal(mode), content.length, ownership, expect ? hex(expect) : '-'], ignoreOutput, {
     payload: toPayload(content),
   });
 
 /** Creates a directory and its parents, or sets its mode. */
-export const mkdir = (path: string, mode: number): Ask<void> => request('mkdir', [path, octal(mode)], ignoreOutput);
+export const mkdir = (path: string, mode: number): NodeRequest<void> => request('mkdir', [path, octal(mode)], ignoreOutput);
 
-export const link = (path: string, to: string, ownership: Ownership): Ask<void> =>
+export const link = (path: string, to: string, ownership: Ownership): NodeRequest<void> =>
   request('link', [path, to, ownership], ignoreOutput);
 
 /** Removes a file, or a directory below Barque's own state directory. */
-export const remove = (path: string, ownership: Ownership): Ask<void> => request('remove', [path, ownership], ignoreOutput);
+export const remove = (path: string, ownership: Ownership): NodeRequest<void> =>
+  request('remove', [path, ownership], ignoreOutput);
 
 /** The helper's argument for a blob in the directory `store`, or in the default blob store. */
 const blobArgument = (digest: string, store: string | undefined): string =>
   (store === undefined ? '' : `${store}/`) + hex(digest);
 
 /** Sends a file to a blob store of the host, which decompresses it and checks its digest. */
-export const blob = (installed: string, compression: 'none' | 'gzip', payload: Payload, store?: string): Ask<void> =>
+export const uploadBlob = (
+  installed: string,
+  compression: 'none' | 'gzip',
+  payload: Payload,
+  store?: string,
+): NodeRequest<void> =>
   request('blob', [payload.size, compression, blobArgument(installed, store)], ignoreOutput, {
     payload,
     seconds: SLOW_SECONDS,
@@ -207,36 +213,39 @@ export const blob = (installed: string, compression: 'none' | 'gzip', payload: P
   });
 
 /** Decompresses a blob of the host's default store into a new blob. */
-export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): Ask<void> =>
+export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): NodeRequest<void> =>
   request('blob', [0, compression, blobArgument(installed, store), hex(stored)], ignoreOutput, {
     payload: toPayload(Buffer.alloc(0)),
     seconds: SLOW_SECONDS,
   });
 
 /** Installs a file from a blob store of the host, as an executable unless `mode` is given. */
-export const install = (path: string, installed: string, ownership: Ownership, mode = 0o755, store?: string): Ask<void> =>
+export const install = (path: string, installed: string, ownership: Ownership, mode = 0o755, store?: string): NodeRequest<void> =>
   request('install', [path, blobArgument(installed, store), ownership, octal(mode)], ignoreOutput, { seconds: SLOW_SECONDS });
 
 /** Renames a file or directory within its file system, atomically. Nothing may exist at the new path. */
-export const move = (from: string, to: string): Ask<void> => request('move', [from, to], ignoreOutput, { seconds: SLOW_SECONDS });
+export const move = (from: string, to: string): NodeRequest<void> =>
+  request('move', [from, to], ignoreOutput, { seconds: SLOW_SECONDS });
 
 // ---- The system ----
 
-export const sysctl = (key: string, value: string): Ask<void> => request('sysctl', [sysctlPath(key), value], ignoreOutput);
+export const sysctl = (key: string, value: string): NodeRequest<void> =>
+  request('sysctl', [sysctlPath(key), value], ignoreOutput);
 /** Records the current values of kernel settings, if they were never recorded before. */
-export const note = (keys: readonly string[]): Ask<void> => request('note', keys.map(sysctlPath), ignoreOutput);
-export const modprobe = (name: string): Ask<void> => request('modprobe', [moduleName(name)], ignoreOutput);
-export const swapoff = (): Ask<void> => request('swapoff', [], ignoreOutput, { seconds: SLOW_SECONDS });
-export const hostname = (name: string): Ask<void> => request('hostname', [name], ignoreOutput);
+export const saveOriginalSysctls = (keys: readonly string[]): NodeRequest<void> =>
+  request('note', keys.map(sysctlPath), ignoreOutput);
+export const modprobe = (name: string): NodeRequest<void> => request('modprobe', [moduleName(name)], ignoreOutput);
+export const swapoff = (): NodeRequest<void> => request('swapoff', [], ignoreOutput, { seconds: SLOW_SECONDS });
+export const hostname = (name: string): NodeRequest<void> => request('hostname', [name], ignoreOutput);
 
 /** Enables a unit. With `start` it is also (re)started and the stamp saved, without waiting until it is active or has failed. */
-export const service = (unit: string, action: 'start' | 'enable', stamp: string): Ask<void> =>
+export const service = (unit: string, action: 'start' | 'enable', stamp: string): NodeRequest<void> =>
   request('service', [unitName.parse(unit), action, stamp], ignoreOutput, { seconds: SLOW_SECONDS, long: true });
 
 /** Stops a unit; it will start again with the host. */
-export const stopService = (unit: string): Ask<void> =>
+export const stopService = (unit: string): NodeRequest<void> =>
   request('service', [unitName.parse(unit), 'stop'], ignoreOutput, { seconds: SLOW_SECONDS, long: true });
 
 /** Stops and disables a unit, and removes its file. */
-export const removeService = (unit: string): Ask<void> =>
+export const removeService = (unit: string): NodeRequest<void> =>
   request('service', [unitName.parse(unit), 'remove'], ignoreOutput, { seconds: SLOW_SECONDS, long: true });

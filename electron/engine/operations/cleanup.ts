@@ -4,7 +4,7 @@ import type { Step } from '../../../shared/plan/plan.ts';
 import { step as stepOf } from '../../../shared/plan/step-draft.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { runSteps } from '../util/scheduler/scheduler.ts';
-import { type Emit, type RunResult, summaries } from '../util/scheduler/steps.ts';
+import { type Emit, type RunResult, summarizeSteps } from '../util/scheduler/steps.ts';
 
 /** Applies the resources of a clean-up step. */
 export type PerformCleanup = (step: Step, awaitsHost: boolean, signal: AbortSignal) => Promise<'satisfied' | 'changed'>;
@@ -28,7 +28,7 @@ export async function runCleanup(
     .filter(({ after, unless }) => wasStarted(after) && !hasSucceeded(unless))
     .map((draft) => ({ draft, step: stepOf({ ...draft, skippable: false }, 0) }));
   if (due.length === 0) return [];
-  emit({ type: 'cleanup-started', steps: summaries({ steps: due.map(({ step }) => step) }) });
+  emit({ type: 'cleanup-started', steps: summarizeSteps({ steps: due.map(({ step }) => step) }) });
   const hosts = [...new Set(due.map(({ step }) => step.host))];
   const failures = await concurrently(hosts, 64, async (host) => {
     const problems: Problem[] = [];

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { excusingNodes } from '../../../shared/operations/health-preflight.ts';
-import { identityOf, specsIn } from '../../../shared/cluster/record.ts';
+import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
+import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import type { ClusterOperation, FoundCluster, Intent, Planner } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
@@ -10,34 +10,34 @@ import { changeList } from '../../../shared/operations/summary.ts';
 import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
 import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
 import { type OperationRequest, clusterOperationOf } from '../../../shared/operations/requests.ts';
-import { planOf } from '../../../shared/operations/planner/plan.ts';
+import { buildPlan } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { stepId } from '../../../shared/plan/step-draft.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
-import { snapshotStoreOf, requireDiskSpace } from '../workspace/backups/keep-snapshot.ts';
-import { keepUntested } from '../workspace/backups/keep-untested.ts';
+import { createSnapshotStore, requireDiskSpace } from '../workspace/backups/save-snapshot.ts';
+import { saveUntestedBackup } from '../workspace/backups/save-untested.ts';
 import { signatureFindings } from '../bundle/signature/trust.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
+import { retryWithoutFaultyHosts, listWorkerNames } from '../hosts/faulty-hosts.ts';
 import { firstAttemptAt } from '../workspace/journal/run-request.ts';
-import { forgetNodes, savedMaterial } from '../cluster/material/cluster-material.ts';
-import { nodeTrust } from '../cluster/material/node-trust.ts';
+import { deleteNodeCredentials, loadClusterPki } from '../cluster/material/cluster-material.ts';
+import { ensureNodeTrust } from '../cluster/material/node-trust.ts';
 import { run } from '../node/verbs.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
-import { endedRecord, readRecord } from '../workspace/record.ts';
-import { changesOf, contextsOf, type Deployment, type DeploymentOptions, diffPlan } from './deployment.ts';
-import { dropRows, saveUpgraded } from '../workspace/save-applied.ts';
-import { handOverKubeconfig } from './hand-over.ts';
-import { findCluster, reachableSpec } from './existing-cluster.ts';
-import { fingerprintOf, keyOnMasters } from '../cluster/material/encryption-key.ts';
-import { type Recording, refuseUnsafe } from './current-record.ts';
+import { readResetRecord, readRecord } from '../workspace/record.ts';
+import { listChangingSteps, createContextFactory, type Deployment, type DeploymentOptions, diffPlan } from './deployment.ts';
+import { removeNodesFromSpec, saveUpgraded } from '../workspace/save-applied.ts';
+import { writeAdminKubeconfig } from './handover.ts';
+import { findCluster, loadSpecWithAccess } from './existing-cluster.ts';
+import { keyFingerprint, readEncryptionKey } from '../cluster/material/encryption-key.ts';
+import { type RecordTransition, refuseUnsafeRecordChange } from './current-record.ts';
 import { checkCluster } from '../cluster/status.ts';
-import { healthWarnings, repeats } from './health.ts';
-import { deletions } from './deletions.ts';
+import { healthWarnings, isAlreadyReported } from './health.ts';
+import { listDeletionWarnings } from './deletions.ts';
 import type { PrepareContext, PreparedRun } from './prepared-run.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
@@ -53,10 +53,10 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, reach, stage } = context;
   const { allowedIn, titles } = operation;
-  const extraHosts = planner.alsoOn?.(request) ?? [];
-  const spec = await reachableSpec(workspace, context.spec, extraHosts);
+  const extraHosts = planner.targetNodes?.(request) ?? [];
+  const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   const recordedSpecs =
-    planner.needsEndpointHosts && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
+    planner.needsEndpointHosts && listRecordedSpecs((await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)));
   const connected = await context.connect(recordedSpecs ? withEndpointHosts(spec, recordedSpecs) : spec, planner);
   stage('survey');
   const storedRecord = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
@@ -64,11 +64,11 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const mayBeGone = (host: string) =>
     planner.nodesMayBeGone && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
   throwAll(connected.unreachable.filter(({ host = '' }) => extraHosts.includes(host) && !mayBeGone(host)));
-  const deletedRecord = planner.worksOnDeleted ? await endedRecord(workspace) : undefined;
+  const deletedRecord = planner.worksOnDeleted ? await readResetRecord(workspace) : undefined;
   const optionalWorkers = new Set(
-    planner.failsOnFaultyWorker ? [] : [...workersOf(spec)].filter((name) => !extraHosts.includes(name)),
+    planner.failsOnFaultyWorker ? [] : [...listWorkerNames(spec)].filter((name) => !extraHosts.includes(name)),
   );
-  const [found, fleet] = await withoutFaulty(connected, optionalWorkers, (hosts) =>
+  const [found, fleet] = await retryWithoutFaultyHosts(connected, optionalWorkers, (hosts) =>
     findCluster(workspace, spec, hosts, signal, extraHosts, deletedRecord),
   );
   if (!('record' in found) || !allowedIn.includes(found.state.kind)) {
@@ -78,15 +78,15 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const accepted = acceptedFor(context.bundle.digest, context.accepted);
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
-  const trust = await nodeTrust(workspace, record.spec);
+  const trust = await ensureNodeTrust(workspace, record.spec);
   const endpointHosts = recordedSpecs && (await probeEndpointHosts([spec, ...recordedSpecs], fleet.nodes, signal));
   const site = { ...found.site, endpointHosts, trust: trust?.publicKeys };
   const { health } = deletedRecord ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);
   const { observed } = found.look;
-  const key = await keyOnMasters(site, fleet, signal);
-  const secretsKey = key === undefined ? undefined : fingerprintOf(key);
+  const key = await readEncryptionKey(site, fleet, signal);
+  const secretsKey = key === undefined ? undefined : keyFingerprint(key);
   const manifest = needsBundle(request) ? context.bundle.manifest : undefined;
   const cluster: FoundCluster = {
     ...site,
@@ -97,25 +97,25 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     observed,
     backups,
     secretsKey,
-    isEnded: deletedRecord !== undefined,
+    isDeleted: deletedRecord !== undefined,
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));
   throwAll(planned.refused);
-  const intent = { ...planned, steps: excusingNodes(health?.diagnoses ?? [], site.nodes, planned.steps) };
-  const material = await savedMaterial(workspace);
+  const intent = { ...planned, steps: ignoreDownNodesInChecks(health?.diagnoses ?? [], site.nodes, planned.steps) };
+  const material = await loadClusterPki(workspace);
   const pki = () => {
     if (!material) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
     return { ...material, secrets: { ...material.secrets, ...trust?.secrets } };
   };
   const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
-  const snapshotStore = snapshotStoreOf(workspace, cluster, fleet.nodes);
-  const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, snapshotStore);
+  const snapshotStore = createSnapshotStore(workspace, cluster, fleet.nodes);
+  const contextOf = createContextFactory({ fleet, bundle }, site.cluster, { pki }, snapshotStore);
   stage('compare');
   const diffSteps = (steps: readonly StepDraft[]) =>
-    diffPlan(planOf(site, steps), (host) => contextOf(host, () => undefined, signal));
-  const desired = { plan: planOf(site, intent.steps), diffs: await diffSteps(intent.steps) };
-  const changes = changesOf(desired);
+    diffPlan(buildPlan(site, steps), (host) => contextOf(host, () => undefined, signal));
+  const desired = { plan: buildPlan(site, intent.steps), diffs: await diffSteps(intent.steps) };
+  const changes = listChangingSteps(desired);
   const firstAttempt = await firstAttemptAt(workspace, request);
   const healthFindings = healthWarnings(
     health,
@@ -127,11 +127,11 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     },
   );
   const atBegin = intent.begun?.(record) ?? record;
-  const recording: Recording = {
+  const recording: RecordTransition = {
     ...{ found: record, atBegin },
     atEnd: ({ seen }) => (deletedRecord ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })),
   };
-  refuseUnsafe(recording, [], observed);
+  refuseUnsafeRecordChange(recording, [], observed);
   const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
   const backup = backupFirst(cluster, {
     policy: changes.length > 0 ? policy : 'none',
@@ -140,20 +140,23 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     now: Date.now(),
   });
   throwAll(backup.refused);
-  const plan = planOf(site, runAfter(backup.steps, intent.steps));
-  const warnings = [...intent.warnings, ...backup.warnings, ...(await deletions(desired, fleet, signal))];
+  const plan = buildPlan(site, runAfter(backup.steps, intent.steps));
+  const warnings = [...intent.warnings, ...backup.warnings, ...(await listDeletionWarnings(desired, fleet, signal))];
   const deployment: Deployment = {
     ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
     diffs: new Map([...(await diffSteps(backup.steps)), ...desired.diffs]),
     confirm: (latest) => {
       const currentKind = found.stateIn(latest).kind;
-      if (!allowedIn.includes(currentKind) || (currentKind !== state.kind && planner.mayBecome?.(currentKind, request) !== true))
+      if (
+        !allowedIn.includes(currentKind) ||
+        (currentKind !== state.kind && planner.toleratesState?.(currentKind, request) !== true)
+      )
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentKind }));
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     // practice hosts have no network
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
-    salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, snapshotStore, abort),
+    salvage: (result, abort) => saveUntestedBackup(plan.steps, result, fleet.nodes, snapshotStore, abort),
     finish: async () => {
       const remaining = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
       const removed = record.nodes.map(({ name }) => name).filter((name) => !remaining.has(name));
@@ -161,23 +164,23 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
       const lostRows = spec.nodes.filter(({ name }) => removed.includes(name) && !fleet.nodes.has(name));
       for (const { address, port } of lostRows.map((row) => resolveNode(spec, row)))
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
-      await forgetNodes(workspace, removed);
+      await deleteNodeCredentials(workspace, removed);
       const { spec: upgraded } = intent.after(record) ?? record;
       if (needsBundle(request))
         await saveUpgraded(workspace, record.spec, upgraded, { bundle: resolve(request.bundle), accepted: [...accepted] });
-      await dropRows(
+      await removeNodesFromSpec(
         workspace,
         removed.filter((name) => intent.replaced?.includes(name) !== true),
       );
       if (removed.length > 0)
-        await handOverKubeconfig(workspace, { ...spec, nodes: spec.nodes.filter(({ name }) => !removed.includes(name)) });
+        await writeAdminKubeconfig(workspace, { ...spec, nodes: spec.nodes.filter(({ name }) => !removed.includes(name)) });
     },
     bundle,
     secrets: reach.secrets,
     accepted,
     warnings: [
       ...findings,
-      ...healthFindings.filter((finding) => !repeats(finding.problem, warnings)),
+      ...healthFindings.filter((finding) => !isAlreadyReported(finding.problem, warnings)),
       ...warnings.map((cause): Finding => ({ check: request.operation, ...warning(cause) })),
     ],
   };
@@ -187,7 +190,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     deployment,
     start: 'if-confirmed',
     notes,
-    summary: (language) => [...notes.map((note) => note[language]), ...changeList(changesOf(deployment), language)],
+    summary: (language) => [...notes.map((note) => note[language]), ...changeList(listChangingSteps(deployment), language)],
   };
 }
 
@@ -216,7 +219,7 @@ async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signa
   const hosts = [...new Set(queries.map(({ host }) => host))];
   const answers = await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
     const hostQueries = queries.filter((query) => query.host === host);
-    const results = await nodes.get(host)?.ask(
+    const results = await nodes.get(host)?.request(
       hostQueries.map(({ argv }) => run(querySeconds, argv)),
       signal,
     );

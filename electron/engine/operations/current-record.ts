@@ -1,14 +1,19 @@
-import { differ, staleness, unknownGenerations, unsafeToChange } from '../../../shared/cluster/generation.ts';
+import {
+  recordsDiffer,
+  checkRecordIsCurrent,
+  unknownGenerations,
+  checkSafeToChange,
+} from '../../../shared/cluster/generation.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
-import { mastersIn, readReplicas } from '../cluster/replicas.ts';
+import { recordedMasterNames, readReplicas } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Node } from '../node/node.ts';
 
 /** The cluster record before a run, at its start, and after its success. */
-export interface Recording {
+export interface RecordTransition {
   readonly found: ClusterRecord | undefined;
   readonly atBegin: ClusterRecord;
   /** The record after a successful run; `left` lists the steps that were omitted. Undefined if the run deleted the cluster. */
@@ -16,40 +21,41 @@ export interface Recording {
 }
 
 /** Whether a run that omits these steps will change the record. */
-export const changesRecord = ({ found, atBegin, atEnd }: Recording, omittedSteps: string[]): boolean =>
-  differ(found, atBegin) || differ(found, atEnd({ seen: atBegin.seen, left: omittedSteps }));
+export const changesRecord = ({ found, atBegin, atEnd }: RecordTransition, omittedSteps: string[]): boolean =>
+  recordsDiffer(found, atBegin) || recordsDiffer(found, atEnd({ seen: atBegin.seen, left: omittedSteps }));
 
 /**
  * Compares the workspace's record with the masters' replicas.
  * @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable`
  */
-export async function refuseStale(
+export async function refuseStaleRecord(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,
   fleet: Pick<Fleet, 'nodes'>,
   observed: Observed,
   signal: AbortSignal,
 ): Promise<void> {
-  if (record) throwAll(staleness(record, await readReplicas(cluster.uid, mastersIn(record), fleet, signal), observed));
+  if (record)
+    throwAll(checkRecordIsCurrent(record, await readReplicas(cluster.uid, recordedMasterNames(record), fleet, signal), observed));
 }
 
 /**
  * Refuses a run that would change the record with an incomplete view of the cluster.
  * @throws {ProblemError} `cluster.added-elsewhere`, `cluster.masters-unreached`
  */
-export function refuseUnsafe(recording: Recording, omittedSteps: string[], observed: Observed): void {
+export function refuseUnsafeRecordChange(recording: RecordTransition, omittedSteps: string[], observed: Observed): void {
   if (recording.found?.stage === 'standing' && changesRecord(recording, omittedSteps))
-    throwAll(unsafeToChange(recording.found, observed));
+    throwAll(checkSafeToChange(recording.found, observed));
 }
 
 /** @throws {ProblemError} `workspace.stale` if the master holds a generation of the record that this one does not descend from */
-export async function refuseReplaced(
+export async function refuseSupersededRecord(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,
   node: Node,
   signal: AbortSignal,
 ): Promise<void> {
-  if (record === undefined || !mastersIn(record).includes(node.host)) return;
+  if (record === undefined || !recordedMasterNames(record).includes(node.host)) return;
   const replicas = await readReplicas(cluster.uid, [node.host], { nodes: new Map([[node.host, node]]) }, signal);
-  if (unknownGenerations(record, replicas).length > 0) throwAll(staleness(record, replicas, { at: 0, hosts: [] }));
+  if (unknownGenerations(record, replicas).length > 0) throwAll(checkRecordIsCurrent(record, replicas, { at: 0, hosts: [] }));
 }

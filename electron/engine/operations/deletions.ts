@@ -1,9 +1,9 @@
 import { type Problem, problem } from '../../../shared/problems/problem.ts';
-import { clean, forget } from '../../../shared/plan/steps/leaving.ts';
+import { clean, removeBarqueFiles } from '../../../shared/plan/steps/node-lifecycle.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { left } from '../node/cleaning-verbs.ts';
-import { cutLine } from '../ssh/evidence.ts';
+import { queryLeftovers } from '../node/cleanup-verbs.ts';
+import { truncateLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
@@ -11,21 +11,21 @@ import { barqueFiles } from '../../../shared/model/layout.ts';
 const maxNames = 40;
 
 /** Warnings that list what cleaning will delete on each host, and which scheduled backups are kept. */
-export async function deletions(
+export async function listDeletionWarnings(
   { plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>,
   { nodes }: Fleet,
   signal: AbortSignal,
 ): Promise<Problem[]> {
-  const steps = plan.steps.filter(({ title }) => title === clean.title || title === forget.title);
+  const steps = plan.steps.filter(({ title }) => title === clean.title || title === removeBarqueFiles.title);
   const warnings = await concurrently([...new Set(steps.map(({ host }) => host))], 64, async (host): Promise<Problem[]> => {
     const pending = steps
       .filter((step) => step.host === host)
       .flatMap(({ id }) => diffs.get(id) ?? [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
     const queries = pending.flatMap((resource) =>
-      resource.kind === 'cleared' && resource.what === 'tree' ? [left('tree', resource.of)] : [],
+      resource.kind === 'cleared' && resource.what === 'tree' ? [queryLeftovers('tree', resource.of)] : [],
     );
-    const listed = queries.length === 0 ? [] : ((await nodes.get(host)?.ask(queries, signal)) ?? []);
+    const listed = queries.length === 0 ? [] : ((await nodes.get(host)?.request(queries, signal)) ?? []);
     const paths = listed.filter(({ length }) => length > 0).map(formatBraceList);
     const keptBackups = pending.flatMap((resource) =>
       resource.kind === 'moved' && resource.from === barqueFiles.backups ? [resource.to] : [],
@@ -41,11 +41,11 @@ export async function deletions(
 /** Formats entries of one directory as a shell brace list: `/etc/kubernetes/{admin.conf,kubelet.conf}`. */
 function formatBraceList(paths: readonly string[]): string {
   const [first = ''] = paths;
-  if (paths.length === 1) return cutLine(first, 300);
+  if (paths.length === 1) return truncateLine(first, 300);
   const directory = first.slice(0, first.lastIndexOf('/') + 1);
   const names = paths
     .slice(0, maxNames)
-    .map((path) => cutLine(path.startsWith(directory) ? path.slice(directory.length) : path, 200));
+    .map((path) => truncateLine(path.startsWith(directory) ? path.slice(directory.length) : path, 200));
   const more = paths.length > maxNames ? [`… +${paths.length - maxNames}`] : [];
-  return `${cutLine(directory, 300)}{${[...names, ...more].join(',')}}`;
+  return `${truncateLine(directory, 300)}{${[...names, ...more].join(',')}}`;
 }

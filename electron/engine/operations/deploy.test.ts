@@ -2,23 +2,23 @@ import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { type Practice, practise } from '../simulator/practise.fixture.ts';
+import { type Practice, startPractice } from '../simulator/practice.fixture.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { executeOperation, type RunOptions } from './runner.ts';
 import { latestDeployRequest, readRunRequest } from '../workspace/journal/run-request.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
-import { contentsOf } from '../reports/export/contents.ts';
+import { collectExportFiles } from '../reports/export/contents.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
-import { runState } from '../workspace/journal/run-state.ts';
+import { readRunState } from '../workspace/journal/run-state.ts';
 import { readRecord } from '../workspace/record.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
 let workspace: Workspace;
 beforeEach(async () => {
-  practice = await practise(1, 0, 1000, 'memory');
+  practice = await startPractice(1, 0, 1000, 'memory');
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(practice.folder, 'trusted-keys'));
   // not a practice workspace, where bundle signatures are ignored
   workspace = await createWorkspace(join(practice.folder, 'real'), 'practice', {});
@@ -93,7 +93,13 @@ describe('a run', () => {
     // the second run added no node and started no pods
     expect(report.checked?.run).toBe(first.run);
     expect(tested('pod-network')?.run).toBe(first.run);
-    const files = await contentsOf(workspace, { spec, report, certificates: {}, secrets: undefined, passphrase: undefined });
+    const files = await collectExportFiles(workspace, {
+      spec,
+      report,
+      certificates: {},
+      secrets: undefined,
+      passphrase: undefined,
+    });
     const readExported = (name: string) => Buffer.from(files.find(({ path }) => path === name)?.content ?? []).toString();
     const cited = [...readExported('report.en.md').matchAll(/(\S+) in the export, SHA-256 (\w+)/g)];
     expect(new Set(cited.map(([, file]) => file)).size).toBe(3);
@@ -102,7 +108,7 @@ describe('a run', () => {
 
   it('stops before an irreversible step once the maintenance window has ended, and resumes in the next one', async () => {
     const { run, end } = await startRun({ allowUnsigned: true, until: 1 });
-    const { problems, counts } = await runState(workspace, run, signal);
+    const { problems, counts } = await readRunState(workspace, run, signal);
     expect([end, problems]).toMatchObject(['cancelled', [{ code: 'run.window-over', params: { steps: ['init/master-1'] } }]]);
     expect(counts.changed).toBeGreaterThan(0);
     expect((await readRecord(workspace.dir))?.stage).toBe('preparing');
@@ -151,7 +157,7 @@ describe('a run', () => {
       accepted: [{ check: 'bundle-signature', code: 'bundle.unsigned', by: 'x', reason: 'y' }],
     };
     await writeFile(join(workspace.dir, 'intent.json'), JSON.stringify(intent), { mode: 0o600 });
-    await workspace.keepSpec(practice.hosts.specYaml);
+    await workspace.saveSpec(practice.hosts.specYaml);
     const request = await latestDeployRequest(workspace);
     expect(request).toMatchObject({ bundle: practice.hosts.bundle });
     expect(JSON.stringify(request)).not.toContain('local');

@@ -5,12 +5,12 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { changesOf, isSatisfied } from './deployment.ts';
+import { listChangingSteps, isSatisfied } from './deployment.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { openNode } from '../node/node.ts';
 import { hostname } from '../node/verbs.ts';
-import { type Asked, changes, Operator, type PreparedOptions, takes } from './prepared.fixture.ts';
-import { practise } from '../simulator/practise.fixture.ts';
+import { type HostRequest, isChangeRequest, Operator, type PreparedOptions, isLeaseRequest } from './prepared.fixture.ts';
+import { startPractice } from '../simulator/practice.fixture.ts';
 import type { ResourceDiff } from '../resources/context.ts';
 import { recordErasure } from '../workspace/key-custody/records.ts';
 import { readRecord } from '../workspace/record.ts';
@@ -21,7 +21,7 @@ let operator: Operator;
 afterEach(() => vi.unstubAllEnvs());
 
 /** The problems that prevent a deployment, each with its host; empty if there are none. */
-async function refusals(options: PreparedOptions = {}, requests: Asked[] = []): Promise<string[]> {
+async function refusals(options: PreparedOptions = {}, requests: HostRequest[] = []): Promise<string[]> {
   try {
     await operator.prepare(options, requests);
     return [];
@@ -43,16 +43,16 @@ const withOtherPodSubnet = (spec: ClusterSpec): ClusterSpec => ({
 
 describe('planning a deployment to fresh hosts', () => {
   beforeEach(async () => {
-    operator = new Operator(await practise(1, 1, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 1, 1000, 'memory'));
   });
   afterEach(() => operator.close());
 
   it('changes nothing on the hosts, takes no lease and writes no record', async () => {
-    const { deployment, asked: requests } = await operator.prepare();
+    const { deployment, requests } = await operator.prepare();
     expect(deployment.state).toEqual({ kind: 'absent' });
-    expect(changesOf(deployment).map(({ id }) => id)).toContain('init/master-1');
+    expect(listChangingSteps(deployment).map(({ id }) => id)).toContain('init/master-1');
     expect(new Set(requests.map(({ host }) => host))).toEqual(new Set(['master-1', 'worker-1']));
-    expect(requests.filter((request) => changes(request) || takes(request))).toEqual([]);
+    expect(requests.filter((request) => isChangeRequest(request) || isLeaseRequest(request))).toEqual([]);
     expect(await readRecord(operator.practice.workspace.dir)).toBeUndefined();
   });
 
@@ -67,13 +67,13 @@ describe('planning a deployment to fresh hosts', () => {
   });
 
   it('reports an unreachable host instead of treating it as empty', async () => {
-    const requests: Asked[] = [];
+    const requests: HostRequest[] = [];
     expect(await refusals({ fleet: await fleetWithout('worker-1') }, requests)).toEqual(['ssh.unreachable worker-1']);
     expect(new Set(requests.map(({ host }) => host))).toEqual(new Set(['master-1']));
   });
 
   it('is refused before any host is queried if the keys were erased', async () => {
-    const requests: Asked[] = [];
+    const requests: HostRequest[] = [];
     const { dir } = operator.practice.workspace;
     await recordErasure(dir, { at: '2026-01-02T00:00:00Z', by: 'ops@laptop', secrets: [], files: [] });
     expect(await refusals({}, requests)).toEqual(['vault.forgotten']);
@@ -99,11 +99,11 @@ describe('planning an apply to an existing cluster', () => {
   let spec: ClusterSpec;
   // shared by all tests: planning must not change the cluster
   beforeAll(async () => {
-    const practice = await practise(3, 2, 1000, 'memory');
+    const practice = await startPractice(3, 2, 1000, 'memory');
     operator = new Operator(practice);
     spec = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 4) };
     const { deployment } = await operator.prepare({ spec });
-    expect(await operator.carryOut(deployment)).toMatchObject({ outcome: 'success', problems: [] });
+    expect(await operator.execute(deployment)).toMatchObject({ outcome: 'success', problems: [] });
   });
   afterAll(() => operator.close());
 
@@ -153,9 +153,9 @@ describe('planning an apply to an existing cluster', () => {
 
   it('is refused if a hostname differs from its node name', async () => {
     const node = openNode(operator.practice.hosts.transport('worker-1'));
-    await node.ask([hostname('db-1')], signal);
+    await node.request([hostname('db-1')], signal);
     expect(await refusals({ spec })).toEqual(['cluster.host-renamed worker-1']);
-    await node.ask([hostname('worker-1')], signal);
+    await node.request([hostname('worker-1')], signal);
     node.close();
     expect(await refusals({ spec })).toEqual([]);
   });
@@ -193,6 +193,8 @@ describe('a diffed step', () => {
       buildStep('nodes-ready', 'verify', [healthCheck]),
     ];
     const diffs = new Map(steps.flatMap((step) => [...diffsFor(step, 'unsatisfied')]));
-    expect(changesOf({ plan: { cluster: '', kubernetes: '', steps }, diffs }).map(({ id }) => id)).toEqual(['prepare/m1']);
+    expect(listChangingSteps({ plan: { cluster: '', kubernetes: '', steps }, diffs }).map(({ id }) => id)).toEqual([
+      'prepare/m1',
+    ]);
   });
 });

@@ -11,19 +11,19 @@ import type { Site } from '../../../shared/cluster/site.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { type Material, materialOf } from '../cluster/material/deferred-values.ts';
+import { type DeferredValueSources, createDeferredResolver } from '../cluster/material/deferred-values.ts';
 import type { Observation } from '../cluster/observe.ts';
 import { runHealthCheck } from '../cluster/health/health-check.ts';
 import type { ResourceDiff, ResourceContext, ResourceEvent, ResourceHandlers } from '../resources/context.ts';
 import { observeAll } from '../resources/observe.ts';
-import type { SecretKeeper } from '../cluster/registry/login.ts';
+import type { SecretSource } from '../cluster/registry/login.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import type { Recording } from './current-record.ts';
+import type { RecordTransition } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import type { Monitoring } from '../../../shared/operations/run/availability.ts';
 
 /** The inputs of a deployment. */
-export interface DeploymentOptions extends SecretKeeper {
+export interface DeploymentOptions extends SecretSource {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
   readonly bundle: Bundle;
@@ -52,7 +52,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
   /** The observed state of the cluster. */
   readonly state: ClusterState;
   /** How the run changes the cluster record. */
-  readonly recording: Recording;
+  readonly recording: RecordTransition;
   readonly plan: Plan;
   /** Findings that do not prevent the deployment: warnings, and accepted blockers. */
   readonly warnings: readonly Finding[];
@@ -78,25 +78,25 @@ export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
 }
 
 /** Returns a function that builds, for a host, the context in which resources are observed and applied. */
-export const contextsOf =
+export const createContextFactory =
   (
     { fleet, bundle }: Pick<DeploymentOptions, 'fleet' | 'bundle'>,
     cluster: string,
-    material: Material,
-    snapshotStore?: ResourceContext['keep'],
+    material: DeferredValueSources,
+    snapshotStore?: ResourceContext['saveBackup'],
   ): Deployment['contextOf'] =>
   (host, emit, signal) => {
     const node = fleet.nodes.get(host);
     if (!node) throw new Error(`the plan names ${host}, which the fleet does not have`);
     return {
       node,
-      resolve: materialOf(material),
+      resolve: createDeferredResolver(material),
       blobs: bundle,
-      keep: snapshotStore,
+      saveBackup: snapshotStore,
       cluster,
       emit,
       signal,
-      prove: (resource, context) => runHealthCheck(resource, context, fleet.nodes),
+      runHealthCheck: (resource, context) => runHealthCheck(resource, context, fleet.nodes),
     };
   };
 
@@ -129,5 +129,5 @@ export function isSatisfied(diffs: Deployment['diffs'], step: Step): boolean {
 }
 
 /** The steps that will change something. */
-export const changesOf = ({ plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>): Step[] =>
+export const listChangingSteps = ({ plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>): Step[] =>
   plan.steps.filter((step) => step.phase !== 'verify' && step.risk !== 'read-only' && !isSatisfied(diffs, step));

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
-import { practise } from '../simulator/practise.fixture.ts';
+import { startPractice } from '../simulator/practice.fixture.ts';
 
 const { signal } = new AbortController();
 
 test('connects to and probes an endpoint host, even if only an earlier spec lists it', async () => {
-  const practice = await practise(1, 1);
+  const practice = await startPractice(1, 1);
   try {
     const [master, { address, port, nodeAddress } = {}] = practice.spec.nodes;
     const current = clusterSpec.parse({ ...practice.spec, nodes: [master] });
     const endpoint = { kind: 'lvs', address: current.endpoint.address };
     const earlier = clusterSpec.parse({ ...current, endpoint, directors: [{ address, port, nodeAddress }] });
-    const fleet = await practice.reach(withEndpointHosts(current, [earlier]));
+    const fleet = await practice.connect(withEndpointHosts(current, [earlier]));
     try {
       expect(fleet.unreachable).toEqual([]);
       expect(await probeEndpointHosts([current], fleet.nodes, signal)).toEqual([]);

@@ -2,8 +2,8 @@ import { afterEach, expect, it } from 'vitest';
 import { type ClusterStatus, etcdWarnings, isHealthy } from '../../../shared/cluster/status.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { etcdFiles } from '../../../shared/spec/etcd-files.ts';
-import { statusOf } from '../cluster/status.ts';
-import type { Practice } from '../simulator/practise.fixture.ts';
+import { queryClusterStatus } from '../cluster/status.ts';
+import type { Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
@@ -16,8 +16,8 @@ const defrag = { operation: 'defrag', ordered: name } as const;
 const success = { outcome: 'success', problems: [] };
 
 async function readStatus(spec: ClusterSpec): Promise<ClusterStatus> {
-  const fleet = await practice.reach(spec);
-  return statusOf(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
+  const fleet = await practice.connect(spec);
+  return queryClusterStatus(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
 }
 const warnings = async (spec: ClusterSpec) => etcdWarnings(await readStatus(spec)).map(({ code }) => code);
 const quotas = async (spec: ClusterSpec) => (await readStatus(spec)).etcd.map((member) => 'version' in member && member.quota);
@@ -32,7 +32,7 @@ const topologies = ['external', 'stacked'] as const;
 
 it.each(topologies)('backs up and defragments a full etcd, and restores that backup: %s', async (topology) => {
   const spec = await setUpCluster(topology);
-  practice.harm('master-1').fillEtcd({ live: 0.1, history: 0.9 });
+  practice.onHost('master-1').fillEtcd({ live: 0.1, history: 0.9 });
   expect([await warnings(spec), await quotas(spec)]).toEqual([['etcd.nospace'], Array(3).fill(8 * gibibyte)]);
   expect(await practice.operate({ operation: 'back-up', name }, { spec })).toMatchObject(success);
 
@@ -48,7 +48,7 @@ it.each(topologies)(
   'reports live data that fills the quota, and clears the alarm when the quota is raised: %s',
   async (topology) => {
     const spec = await setUpCluster(topology);
-    practice.harm('master-1').fillEtcd({ live: 1, history: 0 });
+    practice.onHost('master-1').fillEtcd({ live: 1, history: 0 });
     expect(await practice.operate(defrag, { spec })).toMatchObject({
       outcome: 'failed',
       problems: [{ code: 'etcd.still-full' }],
@@ -65,7 +65,7 @@ it.each(topologies)(
 it("reads the quota from the metrics if a member's status has none", async () => {
   const spec = await setUpCluster('external');
   const { environment } = etcdFiles(spec);
-  const master = practice.harm('master-2');
+  const master = practice.onHost('master-2');
   master.writeFile(environment, master.readFile(environment)?.replace(/^ETCD_QUOTA.*\n/m, '') ?? '');
   expect(await quotas(spec)).toEqual([8 * gibibyte, 2 * gibibyte, 8 * gibibyte]);
 });

@@ -5,10 +5,10 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
-import { changesOf, type Deployment, diffPlan } from './deployment.ts';
-import { type Asked, changes, Operator, type PreparedOptions, takes } from './prepared.fixture.ts';
-import { shownOn } from '../simulator/cluster-view.fixture.ts';
-import { practise } from '../simulator/practise.fixture.ts';
+import { listChangingSteps, type Deployment, diffPlan } from './deployment.ts';
+import { type HostRequest, isChangeRequest, Operator, type PreparedOptions, isLeaseRequest } from './prepared.fixture.ts';
+import { readClusterView } from '../simulator/cluster-view.fixture.ts';
+import { startPractice } from '../simulator/practice.fixture.ts';
 import { Pause } from '../util/scheduler/pause.ts';
 import { readRecord } from '../workspace/record.ts';
 
@@ -16,7 +16,7 @@ const { signal } = new AbortController();
 let operator: Operator;
 afterEach(() => operator.close());
 
-const hostControl = (host: string) => operator.practice.hosts.harm(host);
+const hostControl = (host: string) => operator.practice.hosts.onHost(host);
 const storedRecord = () => readRecord(operator.practice.workspace.dir);
 const problemCodes = (attempt: Promise<unknown>): Promise<unknown> =>
   attempt.then(
@@ -24,13 +24,13 @@ const problemCodes = (attempt: Promise<unknown>): Promise<unknown> =>
     (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code, host = '' }) => `${code} ${host}`) : error),
   );
 const noLeases = (): undefined[] => operator.practice.hosts.all.map(() => undefined);
-const startsKubeadmInit = ({ verb, args }: Asked): boolean => verb === 'start' && args.includes('init');
+const startsKubeadmInit = ({ verb, args }: HostRequest): boolean => verb === 'start' && args.includes('init');
 
 /** Plans a deployment and executes it. */
 async function deploy(options: PreparedOptions = {}) {
-  const { deployment, asked: requests } = await operator.prepare(options);
+  const { deployment, requests } = await operator.prepare(options);
   requests.length = 0;
-  return { deployment, requests, result: await operator.carryOut(deployment) };
+  return { deployment, requests, result: await operator.execute(deployment) };
 }
 /** Replaces every blob of the bundle with garbage. */
 async function corruptBundle(): Promise<void> {
@@ -41,26 +41,26 @@ async function corruptBundle(): Promise<void> {
 
 describe('node leases', () => {
   it('are taken on all nodes before anything is changed, and released at the end', async () => {
-    operator = new Operator(await practise(1, 1, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 1, 1000, 'memory'));
     let atFirstChange: Promise<unknown> | undefined;
-    const before = async (request: Asked) => {
-      if (changes(request)) await (atFirstChange ??= operator.leases());
+    const before = async (request: HostRequest) => {
+      if (isChangeRequest(request)) await (atFirstChange ??= operator.leases());
     };
     const { requests, result } = await deploy({ before });
     expect(result).toMatchObject({ outcome: 'success', problems: [] });
     const ownLease = expect.objectContaining({ owner: operator.practice.workspace.cluster.uid, life: 'alive' }) as unknown;
     expect(await atFirstChange).toEqual([ownLease, ownLease]);
-    expect(requests.filter(takes).map(({ host }) => host)).toEqual(['master-1', 'worker-1']);
-    expect(requests.findLastIndex(takes)).toBeLessThan(requests.findIndex(changes));
+    expect(requests.filter(isLeaseRequest).map(({ host }) => host)).toEqual(['master-1', 'worker-1']);
+    expect(requests.findLastIndex(isLeaseRequest)).toBeLessThan(requests.findIndex(isChangeRequest));
     expect(await operator.leases()).toEqual(noLeases());
   });
 
   it('are all released if one host is in use by another run; nothing is changed, and no cluster is recorded', async () => {
-    operator = new Operator(await practise(1, 2, 1000, 'memory'));
-    const { deployment, asked: requests } = await operator.prepare();
+    operator = new Operator(await startPractice(1, 2, 1000, 'memory'));
+    const { deployment, requests } = await operator.prepare();
     await operator.hold('worker-1');
-    expect(await problemCodes(operator.carryOut(deployment))).toEqual(['node.held worker-1']);
-    expect(requests.filter(changes)).toEqual([]);
+    expect(await problemCodes(operator.execute(deployment))).toEqual(['node.held worker-1']);
+    expect(requests.filter(isChangeRequest)).toEqual([]);
     expect(await storedRecord()).toBeUndefined();
     expect(await operator.leases()).toEqual([undefined, expect.objectContaining({ who: 'li@bastion' }), undefined]);
   });
@@ -69,17 +69,17 @@ describe('node leases', () => {
     ['record', () => join(operator.practice.workspace.dir, 'cluster-record.json')],
     ['journal', (run) => operator.practice.workspace.journalOf(run)],
   ])('are released if the workspace cannot store its %s, and nothing is changed', async (_, pathOf) => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
-    const { deployment, asked: requests } = await operator.prepare();
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
+    const { deployment, requests } = await operator.prepare();
     const run = await operator.practice.workspace.newRun();
     await mkdir(pathOf(run), { recursive: true });
-    expect(await problemCodes(operator.carryOut(deployment, { run }))).toHaveLength(1);
-    expect(requests.filter(changes)).toEqual([]);
+    expect(await problemCodes(operator.execute(deployment, { run }))).toHaveLength(1);
+    expect(requests.filter(isChangeRequest)).toEqual([]);
     expect(await operator.leases()).toEqual([undefined]);
   });
 
   it('are taken again after a lost host reconnects', async () => {
-    operator = new Operator(await practise(1, 0));
+    operator = new Operator(await startPractice(1, 0));
     const { hosts } = operator.practice;
     const { deployment } = await operator.prepare();
     const run = await operator.practice.workspace.newRun();
@@ -91,49 +91,49 @@ describe('node leases', () => {
     };
     const observer = (event: RunEvent) => {
       if (!('step' in event) || event.step !== 'runtime/master-1') return;
-      if (event.type === 'step-started') hosts.inject('master-1', 'connection-lost');
-      if (event.type === 'step-waiting') hosts.mend('master-1', 'connection-lost');
+      if (event.type === 'step-started') hosts.injectFault('master-1', 'connection-lost');
+      if (event.type === 'step-waiting') hosts.clearFault('master-1', 'connection-lost');
       if (event.type !== 'step-finished') return;
       // a paused run starts no further step, so it cannot end before the leases are read
       pausing.pause();
       void captureLeases();
     };
-    const result = await operator.carryOut(deployment, { run, observer, pausing });
+    const result = await operator.execute(deployment, { run, observer, pausing });
     expect(result).toMatchObject({ outcome: 'success', problems: [] });
     expect(leases).toEqual([expect.objectContaining({ run, life: 'alive' })]);
   });
 
   it('are not taken, and no blob is verified, if there is nothing to change', async () => {
-    operator = new Operator(await practise(1, 1, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 1, 1000, 'memory'));
     expect((await deploy()).result.outcome).toBe('success');
     await corruptBundle();
     const { deployment, requests, result } = await deploy();
-    expect([result.outcome, changesOf(deployment)]).toEqual(['success', []]);
-    expect(requests.filter((request) => takes(request) || changes(request))).toEqual([]);
+    expect([result.outcome, listChangingSteps(deployment)]).toEqual(['success', []]);
+    expect(requests.filter((request) => isLeaseRequest(request) || isChangeRequest(request))).toEqual([]);
   });
 
   it('are not taken if the bundle is damaged', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
-    const { deployment, asked: requests } = await operator.prepare();
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
+    const { deployment, requests } = await operator.prepare();
     await corruptBundle();
     requests.length = 0;
-    expect(String(await problemCodes(operator.carryOut(deployment)))).toMatch(/^bundle\./);
+    expect(String(await problemCodes(operator.execute(deployment)))).toMatch(/^bundle\./);
     expect(requests).toEqual([]);
   });
 });
 
 describe('the cluster record', () => {
   it('is written after the leases are taken, and advances its stage before the first change, before kubeadm init and at the end', async () => {
-    operator = new Operator(await practise(1, 1, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 1, 1000, 'memory'));
     const stages = new Map<string, Promise<string | undefined>>();
     const captureStage = async (when: string) => {
       const stage = stages.get(when) ?? storedRecord().then((record) => record?.stage);
       stages.set(when, stage);
       await stage;
     };
-    const before = async (request: Asked) => {
-      if (takes(request)) await captureStage('lease');
-      if (changes(request)) await captureStage('change');
+    const before = async (request: HostRequest) => {
+      if (isLeaseRequest(request)) await captureStage('lease');
+      if (isChangeRequest(request)) await captureStage('change');
       if (startsKubeadmInit(request)) await captureStage('init');
     };
     const { result } = await deploy({ before });
@@ -142,11 +142,11 @@ describe('the cluster record', () => {
     expect(await Promise.all(stages.values())).toEqual([undefined, 'preparing', 'founding']);
     const record = await storedRecord();
     expect(record).toMatchObject({ stage: 'standing', left: [], nodes: [{ joined: true }, { joined: true }] });
-    expect(record?.seen?.uid).toBe((await shownOn(operator.practice, 'master-1'))?.uid);
+    expect(record?.seen?.uid).toBe((await readClusterView(operator.practice, 'master-1'))?.uid);
   });
 
   it('reuses the first observation if a run changes nothing, instead of querying the cluster twice', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     await deploy();
     const before = await storedRecord();
     const { requests, result } = await deploy();
@@ -156,8 +156,8 @@ describe('the cluster record', () => {
   });
 
   it('stays in the bootstrap stage if a run fails after kubeadm init has started', async () => {
-    operator = new Operator(await practise(1, 1, 1000, 'memory'));
-    operator.practice.hosts.inject('worker-1', 'join-fails');
+    operator = new Operator(await startPractice(1, 1, 1000, 'memory'));
+    operator.practice.hosts.injectFault('worker-1', 'join-fails');
     const { result } = await deploy();
     expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'command.failed', host: 'worker-1' }] });
     const record = await storedRecord();
@@ -167,31 +167,31 @@ describe('the cluster record', () => {
   });
 
   it('stays in the preparing stage if a run fails before kubeadm init', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     const { deployment } = await operator.prepare();
-    operator.practice.hosts.inject('master-1', 'disk-full');
-    expect((await operator.carryOut(deployment)).outcome).toBe('failed');
+    operator.practice.hosts.injectFault('master-1', 'disk-full');
+    expect((await operator.execute(deployment)).outcome).toBe('failed');
     expect((await storedRecord())?.stage).toBe('preparing');
   });
 });
 
 describe('a run', () => {
   it('does not start kubeadm init if the master has bootstrapped a cluster since it was observed', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
-    const before = (request: Asked) => {
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
+    const before = (request: HostRequest) => {
       if (startsKubeadmInit(request)) hostControl('master-1').writeFile(layout.completed, '');
     };
     const { result } = await deploy({ before });
     expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'command.guarded', host: 'master-1' }] });
-    expect(await shownOn(operator.practice, 'master-1')).toBeUndefined();
+    expect(await readClusterView(operator.practice, 'master-1')).toBeUndefined();
   });
 
   it('skips a step on request, and records who decided that', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     const { deployment } = await operator.prepare();
     const events: RunEvent[] = [];
     const skipped = [{ step: 'helm/master-1', by: 'li@laptop', at: 7 }];
-    const result = await operator.carryOut(deployment, { skipped, observer: (event) => events.push(event) });
+    const result = await operator.execute(deployment, { skipped, observer: (event) => events.push(event) });
     expect(result).toMatchObject({ outcome: 'success', skipped: ['helm/master-1'] });
     expect(events).toContainEqual(
       expect.objectContaining({ type: 'step-skipped', step: 'helm/master-1', by: 'li@laptop', decided: 7 }),
@@ -202,7 +202,7 @@ describe('a run', () => {
   });
 
   it('ends as cancelled, also in its journal, if it is cancelled after its last step', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     const { deployment } = await operator.prepare();
     const abort = new AbortController();
     const events: RunEvent[] = [];
@@ -210,19 +210,19 @@ describe('a run', () => {
       events.push(event);
       if (events.filter(({ type }) => type === 'step-finished').length === deployment.plan.steps.length) abort.abort();
     };
-    expect(await operator.carryOut(deployment, { observer }, abort.signal)).toMatchObject({ outcome: 'cancelled', problems: [] });
+    expect(await operator.execute(deployment, { observer }, abort.signal)).toMatchObject({ outcome: 'cancelled', problems: [] });
     expect(events.at(-1)).toMatchObject({ type: 'run-finished', outcome: 'cancelled' });
     expect(await operator.leases()).toEqual(noLeases());
   });
 
   it('fails, and does not record the cluster as deployed, if the handover files cannot be written', async () => {
-    operator = new Operator(await practise(1, 0, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     const { workspace } = operator.practice;
     const { deployment } = await operator.prepare();
     await rm(workspace.exports, { recursive: true });
     await writeFile(workspace.exports, '');
     const events: RunEvent[] = [];
-    const result = await operator.carryOut(deployment, { observer: (event) => events.push(event) });
+    const result = await operator.execute(deployment, { observer: (event) => events.push(event) });
     expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'workspace.unusable' }] });
     expect(events.at(-1)).toMatchObject({ type: 'run-finished', outcome: 'failed', problems: [{ code: 'workspace.unusable' }] });
     expect((await storedRecord())?.stage).toBe('founding');
@@ -247,7 +247,7 @@ describe('an already satisfied step', () => {
   let touched: string[];
 
   beforeEach(async () => {
-    operator = new Operator(await practise(1, 3, 1000, 'memory'));
+    operator = new Operator(await startPractice(1, 3, 1000, 'memory'));
     for (const host of ['worker-1', 'worker-2', 'worker-3']) hostControl(host).writeFile(pathOf(host), 'ours');
     const real = (await operator.prepare()).deployment;
     const plan = { ...real.plan, steps };
@@ -261,8 +261,8 @@ describe('an already satisfied step', () => {
   });
 
   it('runs if a step that it depends on, directly or not, changed something', async () => {
-    expect(changesOf(deployment).map(({ id }) => id)).toEqual(['prepare/master-1']);
-    const { outcome, steps: outcomes } = await operator.carryOut(deployment);
+    expect(listChangingSteps(deployment).map(({ id }) => id)).toEqual(['prepare/master-1']);
+    const { outcome, steps: outcomes } = await operator.execute(deployment);
     expect(outcome).toBe('success');
     expect(Object.fromEntries(outcomes)).toEqual({
       'prepare/master-1': 'changed',
@@ -276,7 +276,7 @@ describe('an already satisfied step', () => {
 
   it('does not run if the step that it depends on changed nothing', async () => {
     hostControl('master-1').writeFile(pathOf('master-1'), 'ours');
-    expect((await operator.carryOut(deployment)).steps.get('prepare/master-1')).toBe('satisfied');
+    expect((await operator.execute(deployment)).steps.get('prepare/master-1')).toBe('satisfied');
     expect(touched).toEqual(['master-1']);
   });
 });

@@ -2,34 +2,34 @@ import { init } from '../../../shared/plan/steps/core.ts';
 import type { Step, StepId } from '../../../shared/plan/plan.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
-import { type Skip, skipsIn } from '../../../shared/operations/run/skipping.ts';
+import { type Skip, resolveSkips } from '../../../shared/operations/run/skipping.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { seenIn } from '../../../shared/cluster/state.ts';
+import { observedUidAndRevision } from '../../../shared/cluster/state.ts';
 import { deferredForUnreachable } from '../../../shared/operations/planner/scope.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { verifyNeeded } from '../bundle/verify-contents.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type PerformCleanup, runCleanup } from './cleanup.ts';
-import { changesOf, type Deployment, isSatisfied } from './deployment.ts';
-import { needsOf } from '../hosts/distribution/needs.ts';
-import { startSupply } from '../hosts/distribution/start-supply.ts';
-import type { Supply } from '../hosts/distribution/supply.ts';
-import { dropLease, showLease, takeLease } from '../node/lease.ts';
+import { listChangingSteps, type Deployment, isSatisfied } from './deployment.ts';
+import { listMissingBlobs } from '../hosts/distribution/missing-blobs.ts';
+import { startBlobDistribution } from '../hosts/distribution/start-distribution.ts';
+import type { BlobDistributor } from '../hosts/distribution/supply.ts';
+import { releaseHostLease, queryHostLease, takeLease } from '../node/lease.ts';
 import type { Node } from '../node/node.ts';
 import { observeCluster } from '../cluster/observe.ts';
-import { type ReconnectPolicy, Reconnecting } from '../hosts/reconnect.ts';
-import { boundedOutput } from '../resources/output-lines.ts';
+import { type ReconnectPolicy, Reconnector } from '../hosts/reconnect.ts';
+import { limitStepOutput } from '../resources/output-lines.ts';
 import { reconcile } from '../resources/reconcile.ts';
 import { kindOf } from '../resources/kind-of.ts';
 import { type Journal, openJournal } from '../workspace/journal/journal.ts';
 import { type Mask, maskEvent } from '../workspace/journal/mask.ts';
 import type { PauseGate } from '../util/scheduler/pause.ts';
 import { runSteps } from '../util/scheduler/scheduler.ts';
-import { type RunResult, summaries } from '../util/scheduler/steps.ts';
-import { saveFormerRecord, retireRecord } from '../workspace/record.ts';
+import { type RunResult, summarizeSteps } from '../util/scheduler/steps.ts';
+import { savePreviousRecord, retireRecord } from '../workspace/record.ts';
 import { RecordStore } from '../cluster/replicas.ts';
-import { changesRecord, refuseReplaced, refuseStale, refuseUnsafe } from './current-record.ts';
-import { adminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
+import { changesRecord, refuseSupersededRecord, refuseStaleRecord, refuseUnsafeRecordChange } from './current-record.ts';
+import { readAdminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
 import { Baselines } from '../cluster/examine/baselines.ts';
 import type { ResourceContext } from '../resources/context.ts';
 
@@ -40,7 +40,7 @@ export interface ExecutionOptions {
   readonly who: string;
   readonly hide: Mask;
   /** Whether the pod network test runs even if nothing was changed. */
-  readonly provePods: boolean;
+  readonly forcePodNetworkTest: boolean;
   /** Receives every event, with secrets masked. */
   readonly observer: (event: RunEvent) => void;
   /** Pauses the run. */
@@ -70,7 +70,7 @@ const limits = { perHost: 3, overall: 64, sending: 4 };
  */
 export async function executePlan(deployment: Deployment, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
   const { workspace, fleet, site, plan, bundle, recording, extension } = deployment;
-  const changes = changesOf(deployment);
+  const changes = listChangingSteps(deployment);
   const blobs = neededBlobs(deployment);
   if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
 
@@ -79,17 +79,19 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recording.found);
   const take = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
   const drop = () =>
-    Promise.allSettled(nodes.map((node) => node.ask([dropLease(site.cluster, options.run)], AbortSignal.timeout(10_000))));
+    Promise.allSettled(
+      nodes.map((node) => node.request([releaseHostLease(site.cluster, options.run)], AbortSignal.timeout(10_000))),
+    );
   let journal: Journal;
   try {
     if (lease) {
       await concurrently(nodes, nodes.length, (node) => take(node, signal));
       const latest = await observeCluster(site.spec, fleet, signal);
-      await refuseStale(workspace, recording.found, fleet, latest.observed, signal);
+      await refuseStaleRecord(workspace, recording.found, fleet, latest.observed, signal);
       await deployment.confirm(latest);
-      refuseUnsafe(recording, deferredForUnreachable(site), latest.observed);
-      await saveFormerRecord(workspace, options.run);
-      await store.keep(recording.atBegin);
+      refuseUnsafeRecordChange(recording, deferredForUnreachable(site), latest.observed);
+      await savePreviousRecord(workspace, options.run);
+      await store.save(recording.atBegin);
       throwAll(await store.replicate(signal));
     }
     journal = await openJournal(workspace.journalOf(options.run), options.hide);
@@ -107,13 +109,13 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     await fleet.reconnect(host, abort);
     const node = fleet.nodes.get(host);
     if (node === undefined) return;
-    await (lease ? take(node, abort) : node.ask([showLease()], abort));
+    await (lease ? take(node, abort) : node.request([queryHostLease()], abort));
     // another copy of the workspace may have held the lease in the meantime
-    if (lease) await refuseReplaced(workspace, store.current, node, abort);
+    if (lease) await refuseSupersededRecord(workspace, store.current, node, abort);
   };
-  const reconnecting = new Reconnecting(reconnect, (host) => fleet.nodes.has(host), options.persistence);
+  const reconnecting = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.persistence);
   const baselines = new Baselines(site, fleet);
-  let supply: Supply | undefined;
+  let supply: BlobDistributor | undefined;
   let monitor: Monitor | undefined;
   try {
     const { run, speed } = options;
@@ -121,7 +123,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       type: 'run-started',
       run,
       cluster: plan.cluster,
-      steps: summaries(plan),
+      steps: summarizeSteps(plan),
       ...(fleet.unreachable.length > 0 && { leftOut: fleet.unreachable }),
       ...(speed !== undefined && { speed }),
     });
@@ -136,7 +138,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     const perform = createStepRunner(deployment, options, emit, reconnecting, { supply, handlers: extension?.handlers }, store);
     const pastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
-      monitor?.stepStarts(step);
+      monitor?.onStepStart(step);
       const isGated = step.gated === true || step.risk === 'irreversible';
       if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
       pastWindow.push(step.id);
@@ -148,13 +150,13 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
       const ended = await reconnecting
-        .lasting(
+        .runWithRetry(
           async () => {
             await deployment.finish(runSignal);
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
             const seen = lease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
             const record = recording.atEnd({ seen, left: omittedSteps });
-            await (record === undefined ? retireRecord(workspace, options.run) : store.keep(record));
+            await (record === undefined ? retireRecord(workspace, options.run) : store.save(record));
             // the work is done, so this cannot be cancelled; the next run updates masters that miss it
             return { problems: lease && record ? await store.replicate(new AbortController().signal) : [] };
           },
@@ -166,7 +168,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     }
     if (result.outcome !== 'success') {
       const cleanUp: PerformCleanup = (step, awaitsHost, abort) => {
-        const output = boundedOutput((event) => emit({ ...event, step: step.id }));
+        const output = limitStepOutput((event) => emit({ ...event, step: step.id }));
         const context = deployment.contextOf(step.host, output, abort);
         const onWaiting = (host: string) => emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
         const work = async () => {
@@ -174,7 +176,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
           await take(context.node, abort);
           return reconcile(step.resources, context);
         };
-        return awaitsHost ? reconnecting.lasting(work, onWaiting, abort) : work();
+        return awaitsHost ? reconnecting.runWithRetry(work, onWaiting, abort) : work();
       };
       const problems = [...result.problems];
       try {
@@ -215,7 +217,7 @@ const unlessCancelled =
 /** Reads the cluster's uid and etcd revision; later observations must not be older. */
 async function observeIdentity({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
   const masters = site.spec.nodes.filter(({ roles }) => roles.includes('master'));
-  return seenIn((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
+  return observedUidAndRevision((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
 }
 
 /** The result of a run that failed or was cancelled after its last step. */
@@ -233,18 +235,18 @@ function createStepRunner(
   deployment: Deployment,
   options: ExecutionOptions,
   emit: (body: RunEventBody) => void,
-  reconnecting: Reconnecting,
+  reconnecting: Reconnector,
   contextExtras: Pick<ResourceContext, 'supply' | 'handlers'>,
   store: RecordStore,
 ) {
   const { diffs, contextOf } = deployment;
-  const skips = skipsIn(deployment.plan.steps, options.skipped ?? []);
+  const skips = resolveSkips(deployment.plan.steps, options.skipped ?? []);
   // steps that changed something in this run, and their dependents
   const touched = new Set<StepId>();
   return async (step: Step, signal: AbortSignal): Promise<Outcome> => {
     const dependencyChanged = step.needs.some((need) => touched.has(need));
     if (dependencyChanged) touched.add(step.id);
-    const isForced = options.provePods && step.phase === 'verify';
+    const isForced = options.forcePodNetworkTest && step.phase === 'verify';
     if (!dependencyChanged && !isForced && isSatisfied(diffs, step)) return 'satisfied';
     const skip = skips.get(step.id);
     if (skip) {
@@ -253,17 +255,17 @@ function createStepRunner(
     }
     // the cluster may hold data from here on, so record that before kubeadm starts
     if (step.title === init.title) {
-      await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });
+      await store.save({ ...deployment.recording.atBegin, stage: 'founding' });
       await store.replicate(signal);
     }
-    const output = boundedOutput((event) => emit({ ...event, step: step.id }));
+    const output = limitStepOutput((event) => emit({ ...event, step: step.id }));
     const context = { ...contextOf(step.host, output, signal), ...contextExtras };
     const lostHosts = new Set<string>();
     const onWaiting = (host: string) => {
       lostHosts.add(host);
       emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
     };
-    const reconciled = await reconnecting.lasting(() => reconcile(step.resources, context), onWaiting, signal);
+    const reconciled = await reconnecting.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
     // changes from before a lost connection are not reported again afterwards
     const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
     if (outcome === 'changed') touched.add(step.id);
@@ -278,10 +280,13 @@ function neededBlobs({ plan, diffs }: Deployment): string[] {
 }
 
 /** Starts to send the blobs that a deployment needs to its hosts. */
-function startBlobSupply(deployment: Deployment, signal: AbortSignal): Promise<Supply | undefined> {
+function startBlobSupply(deployment: Deployment, signal: AbortSignal): Promise<BlobDistributor | undefined> {
   const { fleet, site, bundle, spec } = deployment;
   const { distribution } = spec;
-  return startSupply({ nodes: site.nodes, fleet, blobs: bundle, wants: needsOf(deployment), distribution }, signal);
+  return startBlobDistribution(
+    { nodes: site.nodes, fleet, blobs: bundle, wants: listMissingBlobs(deployment), distribution },
+    signal,
+  );
 }
 
 async function startAvailabilityMonitor(
@@ -290,6 +295,6 @@ async function startAvailabilityMonitor(
 ): Promise<Monitor | undefined> {
   const master = nodes.get(site.first.name);
   return (
-    monitoring && master && startMonitor(monitoring, (host) => nodes.get(host)?.dial, await adminCredentials(master, signal))
+    monitoring && master && startMonitor(monitoring, (host) => nodes.get(host)?.dial, await readAdminCredentials(master, signal))
   );
 }

@@ -1,17 +1,17 @@
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { answeringMasters, type ClusterState, stateOf } from '../../../shared/cluster/state.ts';
+import { answeringMasters, type ClusterState, deriveClusterState } from '../../../shared/cluster/state.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, throwAll } from '../../../shared/problems/problem.ts';
-import { withAccessOf } from '../../../shared/spec/with-access.ts';
-import { type Site, siteOf } from '../../../shared/cluster/site.ts';
+import { withCurrentAccess } from '../../../shared/spec/with-access.ts';
+import { type Site, assembleSite } from '../../../shared/cluster/site.ts';
 import { type Observation, observeCluster } from '../cluster/observe.ts';
-import { recordOf } from '../cluster/record.ts';
+import { loadOrDeriveRecord } from '../cluster/record.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { endedRecord, readRecord } from '../workspace/record.ts';
+import { readResetRecord, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
-import { refuseStale } from './current-record.ts';
+import { refuseStaleRecord } from './current-record.ts';
 
 /** An existing cluster, with the node names from its record. */
 export interface ExistingCluster {
@@ -29,13 +29,13 @@ export interface ExistingCluster {
  * cluster, and keeps the SSH settings of the latest apply.
  * @param extraHosts nodes that are in the current spec but not in the cluster
  */
-export async function reachableSpec(
+export async function loadSpecWithAccess(
   workspace: Workspace,
   current: ClusterSpec,
   extraHosts: readonly string[] = [],
 ): Promise<ClusterSpec> {
-  const record = (await readRecord(workspace.dir)) ?? (await endedRecord(workspace));
-  return record?.stage === 'standing' ? withAccessOf(record.spec, current, extraHosts) : current;
+  const record = (await readRecord(workspace.dir)) ?? (await readResetRecord(workspace));
+  return record?.stage === 'standing' ? withCurrentAccess(record.spec, current, extraHosts) : current;
 }
 
 /**
@@ -53,15 +53,21 @@ export async function findCluster(
 ): Promise<ExistingCluster | { readonly state: ClusterState }> {
   const observation = await observeCluster(spec, fleet, signal);
   refuseForeignHosts(workspace, observation.facts);
-  const record = (await recordOf(workspace, observation)) ?? deletedRecord;
+  const record = (await loadOrDeriveRecord(workspace, observation)) ?? deletedRecord;
   const { uid } = workspace.cluster;
-  const state = stateOf(uid, record, observation.observed);
+  const state = deriveClusterState(uid, record, observation.observed);
   if (record === undefined) return { state };
   if (!record.nodes.some(({ name, master }) => master && observation.facts.has(name))) throwAll(fleet.unreachable);
-  await refuseStale(workspace, record, fleet, observation.observed, signal);
-  const knownState = { record, first: firstAsked(observation.observed, record) };
-  const site = siteOf(withAccessOf(record.spec, spec, extraHosts), uid, observation.facts, noBundle.manifest, knownState);
-  return { look: observation, record, state, site, stateIn: ({ observed }) => stateOf(uid, record, observed) };
+  await refuseStaleRecord(workspace, record, fleet, observation.observed, signal);
+  const knownState = { record, first: pickMasterToQuery(observation.observed, record) };
+  const site = assembleSite(
+    withCurrentAccess(record.spec, spec, extraHosts),
+    uid,
+    observation.facts,
+    noBundle.manifest,
+    knownState,
+  );
+  return { look: observation, record, state, site, stateIn: ({ observed }) => deriveClusterState(uid, record, observed) };
 }
 
 /**
@@ -79,7 +85,7 @@ function refuseForeignHosts({ cluster }: Workspace, facts: Observation['facts'])
 }
 
 /** Picks the master to query about the cluster: the bootstrap master, or another one if that does not answer. */
-export function firstAsked(observed: Observed, record: ClusterRecord | undefined): string | undefined {
+export function pickMasterToQuery(observed: Observed, record: ClusterRecord | undefined): string | undefined {
   const answering = answeringMasters(observed);
   return record !== undefined && answering.includes(record.founder) ? record.founder : answering[0];
 }

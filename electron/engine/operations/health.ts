@@ -1,29 +1,29 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { entriesOf } from '../../../shared/health/drift.ts';
-import { healthPreflight, type Intended } from '../../../shared/operations/health-preflight.ts';
+import { baselineEntries } from '../../../shared/health/drift.ts';
+import { healthPreflight, type PendingOperation } from '../../../shared/operations/health-preflight.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
-import { checkCluster, type Checked } from '../cluster/status.ts';
+import { checkCluster, type ClusterCheckResult } from '../cluster/status.ts';
 import { Deadline } from '../node/deadline.ts';
 import type { ResourceContext } from '../resources/context.ts';
 import { lineDiff } from '../resources/line-diff.ts';
 import { printable } from '../../runtime/printable.ts';
-import { cutLine } from '../ssh/evidence.ts';
+import { truncateLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
 
 // How operations use the health check: before their first step, and as their last step.
 
-export const asWarnings = (problems: readonly Problem[]): Finding[] =>
+export const toHealthWarnings = (problems: readonly Problem[]): Finding[] =>
   problems.map((cause) => ({ check: 'health', ...warning(cause) }));
 
 /** The health warnings for a plan. @throws {ProblemError} the findings that the plan would turn into an outage or data loss */
 export function healthWarnings(
-  health: Checked['health'],
+  health: ClusterCheckResult['health'],
   { plan, diffs, site }: Pick<Deployment, 'plan' | 'diffs' | 'site'>,
-  intended: Omit<Intended, 'changesOn' | 'layoutOn'>,
+  intended: Omit<PendingOperation, 'changesOn' | 'layoutOn'>,
 ): Finding[] {
   const changesOn = (host: string) =>
     plan.steps
@@ -32,11 +32,11 @@ export function healthWarnings(
   const layoutOn = (host: string) => site.nodes.find(({ name }) => name === host)?.layout;
   const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...intended, changesOn, layoutOn });
   throwAll(refused);
-  return asWarnings(warnings);
+  return toHealthWarnings(warnings);
 }
 
 /** Whether the operation's own warnings already report this host as unreachable or wiped. */
-export const repeats = ({ code, host }: Problem, operationWarnings: readonly Problem[]): boolean =>
+export const isAlreadyReported = ({ code, host }: Problem, operationWarnings: readonly Problem[]): boolean =>
   (code === 'health.host-unreachable' || code === 'health.host-emptied') &&
   operationWarnings.some((other) => other.host === host);
 
@@ -44,18 +44,18 @@ const credentialPattern = /((?:password|passwd|secret|token|auth)\w*["']?\s*[=:]
 const maxDiffLines = 40;
 
 /** The manual edits, each with its diff. Anything like a password is masked, because warnings are stored with the run. */
-export function editsShown(health: Checked['health']): Problem[] {
+export function describeManualEdits(health: ClusterCheckResult['health']): Problem[] {
   return (health?.diagnoses ?? []).flatMap(({ problem: drift }) => {
     if (drift.code === 'drift.manifest-foreign') return [drift];
     const examined = drift.code === 'drift.file-edited' && health?.nodes.find(({ node }) => node.name === drift.host);
     if (!examined) return [];
     const path = String(drift.params['path']);
-    const [before, after] = [entriesOf(examined)[path]?.text, examined.seen.texts.get(path)];
+    const [before, after] = [baselineEntries(examined)[path]?.text, examined.inspection.texts.get(path)];
     const lines = before === undefined || after === undefined ? [] : (lineDiff(before, after) ?? '').split('\n');
     const shown = lines
       .slice(0, maxDiffLines)
       .map((line) => line.replace(credentialPattern, (_, key: string | undefined) => `${key ?? ''}********`));
-    return [{ ...drift, evidence: shown.map((line) => cutLine(printable(line))) }];
+    return [{ ...drift, evidence: shown.map((line) => truncateLine(printable(line))) }];
   });
 }
 
@@ -80,12 +80,12 @@ export function withHealthGate(
       if (faults.length === 0) return;
       // a transient fault on a host that also has a permanent one will not clear
       const brokenHosts = faults.flatMap(
-        ({ severity, mayPass, problem: { host } }) => (severity === 'critical' && !mayPass && host) || [],
+        ({ severity, mayBeTransient, problem: { host } }) => (severity === 'critical' && !mayBeTransient && host) || [],
       );
       const transient = faults.filter(
-        ({ mayPass, problem: { host = '' } }) => mayPass && ![...excused, ...brokenHosts].includes(host),
+        ({ mayBeTransient, problem: { host = '' } }) => mayBeTransient && ![...excused, ...brokenHosts].includes(host),
       );
-      deadline.reached(transient.map(({ problem: { code, host } }) => `${code} ${host ?? ''}`).join());
+      deadline.recordState(transient.map(({ problem: { code, host } }) => `${code} ${host ?? ''}`).join());
       if (transient.length === 0 || deadline.passed)
         throw new ProblemError(
           problem('health.not-healthy', { count: faults.length }),
@@ -103,10 +103,10 @@ export function withHealthGate(
     const context = contextOf(host, emit, signal);
     return {
       ...context,
-      prove: (resource, checkContext) =>
+      runHealthCheck: (resource, checkContext) =>
         resource.proof.name === 'cluster-healthy'
           ? waitUntilHealthy(resource.proof.excused, resource.timeoutSeconds, checkContext)
-          : context.prove(resource, checkContext),
+          : context.runHealthCheck(resource, checkContext),
     };
   };
 }

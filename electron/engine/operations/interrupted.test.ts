@@ -4,9 +4,9 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
-import { kubectl, makeSentinel, runningOn, shownOn } from '../simulator/cluster-view.fixture.ts';
-import { interrupted, type Interruption, stepsHit } from '../simulator/interrupted.fixture.ts';
-import type { Practice } from '../simulator/practise.fixture.ts';
+import { kubectl, createSentinel, listRunningComponents, readClusterView } from '../simulator/cluster-view.fixture.ts';
+import { runWithInterruptions, type Interruption, listInterruptedSteps } from '../simulator/interrupted.fixture.ts';
+import type { Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
@@ -34,9 +34,9 @@ const without = (spec: ClusterSpec, names: readonly string[]): ClusterSpec => ({
   ...spec,
   nodes: spec.nodes.filter(({ name }) => !names.includes(name)),
 });
-const apply = (spec: ClusterSpec) => interrupted((options) => practice.deploy({ spec, ...options }));
+const apply = (spec: ClusterSpec) => runWithInterruptions((options) => practice.deploy({ spec, ...options }));
 const operate = (request: OperationRequest, spec: ClusterSpec, earlier?: readonly Interruption[]) =>
-  interrupted((options) => practice.operate(request, { spec, ...options }), earlier);
+  runWithInterruptions((options) => practice.operate(request, { spec, ...options }), earlier);
 
 const backUp = { operation: 'back-up', name: '20260131-093005' } as const;
 const cleanSteps = ['clean', 'as-before', 'forget'];
@@ -80,7 +80,7 @@ const cases: readonly Case[] = [
     anyEtcd: true,
     lost: ['worker-2'],
     run: (spec) => {
-      practice.harm('worker-2').cutPower();
+      practice.onHost('worker-2').cutPower();
       return operate({ operation: 'leave', nodes: ['worker-2'], gone: true }, spec);
     },
     kinds: ['keep-backup', 'remove-node', 'follow'],
@@ -89,7 +89,7 @@ const cases: readonly Case[] = [
     title: 'a master is replaced at the same address',
     hosts: [3, 0],
     run: async (spec) => {
-      await practice.harm('master-1').reinstall();
+      await practice.onHost('master-1').reinstall();
       return [...(await operate({ operation: 'leave', nodes: ['master-1'], gone: 'replaced' }, spec)), ...(await apply(spec))];
     },
     kinds: replaceSteps,
@@ -100,7 +100,7 @@ const cases: readonly Case[] = [
     joining: ['master-4'],
     lost: ['master-3'],
     run: async (all) => {
-      practice.harm('master-3').cutPower();
+      practice.onHost('master-3').cutPower();
       const spec = without(all, ['master-3']);
       return [...(await operate({ operation: 'leave', nodes: ['master-3'], gone: 'replaced' }, spec)), ...(await apply(spec))];
     },
@@ -129,7 +129,7 @@ const cases: readonly Case[] = [
     hosts: [3, 1],
     run: async (spec) => {
       const interruptions = await operate({ operation: 'shut-down' }, spec);
-      expect(await runningOn(practice)).toEqual([]);
+      expect(await listRunningComponents(practice)).toEqual([]);
       return [...interruptions, ...(await operate({ operation: 'start' }, spec))];
     },
     kinds: ['keep-backup', 'stop-workloads', 'stop-system-pods', 'stop-etcd', 'start-node'],
@@ -140,7 +140,7 @@ const cases: readonly Case[] = [
     run: async (spec) => {
       expect((await practice.operate(backUp, { spec })).problems).toEqual([]);
       await kubectl(practice, 'master-1', 'delete', 'namespace', 'sentinel');
-      expect((await shownOn(practice, 'master-2'))?.namespaces).not.toContain('sentinel');
+      expect((await readClusterView(practice, 'master-2'))?.namespaces).not.toContain('sentinel');
       const interruptions: Interruption[] = [];
       // of parallel steps, only the first to finish is followed by an interruption; the next restore covers the others
       for (let round = 1; interruptions.length < 20; round++) {
@@ -157,9 +157,9 @@ const cases: readonly Case[] = [
     title: 'a full etcd is defragmented',
     hosts: [3, 0],
     run: async (spec) => {
-      practice.harm('master-1').fillEtcd({ live: 0.1, history: 0.9 });
+      practice.onHost('master-1').fillEtcd({ live: 0.1, history: 0.9 });
       const interruptions = await operate({ operation: 'defrag', ordered: '20260131-093005' }, spec);
-      for (const { name } of spec.nodes) expect(practice.harm(name).readFile(keepalivedPaths.aside)).toBeUndefined();
+      for (const { name } of spec.nodes) expect(practice.onHost(name).readFile(keepalivedPaths.aside)).toBeUndefined();
       return interruptions;
     },
     kinds: ['defragment', 'serve-again', 'clear-progress'],
@@ -169,9 +169,11 @@ const cases: readonly Case[] = [
     hosts: [3, 1],
     run: async (spec) => {
       const certificates = () =>
-        ['master-1', 'master-2', 'master-3'].map((host) => practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`));
+        ['master-1', 'master-2', 'master-3'].map((host) =>
+          practice.onHost(host).readFile(`${layout.kubernetesPki}/apiserver.crt`),
+        );
       const before = certificates();
-      const interruptions = await interrupted((options) => practice.renew({ spec, ...options }));
+      const interruptions = await runWithInterruptions((options) => practice.renew({ spec, ...options }));
       expect(certificates().filter((text) => before.includes(text))).toEqual([]);
       return interruptions;
     },
@@ -190,26 +192,28 @@ it.each(rows)('%s despite an interruption after every step: %s etcd', async (_, 
   const saved = await savedCluster(...hosts, { topology, spare: joining });
   practice = saved.practice;
   const all = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-  const disks = () => cleaned.map((host) => [host, practice.harm(host).disks()]);
+  const disks = () => cleaned.map((host) => [host, practice.onHost(host).listDiskContents()]);
   const originalDisks = cleaned.map((host) => [host, saved.before.get(host)]);
-  await makeSentinel(practice, 'master-1');
-  const { uid } = (await shownOn(practice, 'master-1')) ?? expect.unreachable();
+  await createSentinel(practice, 'master-1');
+  const { uid } = (await readClusterView(practice, 'master-1')) ?? expect.unreachable();
 
   const interruptions = await testCase.run(all);
-  expect(stepsHit(interruptions).map((step) => step.split('/')[0])).toEqual(expect.arrayContaining([...testCase.kinds]));
+  expect(listInterruptedSteps(interruptions).map((step) => step.split('/')[0])).toEqual(
+    expect.arrayContaining([...testCase.kinds]),
+  );
 
   expect(disks()).toEqual(originalDisks);
   const spec = without(all, [...cleaned, ...lost]);
   const names = spec.nodes.map(({ name }) => name);
   const record = await readRecord(practice.workspace.dir);
   if (names.length === 0) {
-    expect([await practice.stateNow(all), record]).toEqual([{ kind: 'absent' }, undefined]);
+    expect([await practice.readState(all), record]).toEqual([{ kind: 'absent' }, undefined]);
     return;
   }
-  expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
   expect(record?.nodes.map(({ name, joined }) => joined && name).sort()).toEqual(names);
   for (const { name } of spec.nodes.filter(({ roles }) => roles.includes('master'))) {
-    const shown = await shownOn(practice, name);
+    const shown = await readClusterView(practice, name);
     expect(shown?.uid).toBe(uid);
     expect(shown?.namespaces).toContain('sentinel');
     expect(shown?.nodes.map((node) => node.name).sort()).toEqual(names);

@@ -2,9 +2,9 @@ import { afterEach, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import type { Practice } from '../simulator/practise.fixture.ts';
+import type { Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
-import { refusalOf } from '../simulator/two-operators.fixture.ts';
+import { collectProblemCodes } from '../simulator/two-operators.fixture.ts';
 
 let practice: Practice;
 let spec: ClusterSpec;
@@ -40,7 +40,7 @@ function recordChangedSteps(...titles: string[]) {
 }
 
 it('keeps a drained node cordoned until it is uncordoned, even across a reboot', async () => {
-  ({ practice, spec } = await savedCluster(3, 1, { over: 'SSH' }));
+  ({ practice, spec } = await savedCluster(3, 1, { transport: 'SSH' }));
   expect(await maintain('drain', 'worker-1')).toMatchObject(success);
   expect(await practice.operate({ ...reboot, nodes: ['worker-1'] }, { spec })).toMatchObject(success);
   expect(await cordonedNodes()).toEqual(['worker-1']);
@@ -60,7 +60,7 @@ it('refuses to uncordon a node that someone else cordoned, and refuses an unknow
 it.each(['external', 'stacked'] as const)(
   'resumes an interrupted rolling reboot, and reboots each node once, workers first: %s',
   async (topology) => {
-    ({ practice, spec } = await savedCluster(3, 1, { topology, over: 'SSH' }));
+    ({ practice, spec } = await savedCluster(3, 1, { topology, transport: 'SSH' }));
     const { steps, observer } = recordChangedSteps('run-command', 'reboot');
     const request = { ...reboot, command: 'touch /root/patched' };
     const stop = new AbortController();
@@ -75,7 +75,7 @@ it.each(['external', 'stacked'] as const)(
     expect(steps.slice(0, 2)).toEqual(['run-command/worker-1', 'reboot/worker-1']);
     expect(steps.toSorted()).toEqual(spec.nodes.flatMap(({ name }) => [`reboot/${name}`, `run-command/${name}`]).toSorted());
     expect((await practice.run('master-2', 'test', '-f', '/root/patched')).status).toBe(0);
-    expect([await cordonedNodes(), (await practice.stateNow(spec)).kind]).toEqual([[], 'standing']);
+    expect([await cordonedNodes(), (await practice.readState(spec)).kind]).toEqual([[], 'standing']);
   },
 );
 
@@ -98,13 +98,13 @@ it('refuses a failover drill on simulated hosts', async () => {
 
 it('refuses, before the drain, to reboot a node that would not come back', async () => {
   ({ practice, spec } = await savedCluster(1, 1));
-  const worker = practice.harm('worker-1');
+  const worker = practice.onHost('worker-1');
   const fstab = worker.readFile('/etc/fstab') ?? '';
   worker.writeFile('/etc/fstab', `${fstab}/swapfile none swap defaults 0 0\n`);
-  expect(await refusalOf(practice.operate(reboot, { spec }))).toEqual([expect.stringMatching(/^health\.swap/)]);
+  expect(await collectProblemCodes(practice.operate(reboot, { spec }))).toEqual([expect.stringMatching(/^health\.swap/)]);
   worker.writeFile('/etc/fstab', fstab);
   worker.rename('renamed');
-  expect(await refusalOf(practice.operate(reboot, { spec }))).toEqual(['cluster.host-renamed']);
+  expect(await collectProblemCodes(practice.operate(reboot, { spec }))).toEqual(['cluster.host-renamed']);
   expect(await cordonedNodes()).toEqual([]);
 });
 
@@ -117,9 +117,9 @@ it('applies despite a crashing user pod in kube-system, and defragments despite 
     metadata: { name: 'agent', namespace: 'kube-system' },
     spec: { template },
   };
-  practice.harm('master-1').writeFile('/root/agent.yaml', JSON.stringify(crashing));
+  practice.onHost('master-1').writeFile('/root/agent.yaml', JSON.stringify(crashing));
   await kubectl('apply', '-f', '/root/agent.yaml');
   expect((await practice.deploy({ spec })).result).toMatchObject(success);
-  practice.harm('master-3').stopUnit(layout.kubeletUnit);
+  practice.onHost('master-3').stopUnit(layout.kubeletUnit);
   expect(await practice.operate({ operation: 'defrag', ordered: reboot.ordered }, { spec })).toMatchObject(success);
 });

@@ -21,7 +21,7 @@ test('masks secrets in the problems and events of a failed operation', async () 
   const practice = await setUpCluster();
   const events: RunEvent[] = [];
   const observer = (event: RunEvent) => {
-    if (event.type === 'run-started') for (const name of ['master-1', 'master-2', 'master-3']) practice.harm(name).cutPower();
+    if (event.type === 'run-started') for (const name of ['master-1', 'master-2', 'master-3']) practice.onHost(name).cutPower();
     events.push(event);
   };
   const { outcome, problems } = await practice.operate({ operation: 'back-up', name: '20260131-093005' }, { hide, observer });

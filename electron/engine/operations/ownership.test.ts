@@ -1,45 +1,45 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import { type Practice, practise } from '../simulator/practise.fixture.ts';
+import { type Practice, startPractice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
-import { refusalOf } from '../simulator/two-operators.fixture.ts';
+import { collectProblemCodes } from '../simulator/two-operators.fixture.ts';
 import type { Deployment } from './deployment.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
 
 const writeForeignFiles = (host: string, paths: readonly string[]) =>
-  paths.forEach((path) => practice.harm(host).writeFile(path, 'theirs'));
+  paths.forEach((path) => practice.onHost(host).writeFile(path, 'theirs'));
 const missingFiles = (host: string, paths: readonly string[]) =>
-  paths.filter((path) => practice.harm(host).readFile(path) !== 'theirs');
+  paths.filter((path) => practice.onHost(host).readFile(path) !== 'theirs');
 const collectWarnings = (collected: Problem[]) => ({
-  decided: ({ warnings }: Deployment) => void collected.push(...warnings.map(({ problem }) => problem)),
+  onPlanned: ({ warnings }: Deployment) => void collected.push(...warnings.map(({ problem }) => problem)),
 });
 
 describe("a host without this cluster's marker", () => {
   it('is not cleaned if it has files of another cluster, and no error suggests cleaning it', async () => {
     ({ practice } = await savedCluster(1, 2, { spare: ['worker-2'] }));
     writeForeignFiles('worker-2', ['/etc/kubernetes/pki/ca.key', '/var/lib/etcd/member/wal']);
-    const before = practice.harm('worker-2').disks();
-    expect(await refusalOf(practice.deploy())).toEqual(['check.leftovers']);
-    expect(await refusalOf(practice.operate({ operation: 'reset', nodes: ['worker-2'] }))).toEqual(['reset.not-ours']);
-    expect(practice.harm('worker-2').disks()).toEqual(before);
+    const before = practice.onHost('worker-2').listDiskContents();
+    expect(await collectProblemCodes(practice.deploy())).toEqual(['check.leftovers']);
+    expect(await collectProblemCodes(practice.operate({ operation: 'reset', nodes: ['worker-2'] }))).toEqual(['reset.not-ours']);
+    expect(practice.onHost('worker-2').listDiskContents()).toEqual(before);
   });
 
   it('is left untouched by a reset', async () => {
     ({ practice } = await savedCluster(1, 1));
-    await practice.harm('worker-1').reinstall();
+    await practice.onHost('worker-1').reinstall();
     writeForeignFiles('worker-1', ['/var/lib/kubelet/config.yaml', '/etc/kubernetes/manifests/etcd.yaml']);
-    const before = practice.harm('worker-1').disks();
+    const before = practice.onHost('worker-1').listDiskContents();
     expect(await practice.operate({ operation: 'reset', cluster: 'practice' })).toMatchObject({ outcome: 'success' });
-    expect(practice.harm('worker-1').disks()).toEqual(before);
+    expect(practice.onHost('worker-1').listDiskContents()).toEqual(before);
   });
 });
 
 describe('files that Barque did not create', () => {
   it('survive in custom storage directories, even if they are named like the kubelet’s', async () => {
-    practice = await practise(1, 1, 1000, 'memory');
+    practice = await startPractice(1, 1, 1000, 'memory');
     const spec = { ...practice.spec, storage: { kubelet: '/data', logs: '/srv/logs' } };
     writeForeignFiles('worker-1', [
       '/data/docker-compose.yaml',
@@ -48,21 +48,21 @@ describe('files that Barque did not create', () => {
       '/data/app_state',
       '/data/device-plugins/y',
     ]);
-    const before = practice.harm('worker-1').disks();
+    const before = practice.onHost('worker-1').listDiskContents();
     expect((await practice.deploy({ spec })).result.problems).toEqual([]);
     const later = ['/srv/logs/app_2026_01.log', '/data/later.yaml'];
     writeForeignFiles('worker-1', later);
     expect(await practice.operate({ operation: 'leave', nodes: ['worker-1'] }, { spec })).toMatchObject({ outcome: 'success' });
     expect(missingFiles('worker-1', later)).toEqual([]);
-    expect(practice.harm('worker-1').disks()).toEqual(expect.arrayContaining(before));
-    expect(practice.harm('worker-1').disks().join('\n')).not.toMatch(/barque|kubelet\.conf/);
+    expect(practice.onHost('worker-1').listDiskContents()).toEqual(expect.arrayContaining(before));
+    expect(practice.onHost('worker-1').listDiskContents().join('\n')).not.toMatch(/barque|kubelet\.conf/);
   });
 
   it('prevent a deployment if the kubelet would delete them', async () => {
-    practice = await practise(1, 0, 1000, 'memory');
+    practice = await startPractice(1, 0, 1000, 'memory');
     writeForeignFiles('master-1', ['/srv/logs/app.log']);
     const spec = { ...practice.spec, storage: { logs: '/srv/logs' } };
-    expect(await refusalOf(practice.deploy({ spec }))).toEqual(['check.directory-in-use']);
+    expect(await collectProblemCodes(practice.deploy({ spec }))).toEqual(['check.directory-in-use']);
   });
 
   it('survive under the default paths, and the files to delete are listed beforehand', async () => {
@@ -99,7 +99,7 @@ it('a reset leaves nothing of strict hardening, the registry or the systemd time
   const spec = { ...saved.spec, ...overrides };
   expect((await practice.deploy({ spec })).result.problems).toEqual([]);
   await practice.operate({ operation: 'reset', cluster: 'practice' }, { spec });
-  expect(practice.harm('master-1').disks()).toEqual(saved.before.get('master-1'));
+  expect(practice.onHost('master-1').listDiskContents()).toEqual(saved.before.get('master-1'));
 });
 
 it('a reset moves scheduled backups to where the next cluster does not pick them up', async () => {

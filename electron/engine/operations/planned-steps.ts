@@ -17,7 +17,7 @@ async function describeDifferences(resourceDiff: ResourceDiff, context: Resource
 const concurrency = 64;
 
 /** Describes what each step of a diffed plan would change. Secrets are shown by name only. */
-export async function plannedSteps(deployment: Deployment, signal: AbortSignal): Promise<PlannedStep[]> {
+export async function describePlannedSteps(deployment: Deployment, signal: AbortSignal): Promise<PlannedStep[]> {
   const { steps } = deployment.plan;
   return concurrently(steps, concurrency, (step) => describeStep(deployment, step, signal));
 }

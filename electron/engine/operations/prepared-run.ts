@@ -1,16 +1,16 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
-import type { Language, Words } from '../../../shared/model/language.ts';
+import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import type { Reaching } from '../hosts/reach.ts';
+import type { ConnectionContext } from '../hosts/connection-context.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Deployment, PreparationStage } from './deployment.ts';
 
 /** The context in which an operation is planned. */
-export interface PrepareContext extends Reaching {
+export interface PrepareContext extends ConnectionContext {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
   /** The spec's text. */
@@ -34,11 +34,11 @@ export interface PreparedRun {
   /** What the run will do, as lines for the confirmation prompt. */
   readonly summary: (language: Language) => readonly string[];
   /** The operation's notes on its plan. The summary begins with them. */
-  readonly notes?: readonly Words[];
+  readonly notes?: readonly LocalizedText[];
   /** Why hosts are left out, where a warning is not enough. */
   readonly leftOut?: readonly Problem[];
   /** Whether the pod network test runs even if nothing was changed. */
-  readonly provePods?: true;
+  readonly forcePodNetworkTest?: true;
   /** Changes the workspace once it is certain that the run starts. */
   readonly beforeStart?: (run: string) => Promise<void>;
   /** Changes the workspace after the run has succeeded and its journal is closed. */

@@ -3,33 +3,33 @@ import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from './apply/plan.ts';
 import type { Deployment, DeploymentOptions } from './deployment.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import type { Ask } from '../node/ask.ts';
-import { type Lease, showLease, takeLease } from '../node/lease.ts';
+import type { NodeRequest } from '../node/request.ts';
+import { type Lease, queryHostLease, takeLease } from '../node/lease.ts';
 import { type Node, openNode } from '../node/node.ts';
-import type { Practice } from '../simulator/practise.fixture.ts';
-import { changing } from '../simulator/helper/verbs.ts';
+import type { Practice } from '../simulator/practice.fixture.ts';
+import { mutatingVerbs } from '../simulator/helper/verbs.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 
 /** A request to a host. */
-export interface Asked {
+export interface HostRequest {
   readonly host: string;
   readonly verb: string;
   readonly args: readonly string[];
 }
 
 /** Whether a request changes something. Waiting for a command does not. */
-export const changes = ({ verb }: Asked): boolean => changing.has(verb) && verb !== 'wait';
-export const takes = ({ verb, args }: Asked): boolean => verb === 'lease' && args[0] === 'take';
+export const isChangeRequest = ({ verb }: HostRequest): boolean => mutatingVerbs.has(verb) && verb !== 'wait';
+export const isLeaseRequest = ({ verb, args }: HostRequest): boolean => verb === 'lease' && args[0] === 'take';
 
 export interface PreparedOptions extends Partial<DeploymentOptions> {
   /** Called before a request is sent to its host. */
-  readonly before?: (request: Asked) => Promise<void> | void;
+  readonly before?: (request: HostRequest) => Promise<void> | void;
 }
 
 /** A deployment that was not started, and all requests that were sent to hosts, in order. */
 export interface Prepared {
   readonly deployment: Deployment;
-  readonly asked: Asked[];
+  readonly requests: HostRequest[];
 }
 
 const neverAborted = new AbortController().signal;
@@ -44,7 +44,7 @@ export class Operator {
   constructor(readonly practice: Practice) {}
 
   /** @throws {ProblemError} as `prepareDeployment` does; `requests` has what was sent until then */
-  async prepare({ before, ...overrides }: PreparedOptions = {}, requests: Asked[] = []): Promise<Prepared> {
+  async prepare({ before, ...overrides }: PreparedOptions = {}, requests: HostRequest[] = []): Promise<Prepared> {
     const { workspace, hosts, spec } = this.practice;
     const secrets = () => Promise.resolve(hosts.credentials.password);
     const fleet = overrides.fleet ?? (await this.reach(overrides.spec));
@@ -52,20 +52,24 @@ export class Operator {
     const options = { workspace, spec, bundle, secrets, conceal: () => undefined, accepted: [], ...overrides };
     return {
       deployment: await prepareDeployment({ ...options, fleet: recordRequests(fleet, requests, before) }, neverAborted),
-      asked: requests,
+      requests,
     };
   }
 
   async reach(spec = this.practice.spec): Promise<Fleet> {
-    const fleet = await this.practice.reach(spec);
+    const fleet = await this.practice.connect(spec);
     this.#fleets.push(fleet);
     return fleet;
   }
 
-  async carryOut(deployment: Deployment, overrides: Partial<ExecutionOptions> = {}, signal = neverAborted): Promise<RunResult> {
+  async execute(deployment: Deployment, overrides: Partial<ExecutionOptions> = {}, signal = neverAborted): Promise<RunResult> {
     const run = overrides.run ?? (await this.practice.workspace.newRun());
     const defaults = { who: 'ops@laptop', hide: (text: string) => text, observer: () => undefined };
-    return executePlan(deployment, { ...defaults, provePods: false, persistence: fastReconnect, ...overrides, run }, signal);
+    return executePlan(
+      deployment,
+      { ...defaults, forcePodNetworkTest: false, persistence: fastReconnect, ...overrides, run },
+      signal,
+    );
   }
 
   /** Takes the lease of a host as another operator. */
@@ -78,7 +82,7 @@ export class Operator {
     return Promise.all(
       this.practice.hosts.all.map(async ({ name }) => {
         const node = openNode(this.practice.hosts.transport(name));
-        const [lease] = await node.ask([showLease()], neverAborted);
+        const [lease] = await node.request([queryHostLease()], neverAborted);
         node.close();
         return lease;
       }),
@@ -91,17 +95,17 @@ export class Operator {
   }
 }
 
-function recordRequests(fleet: Fleet, requests: Asked[], before: PreparedOptions['before']): Fleet {
+function recordRequests(fleet: Fleet, requests: HostRequest[], before: PreparedOptions['before']): Fleet {
   const nodes = [...fleet.nodes].map(([name, node]): [string, Node] => {
-    const ask = async <const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal) => {
+    const ask = async <const A extends readonly NodeRequest<unknown>[]>(asks: A, signal: AbortSignal) => {
       for (const { verb, args } of asks) {
         const request = { host: name, verb, args };
         await before?.(request);
         requests.push(request);
       }
-      return node.ask(asks, signal);
+      return node.request(asks, signal);
     };
-    return [name, { ...node, ask }];
+    return [name, { ...node, request: ask }];
   });
   return { ...fleet, nodes: new Map(nodes) };
 }

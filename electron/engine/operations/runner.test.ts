@@ -7,8 +7,8 @@ import { type AnyRequest, clusterOperationOf, type OperationRequest } from '../.
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
-import { runState } from '../workspace/journal/run-state.ts';
-import type { OperateOptions, Practice } from '../simulator/practise.fixture.ts';
+import { readRunState } from '../workspace/journal/run-state.ts';
+import type { OperateOptions, Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { prepareClusterOperation } from './cluster-operation.ts';
 import type { Prepare } from './prepared-run.ts';
@@ -27,11 +27,11 @@ const withPlanner =
   (_, context, abort) =>
     prepareClusterOperation(clusterOperationOf(request), planner, request, context, abort);
 
-const latestState = async () => runState(practice.workspace, (await practice.workspace.runs()).at(-1) ?? '', signal);
+const latestState = async () => readRunState(practice.workspace, (await practice.workspace.runs()).at(-1) ?? '', signal);
 
 describe('clean-up steps', () => {
   const fault = `${layout.state}/fault`;
-  const hasFault = (host: string) => practice.harm(host).readFile(fault) !== undefined;
+  const hasFault = (host: string) => practice.onHost(host).readFile(fault) !== undefined;
   const removal: Resource = { kind: 'absent', path: fault };
   const failure: Resource = {
     kind: 'command',
@@ -108,7 +108,7 @@ describe('clean-up steps', () => {
   });
 
   const cutPowerOnCleanup = (event: RunEvent) => {
-    if (event.type === 'cleanup-started') practice.harm('worker-1').cutPower();
+    if (event.type === 'cleanup-started') practice.onHost('worker-1').cutPower();
   };
 
   test('fail on a lost host', async () => {
@@ -117,10 +117,10 @@ describe('clean-up steps', () => {
 
   test('wait for a lost host if awaitsHost is set', async () => {
     await practice.close();
-    ({ practice } = await savedCluster(1, 1, { over: 'SSH' }));
+    ({ practice } = await savedCluster(1, 1, { transport: 'SSH' }));
     const observer = (event: RunEvent) => {
       cutPowerOnCleanup(event);
-      if (event.type === 'step-waiting' && event.step === 'undo/worker-1') void practice.harm('worker-1').start();
+      if (event.type === 'step-waiting' && event.step === 'undo/worker-1') void practice.onHost('worker-1').start();
     };
     expect((await run(drill([], [{ awaitsHost: true }]), 'inject/worker-1', { observer })).codes).toEqual([]);
     expect(hasFault('worker-1')).toBe(false);
@@ -159,9 +159,9 @@ describe('a renewal', () => {
 
   test("gives up on a lost host after the caller's time limit, and masks its problems", async () => {
     await practice.close();
-    ({ practice } = await savedCluster(1, 1, { over: 'SSH' }));
+    ({ practice } = await savedCluster(1, 1, { transport: 'SSH' }));
     const observer = (event: RunEvent) => {
-      if (event.type === 'run-started') practice.harm('master-1').cutPower();
+      if (event.type === 'run-started') practice.onHost('master-1').cutPower();
     };
     const persistence = { within: 1, firstPause: 1, longestPause: 1 };
     const { outcome, problems } = await practice.operate({ operation: 'renew' }, { observer, persistence, hide: () => '*' });

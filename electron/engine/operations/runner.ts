@@ -9,8 +9,8 @@ import { openBundle } from '../bundle/bundle.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
 import { unsignedAllowed } from '../bundle/signature/trust.ts';
 import { type Fleet, openFleet } from '../hosts/fleet.ts';
-import { type Reaching, withVault } from '../hosts/reach.ts';
-import { booting, type BootWaitOptions } from '../hosts/starting-hosts.ts';
+import { type ConnectionContext, withVault } from '../hosts/connection-context.ts';
+import { bootWaitPolicy, type BootWaitOptions } from '../hosts/wait-for-boot.ts';
 import { maskProblem } from '../workspace/journal/mask.ts';
 import { saveRunRequest } from '../workspace/journal/run-request.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
@@ -20,7 +20,7 @@ import type { Prepare, PrepareContext, PreparedRun } from './prepared-run.ts';
 import { prepareRequest } from './preparers.ts';
 import { isDelta } from '../../../shared/bundle/delta.ts';
 
-export interface PlanOptions extends Reaching, Pick<PrepareContext, 'workspace' | 'spec' | 'yaml'> {
+export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'workspace' | 'spec' | 'yaml'> {
   readonly request: AnyRequest;
   /** Whether to accept a bundle without a trusted signature. */
   readonly allowUnsigned?: boolean | undefined;
@@ -60,7 +60,7 @@ export function executeOperation(
   signal: AbortSignal,
   prepare: Prepare<AnyRequest> = prepareRequest,
 ): Promise<RunEnd | 'declined'> {
-  const { workspace, run, who, yaml, skipped = [], persistence: limits = booting } = options;
+  const { workspace, run, who, yaml, skipped = [], persistence: limits = bootWaitPolicy } = options;
   const store = (request: AnyRequest) =>
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
   const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
@@ -129,7 +129,7 @@ function withContext<T>(
 
 /** A problem after the first step has started, such as a full disk under the journal or the report, fails the run. */
 async function execute(
-  { deployment, provePods, afterSuccess }: PreparedRun,
+  { deployment, forcePodNetworkTest, afterSuccess }: PreparedRun,
   options: RunOptions,
   listener: RunListener,
   signal: AbortSignal,
@@ -140,8 +140,12 @@ async function execute(
     listener.event(event);
   };
   try {
-    const { persistence = operationOf(options.request).rebootsHosts && booting } = options;
-    const result = await executePlan(deployment, { ...options, persistence, provePods: provePods === true, observer }, signal);
+    const { persistence = operationOf(options.request).rebootsHosts && bootWaitPolicy } = options;
+    const result = await executePlan(
+      deployment,
+      { ...options, persistence, forcePodNetworkTest: forcePodNetworkTest === true, observer },
+      signal,
+    );
     progress.skipped = result.skipped;
     if (result.outcome === 'success') await afterSuccess?.();
     return result;

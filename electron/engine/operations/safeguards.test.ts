@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import { nameAt } from '../../../shared/cluster/backups/backup.ts';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { latestRequest } from '../workspace/journal/run-request.ts';
 import { kubectl } from '../simulator/cluster-view.fixture.ts';
-import type { Practice } from '../simulator/practise.fixture.ts';
+import type { Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
-import { blockSsh, copyOf, refusalOf } from '../simulator/two-operators.fixture.ts';
+import { blockSsh, copyWorkspace, collectProblemCodes } from '../simulator/two-operators.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;
@@ -15,7 +15,7 @@ afterEach(() => practice.close());
 
 const backup = '20260131-093005';
 const reset = { operation: 'reset', cluster: 'practice' } as const;
-const restore = (name = backup, requestedAt = nameAt(new Date())) =>
+const restore = (name = backup, requestedAt = formatBackupName(new Date())) =>
   ({ operation: 'restore', backup: name, ordered: requestedAt, cluster: 'practice' }) as const;
 const succeeded = { outcome: 'success', problems: [] };
 const snapshotsOn = async (host: string) => (await practice.run(host, 'ls', layout.snapshots)).output;
@@ -32,15 +32,15 @@ function cancelledAfter(title: string) {
 describe('a reset', () => {
   it('is refused if no fresh backup can be taken, unless skipBackup is set', async () => {
     ({ practice } = await savedCluster(1, 0));
-    await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
-    practice.harm('master-1').stopUnit(layout.etcdUnit);
-    expect(await refusalOf(practice.operate(reset))).toEqual(['backup.no-member', 'backup.required']);
+    await practice.operate({ operation: 'back-up', name: formatBackupName(new Date()) });
+    practice.onHost('master-1').stopUnit(layout.etcdUnit);
+    expect(await collectProblemCodes(practice.operate(reset))).toEqual(['backup.no-member', 'backup.required']);
     expect(await practice.operate({ ...reset, skipBackup: true })).toMatchObject(succeeded);
   });
 
   it('takes its own backup, even if a recent one exists', async () => {
     ({ practice } = await savedCluster(1, 0));
-    await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
+    await practice.operate({ operation: 'back-up', name: formatBackupName(new Date()) });
     await practice.operate(reset);
     expect(await listBackups(practice.workspace)).toMatchObject([{ tested: true }, { tested: true }]);
   });
@@ -50,7 +50,7 @@ describe('a reset', () => {
     await practice.operate(reset, cancelledAfter('take-snapshot'));
     const request = await latestRequest(practice.workspace);
     expect(request).toMatchObject({ operation: 'reset', cluster: '' });
-    expect(await refusalOf(practice.operate({ ...reset, cluster: '' }))).toEqual(['reset.not-named']);
+    expect(await collectProblemCodes(practice.operate({ ...reset, cluster: '' }))).toEqual(['reset.not-named']);
     expect(await snapshotsOn('master-1')).toBe('');
   });
 });
@@ -66,7 +66,7 @@ it('saves a snapshot as untested if its test restore fails, blocks the node remo
   expect([failed.outcome, failed.problems.at(-1)?.code]).toEqual(['failed', 'backup.untested']);
   expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }]);
   expect(await snapshotsOn('master-1')).toBe('');
-  expect(practice.harm('worker-1').readFile(layout.mark)).toBeDefined();
+  expect(practice.onHost('worker-1').readFile(layout.mark)).toBeDefined();
 
   await practice.run('master-1', 'mv', '/root/etcdutl', etcdutl);
   expect(await practice.operate(removal)).toMatchObject(succeeded);
@@ -79,17 +79,17 @@ describe('a restore', () => {
     await practice.operate({ operation: 'back-up', name: backup });
     blockSsh(practice, new Set(['master-2', 'master-3']));
     const refused = ['restore.still-running', 'restore.still-running'];
-    expect(await refusalOf(practice.operate(restore()))).toEqual(refused);
+    expect(await collectProblemCodes(practice.operate(restore()))).toEqual(refused);
     // now neither master-1's etcd nor its API server knows about the other masters
-    practice.harm('master-1').stopUnit(layout.etcdUnit);
-    expect(await refusalOf(practice.operate(restore()))).toEqual(refused);
-    for (const host of ['master-2', 'master-3']) practice.harm(host).cutPower();
+    practice.onHost('master-1').stopUnit(layout.etcdUnit);
+    expect(await collectProblemCodes(practice.operate(restore()))).toEqual(refused);
+    for (const host of ['master-2', 'master-3']) practice.onHost(host).cutPower();
     expect(await practice.operate(restore())).toMatchObject(succeeded);
   });
 
   it('takes a backup first, and never lowers the etcd revision', async () => {
     ({ practice } = await savedCluster(1, 0));
-    const yesterday = nameAt(new Date(Date.now() - 86_400_000));
+    const yesterday = formatBackupName(new Date(Date.now() - 86_400_000));
     for (const name of [backup, yesterday]) await practice.operate({ operation: 'back-up', name });
     const revisions: bigint[] = [];
     for (const name of [backup, yesterday, yesterday]) {
@@ -103,25 +103,25 @@ describe('a restore', () => {
   it('of encrypted Secrets is refused without their key, even from a workspace copy that never saw encryption enabled', async () => {
     const saved = await savedCluster(1, 0);
     practice = saved.practice;
-    const other = await copyOf(practice);
+    const other = await copyWorkspace(practice);
     await practice.deploy({ spec: { ...saved.spec, hardening: 'strict' } });
-    const master = practice.harm('master-1');
+    const master = practice.onHost('master-1');
     master.writeFile('/root/secret.yaml', 'apiVersion: v1\nkind: Secret\nmetadata: { name: db, namespace: default }\n');
     await kubectl(practice, 'master-1', 'apply', '-f', '/root/secret.yaml');
-    const scheduled = nameAt(new Date(Date.now() - 60_000)).slice(0, 15);
+    const scheduled = formatBackupName(new Date(Date.now() - 60_000)).slice(0, 15);
     await practice.run('master-1', `${layout.bin}/etcdctl`, 'snapshot', 'save', `${layout.backups}/${scheduled}.db`);
     await practice.deploy({ spec: { ...saved.spec, hardening: 'standard' } });
 
     await other.sync();
     expect(await other.operate({ operation: 'back-up', name: backup, fetch: true })).toMatchObject({ outcome: 'success' });
     expect(await listBackups(other.workspace)).toMatchObject([{ encryption: { keys: ['secretbox:v1:barque-1'] } }]);
-    expect(await refusalOf(other.operate(restore(scheduled)))).toEqual(['restore.encrypted']);
+    expect(await collectProblemCodes(other.operate(restore(scheduled)))).toEqual(['restore.encrypted']);
 
     await other.deploy({ spec: { ...saved.spec, hardening: 'strict' } });
     const path = '/etc/kubernetes/hardening/encryption.yaml';
     const config = master.readFile(path) ?? '';
     master.writeFile(path, config.replace(/secret: \S+/, `secret: ${'A'.repeat(43)}=`));
-    expect(await refusalOf(other.operate(restore(scheduled)))).toEqual(['restore.other-key']);
+    expect(await collectProblemCodes(other.operate(restore(scheduled)))).toEqual(['restore.other-key']);
     master.writeFile(path, config);
     expect(await other.operate(restore(scheduled))).toMatchObject(succeeded);
     expect((await kubectl(practice, 'master-1', 'get', 'secrets', '-o', 'name')).output).toBe('secret/db\n');
@@ -130,7 +130,7 @@ describe('a restore', () => {
 
 it('removes a master without a bundle after another master was rebooted', async () => {
   ({ practice } = await savedCluster(3, 0));
-  practice.harm('master-1').cutPower();
-  await practice.harm('master-1').start();
+  practice.onHost('master-1').cutPower();
+  await practice.onHost('master-1').start();
   expect(await practice.operate({ operation: 'leave', nodes: ['master-2'] })).toMatchObject(succeeded);
 });

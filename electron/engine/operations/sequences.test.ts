@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Action, action, play, type Tally } from '../simulator/sequence.fixture.ts';
+import { type Action, action, runSequence, type Tally } from '../simulator/sequence.fixture.ts';
 
 // BARQUE_SEQUENCES=1000 runs more sequences, BARQUE_SEED picks different ones, and BARQUE_SEQUENCE=N runs only one.
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
@@ -20,9 +20,11 @@ test(
     const worker = async (instance: number) => {
       for (let next = queue.shift(); next && failures.length < 5; next = queue.shift()) {
         const [index, actions]: [number, Action[]] = next;
-        await play(actions, { topology: index % 2 === 0 ? 'external' : 'stacked', instance, tally }).catch((error: unknown) => {
-          failures.push(`sequence ${index} of seed ${seed}: ${error instanceof Error ? error.message : String(error)}`);
-        });
+        await runSequence(actions, { topology: index % 2 === 0 ? 'external' : 'stacked', instance, tally }).catch(
+          (error: unknown) => {
+            failures.push(`sequence ${index} of seed ${seed}: ${error instanceof Error ? error.message : String(error)}`);
+          },
+        );
       }
     };
     await Promise.all(Array.from({ length: concurrency }, (_, instance) => worker(instance)));

@@ -1,21 +1,21 @@
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { controlPlaneQuery, controlPlaneVersionsIn } from '../../../shared/cluster/control-plane-versions.ts';
+import { controlPlaneQuery, parseControlPlaneVersions } from '../../../shared/cluster/control-plane-versions.ts';
 import { layout, barqueLayout } from '../../../shared/model/layout.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { withVersion } from '../../../shared/operations/upgrade/control-plane.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { statusOf } from '../cluster/status.ts';
+import { queryClusterStatus } from '../cluster/status.ts';
 import { makePracticeBundle } from '../simulator/practice-bundle.ts';
-import type { OperateOptions, Practice } from '../simulator/practise.fixture.ts';
+import type { OperateOptions, Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';
-import { specIn } from '../workspace/spec-text.ts';
-import { changesOf, type Deployment } from './deployment.ts';
-import { refusalOf } from '../simulator/two-operators.fixture.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
+import { listChangingSteps, type Deployment } from './deployment.ts';
+import { collectProblemCodes } from '../simulator/two-operators.fixture.ts';
 
 let practice: Practice;
 let spec: ClusterSpec;
@@ -35,12 +35,12 @@ const upgrade = async (version: string, options: OperateOptions = {}) =>
   practice.operate({ operation: 'upgrade', bundle: await buildBundle(version), accepted: [] }, { spec, ...options });
 
 async function versions() {
-  const fleet = await practice.reach(spec);
-  const status = await statusOf(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
+  const fleet = await practice.connect(spec);
+  const status = await queryClusterStatus(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
   const manifests = await Promise.all(masters.map((host) => practice.run(host, ...controlPlaneQuery(barqueLayout))));
   return {
     state: status.state.kind,
-    controlPlane: [...new Set(manifests.flatMap(({ output }) => controlPlaneVersionsIn(output)))].sort(),
+    controlPlane: [...new Set(manifests.flatMap(({ output }) => parseControlPlaneVersions(output)))].sort(),
     etcd: [...new Set(status.etcd.map((member) => 'version' in member && member.version))],
     kubelets: [...new Set(status.nodes?.map(({ version }) => version))],
   };
@@ -79,13 +79,13 @@ it.each(['external', 'stacked'] as const)(
       [['1.37.3'], '3.7.0', true],
     ]);
 
-    const stored = [(await readRecord(practice.workspace.dir))?.spec, specIn(await practice.workspace.readSpec())];
+    const stored = [(await readRecord(practice.workspace.dir))?.spec, parseSpecOrThrow(await practice.workspace.readSpec())];
     expect(stored.map((storedSpec) => storedSpec?.kubernetes.version)).toEqual(['1.37.3', '1.37.3']);
     let secondRun: Deployment | undefined;
-    expect(await upgrade('1.37.3', { decided: (deployment) => (secondRun = deployment) })).toMatchObject(success);
+    expect(await upgrade('1.37.3', { onPlanned: (deployment) => (secondRun = deployment) })).toMatchObject(success);
     expect(
       secondRun &&
-        changesOf(secondRun)
+        listChangingSteps(secondRun)
           .map(({ id }) => id)
           .filter((id) => /^(upgrade|drain)/.test(id)),
     ).toEqual([]);
@@ -115,7 +115,7 @@ it('drains no node for a patch release; a node can then join with the new bundle
   spec = withVersion({ ...spec, nodes: practice.spec.nodes }, '1.34.11');
   expect(await apply(bundle, spec)).toMatchObject(success);
   expect(await practice.operate({ operation: 'reset', cluster: spec.name }, { spec })).toMatchObject(success);
-  expect(practice.harm('master-2').disks()).toEqual(saved.before.get('master-2'));
+  expect(practice.onHost('master-2').listDiskContents()).toEqual(saved.before.get('master-2'));
 });
 
 it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgrade-system-pods'])(
@@ -127,7 +127,7 @@ it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgr
       if (event.type === 'step-finished' && event.step.startsWith(`${title}/`)) stop.abort();
     };
     expect(await upgrade('1.37.3', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled' });
-    expect((await refusalOf(practice.deploy({ spec })))?.join()).toMatch(/upgrade.unfinished|cluster.other-etcd/);
+    expect((await collectProblemCodes(practice.deploy({ spec })))?.join()).toMatch(/upgrade.unfinished|cluster.other-etcd/);
     expect(await upgrade('1.37.3')).toMatchObject(success);
     expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
     const { output } = await practice.run(
@@ -164,7 +164,7 @@ it('rolls back a master whose API server cannot start, stops there, and still al
         Object.assign(resource, { content: resource.content.replace('name: service-node-port-range', 'name: v') });
   };
   const steps: string[] = [];
-  expect(await upgrade('1.35.12', { decided: breakApiServer, observer: recordChangedSteps(steps) })).toMatchObject({
+  expect(await upgrade('1.35.12', { onPlanned: breakApiServer, observer: recordChangedSteps(steps) })).toMatchObject({
     outcome: 'failed',
     problems: [{ code: 'resource.not-in-place' }],
   });
@@ -184,18 +184,18 @@ it('resumes a paused upgrade with corrected settings, after a master lost during
     if (event.type === 'step-finished' && event.step.startsWith('return-to-service/')) stop.abort();
   };
   expect(await upgrade('1.36.8', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled' });
-  await practice.harm('master-3').reinstall();
+  await practice.onHost('master-3').reinstall();
   const successor = { bundle: practice.hosts.bundle, accepted: [] };
   const replacing = practice.operate({ operation: 'leave', nodes: ['master-3'], gone: 'replaced', successor }, { spec });
-  expect((await refusalOf(replacing))?.join()).toMatch(/upgrade.unfinished.*leave.successor-unfit/);
+  expect((await collectProblemCodes(replacing))?.join()).toMatch(/upgrade.unfinished.*leave.successor-unfit/);
   expect(await practice.operate({ operation: 'leave', nodes: ['master-3'], gone: true }, { spec })).toMatchObject(success);
 
   const cluster = { apiServer: { extraArgs: { 'event-ttl': '2h' } } };
   spec = { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster } } };
   expect(await upgrade('1.36.8')).toMatchObject(success);
   for (const host of masters.slice(0, 2))
-    expect(practice.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`)).toContain('--event-ttl=2h');
-  const stored = [(await readRecord(practice.workspace.dir))?.spec, specIn(await practice.workspace.readSpec())];
+    expect(practice.onHost(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`)).toContain('--event-ttl=2h');
+  const stored = [(await readRecord(practice.workspace.dir))?.spec, parseSpecOrThrow(await practice.workspace.readSpec())];
   expect(stored.map((storedSpec) => storedSpec?.merge)).toEqual([spec.merge, spec.merge]);
   const apply = { operation: 'deploy', bundle: await buildBundle('1.36.8'), accepted: [] } satisfies AnyRequest;
   spec = withVersion(spec, '1.36.8');
@@ -205,7 +205,7 @@ it('resumes a paused upgrade with corrected settings, after a master lost during
 
 it('blocks an upgrade on manual edits, but not on a manifest that a repair has restored', async () => {
   ({ practice, spec } = await savedCluster(1, 1));
-  const [master, worker] = [practice.harm('master-1'), practice.harm('worker-1')];
+  const [master, worker] = [practice.onHost('master-1'), practice.onHost('worker-1')];
   const scheduler = `${layout.staticPods}/kube-scheduler.yaml`;
   const repair = async () =>
     expect(await practice.operate({ operation: 'repair', discardEdits: true }, { spec })).toMatchObject(success);
@@ -213,7 +213,7 @@ it('blocks an upgrade on manual edits, but not on a manifest that a repair has r
 
   master.writeFile(`${scheduler}.bak`, master.readFile(scheduler) ?? '');
   worker.writeFile(layout.kubeletConfig, `${worker.readFile(layout.kubeletConfig) ?? ''}podPidsLimit: 4242\n`);
-  expect(await refusalOf(upgrade('1.35.12'))).toEqual(['drift.manifest-copy', 'drift.edit-overwritten']);
+  expect(await collectProblemCodes(upgrade('1.35.12'))).toEqual(['drift.manifest-copy', 'drift.edit-overwritten']);
 
   master.removeFile(scheduler);
   await repair();

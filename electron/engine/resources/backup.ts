@@ -1,11 +1,11 @@
 import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
 import { differs, type SlowKind } from './kind.ts';
-import { stateOf } from './path-state.ts';
+import { observedPath } from './path-state.ts';
 
 export const backup: SlowKind<BackupResource> = {
-  wants: ({ path }) => ({ paths: [path] }),
-  differences: ({ path }, current) => differs('type', stateOf(current, path).type, 'missing'),
-  reconcile: async (resource, { keep: saveBackup, node, signal }, { progress }) => {
+  probes: ({ path }) => ({ paths: [path] }),
+  differences: ({ path }, current) => differs('type', observedPath(current, path).type, 'missing'),
+  reconcile: async (resource, { saveBackup, node, signal }, { progress }) => {
     if (saveBackup === undefined) throw new Error('a plan without a workspace makes no backup');
     await saveBackup(resource, node, signal, (size) => progress.transfer(size));
     return undefined;

@@ -1,11 +1,11 @@
 import { layout } from '../../../shared/model/layout.ts';
 import type { BinaryResource } from '../../../shared/plan/resources/binary.ts';
-import { blob, install, unpack } from '../node/verbs.ts';
+import { uploadBlob, install, unpack } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';
-import { ownershipOf } from './documents.ts';
+import { classifyOwnership } from './documents.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
-import { differsAs, stateOf } from './path-state.ts';
+import { diffFileAttributes, observedPath } from './path-state.ts';
 import type { Progress } from './progress.ts';
 
 const modeOf = ({ mode = 0o755 }: BinaryResource): number => mode;
@@ -13,28 +13,28 @@ const modeOf = ({ mode = 0o755 }: BinaryResource): number => mode;
 const storeOf = ({ path }: BinaryResource): string | undefined => (path.startsWith('/opt/') ? layout.programStore : undefined);
 
 export const binary: QuickKind<BinaryResource> = {
-  wants: (resource) => ({ paths: [resource.path, storePath(resource.installed, storeOf(resource))] }),
+  probes: (resource) => ({ paths: [resource.path, storePath(resource.installed, storeOf(resource))] }),
   differences: (resource, current) => {
-    const state = stateOf(current, resource.path);
-    const found = differsAs('file', state, modeOf(resource));
+    const state = observedPath(current, resource.path);
+    const found = diffFileAttributes('file', state, modeOf(resource));
     return state.type === 'file' ? [...found, ...differs('content', state.digest, resource.installed)] : found;
   },
   blobs: (resource) => [resource.blob.digest],
   changes: (resource) => [
-    install(resource.path, resource.installed, ownershipOf(resource.path), modeOf(resource), storeOf(resource)),
+    install(resource.path, resource.installed, classifyOwnership(resource.path), modeOf(resource), storeOf(resource)),
   ],
-  sends: (resource, current) =>
+  upload: (resource, current) =>
     isStored(resource, current)
       ? undefined
       : {
           content: storePath(resource.installed, storeOf(resource)),
-          ask: (context, progress) => buildUploadRequest(resource, context, progress),
+          buildRequest: (context, progress) => buildUploadRequest(resource, context, progress),
         },
 };
 
 /** Whether the host's blob store already has the binary, under any name. */
 const isStored = (resource: BinaryResource, current: DiffInput): boolean => {
-  const state = stateOf(current, storePath(resource.installed, storeOf(resource)));
+  const state = observedPath(current, storePath(resource.installed, storeOf(resource)));
   return state.type === 'file' && state.digest === resource.installed && state.mode === modeOf(resource);
 };
 
@@ -44,5 +44,5 @@ async function buildUploadRequest(resource: BinaryResource, context: ResourceCon
   const { digest, size, compression } = source;
   if (await isDelivered([digest], context, progress)) return unpack(digest, compression, installed, storeOf(resource));
   const open = () => context.blobs.open(digest);
-  return blob(installed, compression, { size, open, progress: progress.transfer(size) }, storeOf(resource));
+  return uploadBlob(installed, compression, { size, open, progress: progress.transfer(size) }, storeOf(resource));
 }

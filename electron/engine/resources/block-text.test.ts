@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { blockOf, withBlock } from './block-text.ts';
+import { readBlockLines, withBlock } from './block-text.ts';
 
 const lines = ['10.0.0.1 m1', '10.0.0.2 m2'];
 
 it('appends a new block at the end of the text, and reads it back', () => {
   const text = withBlock('127.0.0.1 localhost', 'barque', lines);
   expect(text.startsWith('127.0.0.1 localhost\n# BEGIN barque ')).toBe(true);
-  expect(blockOf(text, 'barque')).toEqual(lines);
-  expect(blockOf(text, 'bar')).toBeUndefined();
+  expect(readBlockLines(text, 'barque')).toEqual(lines);
+  expect(readBlockLines(text, 'bar')).toBeUndefined();
 });
 
 it('replaces a block in place and preserves the surrounding text byte for byte', () => {
@@ -19,7 +19,7 @@ it('replaces a block in place and preserves the surrounding text byte for byte',
       const text = start + withBlock('', 'barque', lines) + after;
       const replaced = withBlock(text, 'barque', other);
       expect(replaced).toBe(start + withBlock('', 'barque', other) + after);
-      expect(blockOf(replaced, 'barque')).toEqual(other);
+      expect(readBlockLines(replaced, 'barque')).toEqual(other);
     }),
   );
 });
@@ -37,13 +37,13 @@ it('removes a block that has no lines and preserves the surrounding text byte fo
 
 it('repairs a block whose end marker is missing, without losing other lines', () => {
   const broken = withBlock('a\n', 'barque', lines).replace('# END barque\n', '') + 'b\n';
-  expect(blockOf(broken, 'barque')).toBeUndefined();
+  expect(readBlockLines(broken, 'barque')).toBeUndefined();
   const repaired = withBlock(broken, 'barque', lines);
-  expect(blockOf(repaired, 'barque')).toEqual(lines);
+  expect(readBlockLines(repaired, 'barque')).toEqual(lines);
   expect(repaired.endsWith('b\n')).toBe(true);
 });
 
 it('ignores a line that only resembles the begin marker', () => {
   const text = 'x # BEGIN barque (kept by Barque; changes here are lost)\n# END barque\n';
-  expect(blockOf(text, 'barque')).toBeUndefined();
+  expect(readBlockLines(text, 'barque')).toBeUndefined();
 });

@@ -22,7 +22,7 @@ function findBlock(text: string, name: string): { from: number; to: number } | u
 }
 
 /** The lines of a block; undefined if the text has no complete one. */
-export function blockOf(text: string, name: string): readonly string[] | undefined {
+export function readBlockLines(text: string, name: string): readonly string[] | undefined {
   const range = findBlock(text, name);
   if (!range) return undefined;
   const lines = text.slice(range.from, range.to).replace(/\n$/, '').split('\n');

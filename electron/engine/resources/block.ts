@@ -1,18 +1,18 @@
 import type { BlockResource } from '../../../shared/plan/resources/block.ts';
 import { put } from '../node/verbs.ts';
-import { blockOf, withBlock } from './block-text.ts';
-import { ownershipOf, sha256 } from './documents.ts';
+import { readBlockLines, withBlock } from './block-text.ts';
+import { classifyOwnership, sha256 } from './documents.ts';
 import type { QuickKind } from './kind.ts';
-import { lineDiff, textAt } from './line-diff.ts';
-import { stateOf } from './path-state.ts';
+import { lineDiff, readDisplayText } from './line-diff.ts';
+import { observedPath } from './path-state.ts';
 
 /** Latin-1 keeps every byte of a file in any encoding. The block itself is ASCII. */
 const decode = (content: Buffer | undefined): string => content?.toString('latin1') ?? '';
 
 export const block: QuickKind<BlockResource> = {
-  wants: ({ path }) => ({ paths: [path], files: [path] }),
-  differences: (resource, { seen: observed }) => {
-    const found = blockOf(decode(observed.files.get(resource.path)), resource.block);
+  probes: ({ path }) => ({ paths: [path], files: [path] }),
+  differences: (resource, { observed }) => {
+    const found = readBlockLines(decode(observed.files.get(resource.path)), resource.block);
     if (found === undefined && resource.lines.length === 0) return [];
     if (found === undefined) return [{ aspect: 'block', found: 'missing', wanted: `${resource.lines.length} lines` }];
     const differing =
@@ -22,12 +22,12 @@ export const block: QuickKind<BlockResource> = {
     return [{ aspect: 'block', found: `${found.length} lines, ${differing} differ`, wanted: `${resource.lines.length} lines` }];
   },
   changes: (resource, current) => {
-    const state = stateOf(current, resource.path);
-    const before = current.seen.files.get(resource.path);
+    const state = observedPath(current, resource.path);
+    const before = current.observed.files.get(resource.path);
     const after = Buffer.from(withBlock(decode(before), resource.block, resource.lines), 'latin1');
     const mode = state.type === 'file' ? state.mode : 0o644;
-    return [put(resource.path, mode, after, ownershipOf(resource.path), before && sha256(before))];
+    return [put(resource.path, mode, after, classifyOwnership(resource.path), before && sha256(before))];
   },
   diff: async ({ path, block: blockName, lines }, context) =>
-    lineDiff((blockOf(await textAt(path, context), blockName) ?? []).join('\n'), lines.join('\n')),
+    lineDiff((readBlockLines(await readDisplayText(path, context), blockName) ?? []).join('\n'), lines.join('\n')),
 };

@@ -3,14 +3,14 @@ import { secret } from '../../../shared/model/content.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { CommandResource } from '../../../shared/plan/resources/command.ts';
 import { reconcile } from './reconcile.ts';
-import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, firstProblemOf } from './reconciling.fixture.ts';
 
-let node: Reconciling['node'];
-let context: Reconciling['context'];
-let events: Reconciling['events'];
-let states: Reconciling['states'];
+let node: ReconcileFixture['node'];
+let context: ReconcileFixture['context'];
+let events: ReconcileFixture['events'];
+let states: ReconcileFixture['states'];
 beforeEach(() => {
-  ({ node, context, events, states } = reconciling());
+  ({ node, context, events, states } = createReconcileFixture());
 });
 
 describe('a command', () => {
@@ -59,7 +59,7 @@ describe('a command', () => {
   it('is observed again after a health check, which may have taken long', async () => {
     const runHealthCheck = () => Promise.resolve(void (joined = true));
     const healthCheck = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
-    expect(await reconcile([healthCheck, command], { ...context, prove: runHealthCheck })).toBe('satisfied');
+    expect(await reconcile([healthCheck, command], { ...context, runHealthCheck })).toBe('satisfied');
     expect(node.commands.size).toBe(0);
   });
 
@@ -88,7 +88,7 @@ describe('a command', () => {
       return before(argv);
     };
     try {
-      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.not-shown' });
+      expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.not-shown' });
     } finally {
       vi.useRealTimers();
     }
@@ -114,7 +114,7 @@ describe('a command', () => {
       ['etcd cannot be queried', { status: 1, output: '' }],
     ])('is not started, and its inputs are deleted, if %s', async (_, guard) => {
       setGuardResult(guard);
-      expect(await codeOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
+      expect(await firstProblemOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
       expect(node.commands.has('kubeadm')).toBe(false);
       expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     });
@@ -124,7 +124,7 @@ describe('a command', () => {
       const interrupted = { argv: ['earlier'], state: 'lost', script: succeeding, cluster: 'cluster-1' } as const;
       node.commands.set('kubeadm', { ...interrupted });
       node.files.set('/var/completed', { type: 'file', mode: 0o600, content: Buffer.from('') });
-      expect(await codeOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
+      expect(await firstProblemOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
       node.files.delete('/var/completed');
       expect(await reconcile([guarded], context)).toBe('changed');
     });
@@ -174,20 +174,20 @@ describe('a command', () => {
       node.script = () => failing;
       let calls = 0;
       node.run = ([binary]) => ({ status: binary === 'is-ready' ? ++calls % 2 : 0 });
-      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(2);
     });
 
     it('is not repeated if it was the first attempt: the Ready node is then another host', async () => {
       node.script = becomingReady;
-      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(1);
     });
 
     it('is not repeated if the condition stays false', async () => {
       failedBefore();
       node.script = () => failing;
-      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(1);
     });
   });
@@ -229,7 +229,7 @@ describe('a command', () => {
           ? { status: 127, output: '' }
           : before(argv);
     const evidence = ['not healthy', '$ journalctl --unit kubelet', 'swap is on'];
-    expect(await codeOf(reconcile([{ ...command, tells: diagnostics }], context))).toMatchObject({
+    expect(await firstProblemOf(reconcile([{ ...command, tells: diagnostics }], context))).toMatchObject({
       code: 'command.failed',
       evidence,
     });
@@ -239,14 +239,16 @@ describe('a command', () => {
   it('that fails is reported with the end of its output, and keeps its inputs for the next attempt', async () => {
     const output = Array.from({ length: 100 }, (_, i) => `line ${i}\n`).join('');
     node.script = () => ({ output, status: 2 });
-    const problem = await codeOf(reconcile([command], context));
+    const problem = await firstProblemOf(reconcile([command], context));
     expect(problem).toMatchObject({ code: 'command.failed', host: 'm1', params: { status: 2 } });
     expect(problem).toMatchObject({ evidence: output.trimEnd().split('\n').slice(-30) });
   });
 
   it('that hangs is stopped at its timeout', async () => {
     node.script = () => ({ output: 'waiting', status: undefined });
-    expect(await codeOf(reconcile([{ ...command, timeoutSeconds: 0 }], context))).toMatchObject({ code: 'command.timeout' });
+    expect(await firstProblemOf(reconcile([{ ...command, timeoutSeconds: 0 }], context))).toMatchObject({
+      code: 'command.timeout',
+    });
     expect(node.commands.get('kubeadm')?.state).toBe('lost');
   });
 
@@ -257,13 +259,13 @@ describe('a command', () => {
       script: { output: 'a', status: undefined },
       cluster: 'cluster-1',
     });
-    const ask = node.ask.bind(node);
-    node.ask = (requests, signal) => {
+    const ask = node.request.bind(node);
+    node.request = (requests, signal) => {
       const command = node.commands.get('kubeadm');
       if (requests.some((a) => a.verb === 'wait' && a.args[2] !== '0') && command) command.state = 'lost';
       return ask(requests, signal);
     };
-    expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.lost', evidence: ['a'] });
+    expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.lost', evidence: ['a'] });
   });
 
   it('that is already done has its leftover input files removed', async () => {

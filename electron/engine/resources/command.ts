@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ResumeCommand, CommandResource } from '../../../shared/plan/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { look, start, stop, wait, type CommandState } from '../node/command-verbs.ts';
+import { queryCommand, startCommand, stopCommand, waitForCommand, type CommandState } from '../node/command-verbs.ts';
 import { Deadline } from '../node/deadline.ts';
 import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
-import { ownershipOf, render } from './documents.ts';
+import { classifyOwnership, render } from './documents.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
-import { look as observe } from './observe-batch.ts';
+import { observeBatch as observe } from './observe-batch.ts';
 import { OutputLines } from './output-lines.ts';
-import { queryKey, type ResourceQuery } from './seen.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 
 /** How long one request waits for the command to exit. Its output is shown with this delay. */
 const POLL_SECONDS = 2;
@@ -20,7 +20,7 @@ const VISIBLE_TIMEOUT_SECONDS = 60;
 
 const doneQuery = ({ done }: CommandResource): ResourceQuery => ({ seconds: 15, argv: done });
 
-function isDone({ done, donePrints }: CommandResource, { seen: observed }: DiffInput): boolean {
+function isDone({ done, donePrints }: CommandResource, { observed }: DiffInput): boolean {
   const result = observed.runs.get(queryKey(done));
   return (
     result?.status === 0 && (donePrints === undefined || result.output.split('\n').some((line) => line.trim() === donePrints))
@@ -28,13 +28,13 @@ function isDone({ done, donePrints }: CommandResource, { seen: observed }: DiffI
 }
 
 export const command: SlowKind<CommandResource> = {
-  wants: (resource) => ({
+  probes: (resource) => ({
     commands: [resource.unit],
     runs: [doneQuery(resource)],
     paths: (resource.inputs ?? []).map((input) => input.path),
   }),
   differences: (resource, current): Difference[] => {
-    const { seen: observed } = current;
+    const { observed } = current;
     if (!isDone(resource, current)) {
       const state = observed.commands.get(resource.unit)?.state;
       return [{ aspect: 'done', found: state === 'running' ? 'running' : 'no', wanted: 'yes' }];
@@ -59,8 +59,8 @@ export async function reconcileCommand(
   context: ResourceContext,
   state?: ReconcileState,
 ): Promise<DiffInput> {
-  const current = state?.known ?? (await observe([command.wants(resource, context.node.layout)], new Map(), context));
-  const previous = current.seen.commands.get(resource.unit);
+  const current = state?.current ?? (await observe([command.probes(resource, context.node.layout)], new Map(), context));
+  const previous = current.observed.commands.get(resource.unit);
   if (previous === undefined) throw new Error(`the command ${resource.unit} was not observed`);
   if (previous.state === 'running' || !(isDone(resource, current) || (await becomesVisible(resource, previous, context)))) {
     let resume: ResumeCommand | undefined;
@@ -70,7 +70,7 @@ export async function reconcileCommand(
     }
     await waitWithRetries(resource, resume, context);
   }
-  await context.node.ask(
+  await context.node.request(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
     context.signal,
   );
@@ -114,16 +114,16 @@ async function launchCommand(
   const { argv } = resume ?? resource;
   const inputs = await Promise.all(
     (resource.inputs ?? []).map(async (input) =>
-      put(input.path, input.mode, await render(input.content, context), ownershipOf(input.path)),
+      put(input.path, input.mode, await render(input.content, context), classifyOwnership(input.path)),
     ),
   );
   // two round trips, because the command must not start without its inputs
-  await node.ask(inputs, signal);
+  await node.request(inputs, signal);
   const { guard } = resource;
   const activeGuard = guard && wasAttempted ? { absent: guard.absent } : guard;
-  const [started] = await node.ask([start(resource.unit, cluster, argv, activeGuard)], signal);
+  const [started] = await node.request([startCommand(resource.unit, cluster, argv, activeGuard)], signal);
   if (typeof started === 'string') return resume;
-  await node.ask(
+  await node.request(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
     signal,
   );
@@ -136,7 +136,7 @@ async function selectResumeCommand(
   { again: resumeCommands = [] }: CommandResource,
   { node, signal }: ResourceContext,
 ): Promise<ResumeCommand | undefined> {
-  const answers = await node.ask(
+  const answers = await node.request(
     resumeCommands.flatMap(({ when }) => (when ? [run(15, when)] : [])),
     signal,
   );
@@ -164,7 +164,7 @@ async function waitWithRetries(
       } else if (!hasSwitchedCommand && hasFailed(error) && (await hasBetterResumeCommand(resume, resource, context)))
         hasSwitchedCommand = true;
       else throw error;
-      const [previous] = await context.node.ask([look(unit)], context.signal);
+      const [previous] = await context.node.request([queryCommand(unit)], context.signal);
       resume = await launchCommand(resource, previous, context);
     }
   }
@@ -207,11 +207,11 @@ async function waitForExit(resource: CommandResource, context: ResourceContext):
       evidence: [...lines.evidence, ...(await runDiagnostics(diagnostics ?? [], context))],
     });
   for (let offset = 0; ;) {
-    const [poll] = await node.ask([wait(unit, offset, POLL_SECONDS * node.pace.factor)], signal);
+    const [poll] = await node.request([waitForCommand(unit, offset, POLL_SECONDS * node.pace.factor)], signal);
     if (poll.state === 'none') throw await failure(problem('command.lost', { command }));
     offset += poll.output.length;
     lines.push(poll.output);
-    deadline.reached(String(offset));
+    deadline.recordState(String(offset));
     const isTimedOut = deadline.passed;
     if (poll.state !== 'running') {
       if (poll.output.length > 0 && !isTimedOut) continue; // there may be more of it
@@ -221,7 +221,7 @@ async function waitForExit(resource: CommandResource, context: ResourceContext):
       return;
     }
     if (isTimedOut) {
-      await node.ask([stop(unit)], signal);
+      await node.request([stopCommand(unit)], signal);
       throw await failure(problem('command.timeout', { command, seconds: deadline.seconds }));
     }
   }
@@ -232,7 +232,7 @@ async function runDiagnostics(
   diagnostics: readonly (readonly string[])[],
   { node, signal, emit }: ResourceContext,
 ): Promise<string[]> {
-  const answers = await node.ask(
+  const answers = await node.request(
     diagnostics.map((argv) => run(DIAGNOSTIC_TIMEOUT_SECONDS, argv)),
     signal,
   );
@@ -252,7 +252,7 @@ async function runDiagnostics(
 async function waitUntilVisible(resource: CommandResource, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(VISIBLE_TIMEOUT_SECONDS, context.node);
   for (;;) {
-    const current = await observe([command.wants(resource, context.node.layout)], new Map(), context);
+    const current = await observe([command.probes(resource, context.node.layout)], new Map(), context);
     if (isDone(resource, current) || deadline.passed) return current;
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }

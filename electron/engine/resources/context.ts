@@ -16,19 +16,19 @@ export interface Blobs {
  * Where a host gets its blobs from: its own store, or the operator's machine. `why` says why they were not delivered by other
  * hosts.
  */
-export type Source = { readonly from: 'store' } | { readonly from: 'operator'; readonly why?: string | undefined };
+export type BlobOrigin = { readonly from: 'store' } | { readonly from: 'operator'; readonly why?: string | undefined };
 
 /** Blobs that other hosts deliver. */
-export interface Arrivals {
+export interface BlobDeliveries {
   /**
    * Waits until the host has all of these blobs or will never get them. `progress` is called with the bytes that have arrived.
    */
-  readonly arrived: (
+  readonly waitForBlobs: (
     host: string,
     digests: readonly string[],
     signal: AbortSignal,
     progress?: (bytes: number) => void,
-  ) => Promise<Source>;
+  ) => Promise<BlobOrigin>;
 }
 
 type WithoutStep<E> = E extends unknown ? Omit<E, 'step'> : never;
@@ -48,18 +48,18 @@ export interface ResourceContext {
   readonly resolve: (part: DeferredValue) => Promise<string | Buffer>;
   readonly blobs: Blobs;
   /** Blobs that other hosts deliver; absent unless hosts relay blobs to each other. */
-  readonly supply?: Arrivals | undefined;
+  readonly supply?: BlobDeliveries | undefined;
   /** The cluster's uid. */
   readonly cluster: string;
   readonly emit: (event: ResourceEvent) => void;
-  readonly prove: (resource: HealthCheckResource, context: ResourceContext) => Promise<void>;
+  readonly runHealthCheck: (resource: HealthCheckResource, context: ResourceContext) => Promise<void>;
   /** Handlers for the resource kinds that the run's operation implements itself. */
   readonly handlers?: ResourceHandlers | undefined;
   /**
    * Copies a snapshot into the workspace; absent if the run may not store any. `progress` gets the bytes that have arrived, and
    * the total.
    */
-  readonly keep?:
+  readonly saveBackup?:
     | ((
         backup: BackupResource,
         node: Node,

@@ -18,7 +18,9 @@ export async function isDelivered(
   if (!supply) return false;
   const size = [...new Set(digests)].reduce((sum, digest) => sum + blobs.size(digest), 0);
   let reportProgress: ((bytes: number) => void) | undefined;
-  const source = await supply.arrived(node.host, digests, signal, (bytes) => (reportProgress ??= progress.transfer(size))(bytes));
+  const source = await supply.waitForBlobs(node.host, digests, signal, (bytes) =>
+    (reportProgress ??= progress.transfer(size))(bytes),
+  );
   if (source.from === 'store') return true;
   if (source.why !== undefined) emit({ type: 'step-output', line: `sent from the operator's machine: ${source.why}` });
   return false;

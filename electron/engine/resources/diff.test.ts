@@ -3,8 +3,8 @@ import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import type { UnitState } from '../node/verbs.ts';
 import { diffResource } from './diff.ts';
-import { queryKey, type ObservedState } from './seen.ts';
-import { stampOf } from './service-state.ts';
+import { queryKey, type ObservedState } from './probes.ts';
+import { watchedFilesDigest } from './service-state.ts';
 import { swapOff } from './swap-off.ts';
 import { barqueLayout } from '../../../shared/model/layout.ts';
 
@@ -17,10 +17,10 @@ const emptyState: ObservedState = {
   commands: new Map(),
   runs: new Map(),
   images: new Map(),
-  left: new Map(),
+  leftovers: new Map(),
 };
 const differences = (resource: Resource, observed: Partial<ObservedState>) =>
-  diffResource(resource, { layout: barqueLayout, seen: { ...emptyState, ...observed }, contents: new Map() }).detail.map(
+  diffResource(resource, { layout: barqueLayout, observed: { ...emptyState, ...observed }, contents: new Map() }).detail.map(
     (d) => `${d.aspect}: ${d.found} -> ${d.wanted}`,
   );
 const owned = { uid: 0, gid: 0, changed: 1000 };
@@ -54,7 +54,7 @@ describe('a file that must not replace an existing one', () => {
   it('differs only if it is missing; an existing file is left alone', () => {
     const contents = new Map([[resource, Buffer.from('ours')]]);
     const foundWith = (paths: ObservedState['paths']) =>
-      diffResource(resource, { layout: barqueLayout, seen: { ...emptyState, paths }, contents }).detail.map((d) => d.found);
+      diffResource(resource, { layout: barqueLayout, observed: { ...emptyState, paths }, contents }).detail.map((d) => d.found);
     expect(foundWith(new Map())).toEqual(['missing']);
     expect(foundWith(new Map([file(resource.path)]))).toEqual([]);
   });
@@ -130,7 +130,7 @@ describe('swap', () => {
     ].join('\n');
     const answers = new Map(
       swapOff
-        .wants({ kind: 'swap-off' }, barqueLayout)
+        .probes({ kind: 'swap-off' }, barqueLayout)
         .runs?.map(({ argv }) => [queryKey(argv), { status: 0, output, errors: '' }]),
     );
     expect(differences({ kind: 'swap-off' }, { ...stateWith(heading, ''), runs: answers })).toEqual([
@@ -156,7 +156,11 @@ describe('a service', () => {
   });
 
   it('must have been started with the current content of its watched files', () => {
-    const stamp = stampOf(resource, { layout: barqueLayout, seen: { ...emptyState, ...stateWith({}) }, contents: new Map() });
+    const stamp = watchedFilesDigest(resource, {
+      layout: barqueLayout,
+      observed: { ...emptyState, ...stateWith({}) },
+      contents: new Map(),
+    });
     expect(differences(resource, stateWith({ stamp }))).toEqual([]);
     expect(differences(resource, stateWith({ stamp: 'sha256:other' }))).toEqual([`runs with: sha256:other -> ${stamp}`]);
   });

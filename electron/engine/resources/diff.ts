@@ -2,12 +2,12 @@ import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { ResourceDiff } from './context.ts';
 import { kindOf } from './kind-of.ts';
 import type { DiffInput } from './kind.ts';
-import type { Probes } from './seen.ts';
+import type { Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
 /** What must be observed to compare resources. */
-export const probesOf = (resources: readonly Resource[], layout: HostLayout): Probes[] =>
-  resources.map((resource) => kindOf(resource).wants(resource, layout));
+export const collectProbes = (resources: readonly Resource[], layout: HostLayout): Probes[] =>
+  resources.map((resource) => kindOf(resource).probes(resource, layout));
 
 /** Compares a resource with what was observed. Pure. */
 export function diffResource(resource: Resource, current: DiffInput): ResourceDiff {

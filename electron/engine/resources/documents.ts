@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { controlPlanePods } from '../../../shared/cluster/control-plane-versions.ts';
 import { markers } from '../../../shared/health/inspection.ts';
 import type { Content } from '../../../shared/model/content.ts';
-import { holdsKeys } from '../../../shared/model/key-files.ts';
+import { mayContainKeys } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { manifestPath } from '../../../shared/model/host-layout.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
@@ -41,7 +41,7 @@ const ownFiles: readonly string[] = [
  * Decides whether the original file at a path is backed up (`keep`): not in Barque's own directories (`own`), and never if it may
  * contain a private key (`secret`).
  */
-export const ownershipOf = (path: string): Ownership => {
+export const classifyOwnership = (path: string): Ownership => {
   if (ownFiles.includes(path) || ownRoots.some((root) => path.startsWith(root))) return 'own';
-  return holdsKeys(path) ? 'secret' : 'keep';
+  return mayContainKeys(path) ? 'secret' : 'keep';
 };

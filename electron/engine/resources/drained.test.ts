@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { DrainedResource } from '../../../shared/plan/resources/drained.ts';
 import { workloadsAvailable } from '../cluster/health/workloads.ts';
-import { Pace } from '../node/pace.ts';
+import { HostSpeed } from '../node/host-speed.ts';
 import { jsonPath } from '../simulator/kubernetes/json-path.ts';
 import { reconcile } from './reconcile.ts';
-import { codeOf, reconciling } from './reconciling.fixture.ts';
+import { firstProblemOf, createReconcileFixture } from './reconciling.fixture.ts';
 
 const drain: DrainedResource = {
   kind: 'drained',
@@ -42,8 +42,8 @@ type Pod = ReturnType<typeof pod>;
 
 /** Fakes a master whose kubectl lists these pods. Each `kubectl drain` calls `evict` with the number of its round. */
 function clusterWith(pods: Pod[], evict: (round: number) => { pods?: Pod[]; errors?: string }) {
-  const { node, context } = reconciling();
-  node.pace = Object.assign(new Pace(), { pauseMs: () => 0 });
+  const { node, context } = createReconcileFixture();
+  node.pace = Object.assign(new HostSpeed(), { pauseMs: () => 0 });
   const state = { pods, replicas: 2, annotation: '', drains: new Array<readonly string[]>() };
   node.run = (argv) => {
     const formatList = (items: object[]) => {
@@ -67,8 +67,10 @@ function clusterWith(pods: Pod[], evict: (round: number) => { pods?: Pod[]; erro
     return formatList([{ kind: 'StatefulSet', metadata: { namespace: 'shop', name: 'db' }, spec: { replicas: state.replicas } }]);
   };
   const waitsFor = (sharedWith?: string[]) =>
-    workloadsAvailable(node, { name: 'workloads-available', node: 'w1', ...(sharedWith && { sharedWith }) }).look(context.signal);
-  return { state, waitsFor, drained: () => codeOf(reconcile([drain], context)) };
+    workloadsAvailable(node, { name: 'workloads-available', node: 'w1', ...(sharedWith && { sharedWith }) }).probe(
+      context.signal,
+    );
+  return { state, waitsFor, drained: () => firstProblemOf(reconcile([drain], context)) };
 }
 
 const timedOut = 'error: global timeout reached: 20s';

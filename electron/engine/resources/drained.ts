@@ -1,12 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { budgetsQuery, type Eviction, evictionOf, podsQuery, selectorWithout } from '../../../shared/cluster/eviction.ts';
+import {
+  budgetsQuery,
+  type Eviction,
+  analyzeEviction,
+  podsQuery,
+  buildExclusionSelector,
+} from '../../../shared/cluster/eviction.ts';
 import {
   evictedAnnotation,
-  evictedIn,
+  parseEvictedAnnotation,
   evictedQuery,
-  evictedValue,
+  formatEvictedAnnotation,
   readyReplicas,
-  workloadPodsIn,
+  parseWorkloadPods,
   workloadPodsQuery,
 } from '../../../shared/cluster/health/workloads.ts';
 import type { DrainedResource } from '../../../shared/plan/resources/drained.ts';
@@ -15,9 +21,9 @@ import { dnsMoveCommands, drainCommand, outOfServiceCommand } from '../../../sha
 import { run, type CommandResult } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { type DiffInput, differs, type ReconcileState, type SlowKind } from './kind.ts';
-import { look } from './observe-batch.ts';
+import { observeBatch } from './observe-batch.ts';
 import { OutputLines } from './output-lines.ts';
-import { type Probes, queryKey } from './seen.ts';
+import { type Probes, queryKey } from './probes.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 
 /** The timeout of one `kubectl drain`. The remaining pods are reported after each round. */
@@ -38,22 +44,22 @@ const probesFor = ({ node }: DrainedResource, layout: HostLayout): Probes => ({
   })),
 });
 
-function isCordoned({ node }: DrainedResource, { layout, seen: observed }: DiffInput): boolean {
+function isCordoned({ node }: DrainedResource, { layout, observed }: DiffInput): boolean {
   const result = observed.runs.get(queryKey(cordonQuery(layout, node)));
   return result?.status === 0 && /^(|\S+ true)$/.test(result.output.trim());
 }
 
 function parseEvictionState(
   { node }: DrainedResource,
-  { layout, seen: observed }: DiffInput,
+  { layout, observed }: DiffInput,
   only?: ReadonlySet<string>,
 ): Eviction | undefined {
   const [pods, budgets] = [podsQuery(layout, node), budgetsQuery(layout)].map((argv) => observed.runs.get(queryKey(argv)));
-  return evictionOf(pods?.output ?? '', budgets?.output ?? '', only);
+  return analyzeEviction(pods?.output ?? '', budgets?.output ?? '', only);
 }
 
 export const drained: SlowKind<DrainedResource> = {
-  wants: probesFor,
+  probes: probesFor,
   differences: (resource, current) => {
     const names = parseEvictionState(resource, current)?.leaving.map(({ name }) => name);
     return [
@@ -75,7 +81,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   const seconds = resource.timeoutSeconds * node.pace.factor;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
   const runAndLog = async (limit: number, argv: readonly string[]): Promise<CommandResult> => {
-    const [result] = await node.ask([run(limit, argv)], signal);
+    const [result] = await node.request([run(limit, argv)], signal);
     lines.push(Buffer.from(result.output + result.errors));
     return result;
   };
@@ -83,10 +89,10 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
     lines.end();
     return new ProblemError({ ...cause, host: node.host, evidence: lines.evidence });
   };
-  const observeAgain = () => look([probesFor(resource, layout)], state.known.contents, context);
+  const observeAgain = () => observeBatch([probesFor(resource, layout)], state.current.contents, context);
 
   if (resource.isOff) await runAndLog(KUBECTL_TIMEOUT_SECONDS, outOfServiceCommand(layout, resource));
-  let { known: current } = state;
+  let { current } = state;
   /** The uids of the pods to wait for. */
   let evicting: ReadonlySet<string> | undefined;
   for (let elapsedSeconds = 0; ;) {
@@ -119,7 +125,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
       evicting && notYetEvicted.length > 0
         ? await runAndLog(
             ROUND_SECONDS + KUBECTL_TIMEOUT_SECONDS,
-            drainCommand(layout, resource, ROUND_SECONDS, selectorWithout(replacements, notYetEvicted)),
+            drainCommand(layout, resource, ROUND_SECONDS, buildExclusionSelector(replacements, notYetEvicted)),
           )
         : undefined;
     const isFullRound = result?.errors.includes('global timeout reached') === true;
@@ -132,7 +138,10 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   const emptyPodList: CommandResult = { status: 0, output: '{"items":[]}', errors: '' };
   return {
     ...current,
-    seen: { ...current.seen, runs: new Map(current.seen.runs).set(queryKey(podsQuery(layout, resource.node)), emptyPodList) },
+    observed: {
+      ...current.observed,
+      runs: new Map(current.observed.runs).set(queryKey(podsQuery(layout, resource.node)), emptyPodList),
+    },
   };
 }
 
@@ -156,22 +165,26 @@ async function annotateWorkloads(
     if (status !== 0) lines.push(Buffer.from(errors));
     return status === 0;
   };
-  const [annotation, pods] = await node.ask(
+  const [annotation, pods] = await node.request(
     [run(KUBECTL_TIMEOUT_SECONDS, kubectl(layout, ...evictedQuery(name))), run(60, kubectl(layout, ...workloadPodsQuery))],
     signal,
   );
   if (!succeeded(annotation) || !succeeded(pods)) return false;
   const now = Date.now();
-  const value = evictedValue(evictedIn(annotation.output, now), readyReplicas(workloadPodsIn(pods.output), name), now);
+  const value = formatEvictedAnnotation(
+    parseEvictedAnnotation(annotation.output, now),
+    readyReplicas(parseWorkloadPods(pods.output), name),
+    now,
+  );
   const annotate = kubectl(layout, 'annotate', 'node', name, '--overwrite', `${evictedAnnotation}=${value}`);
-  return (await node.ask([run(KUBECTL_TIMEOUT_SECONDS, annotate)], signal)).every(succeeded);
+  return (await node.request([run(KUBECTL_TIMEOUT_SECONDS, annotate)], signal)).every(succeeded);
 }
 
 /** Moves one CoreDNS pod off the node first. If this fails, the drain continues and reports what blocks it. */
 async function keepDnsUp({ dns: [first, second] }: Eviction, { node, signal }: ResourceContext): Promise<void> {
   if (first === undefined || second === undefined) return;
   const seconds = 3 * ROUND_SECONDS;
-  await node.ask(
+  await node.request(
     dnsMoveCommands(node.layout, first, seconds).map((argv) => run(seconds + KUBECTL_TIMEOUT_SECONDS, argv)),
     signal,
   );

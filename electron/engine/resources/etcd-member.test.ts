@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest';
 import { reconcile } from './reconcile.ts';
-import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, firstProblemOf } from './reconciling.fixture.ts';
 
 const pki = { ca: '/ca', certificate: '/crt', key: '/key' };
 const member = { name: 'm4', address: '10.0.0.14' };
 const resource = { kind: 'etcd-member', member, wanted: 'voter', pki, timeoutSeconds: 60 } as const;
 
-let context: Reconciling['context'];
-let states: Reconciling['states'];
+let context: ReconcileFixture['context'];
+let states: ReconcileFixture['states'];
 /** etcd's member list, as m1 reports it. */
 let memberList: readonly { readonly name: string; readonly learner?: boolean }[];
 /** How many times etcd answers before it loses its quorum. */
@@ -16,8 +16,8 @@ let memberCommands: string[];
 /** The result of a change by etcdctl. */
 let change: () => { readonly status: number; readonly errors?: string };
 beforeEach(() => {
-  let node: Reconciling['node'];
-  ({ node, context, states } = reconciling());
+  let node: ReconcileFixture['node'];
+  ({ node, context, states } = createReconcileFixture());
   memberList = [{ name: 'm1' }, { name: 'm4', learner: true }];
   responsesLeft = Infinity;
   memberCommands = [];
@@ -50,7 +50,7 @@ test('a member counts as promoted once etcd has confirmed it, even if a leader e
 
 test("if etcd refuses to promote a member, the problem has etcd's reason", async () => {
   change = () => ({ status: 1, errors: 'Error: etcdserver: can only promote a learner member which is in sync with leader\n' });
-  expect(await codeOf(reconcile([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
+  expect(await firstProblemOf(reconcile([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
     code: 'etcd.member-unchanged',
     params: { member: 'm4', wanted: 'voter', amiss: [expect.stringContaining('in sync with leader')] },
   });
@@ -59,7 +59,7 @@ test("if etcd refuses to promote a member, the problem has etcd's reason", async
 test('no member is added while a voter is unreachable; the voter is named', async () => {
   memberList = [{ name: 'm1' }, { name: 'm2' }];
   const wanted = { ...resource, wanted: 'unstarted', timeoutSeconds: -1 } as const;
-  expect(await codeOf(reconcile([wanted], context))).toMatchObject({
+  expect(await firstProblemOf(reconcile([wanted], context))).toMatchObject({
     code: 'etcd.member-unchanged',
     params: { amiss: ['etcd-away: m2'] },
   });

@@ -4,18 +4,24 @@ import type { EtcdClientPki } from '../../../shared/plan/resources/health-check.
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { etcdctl } from '../../../shared/cluster/health/etcd.ts';
-import { etcdStates, etcdStatusQuery } from '../../../shared/cluster/health/etcd-leader.ts';
-import { etcdAnsweredBy, etcdMembersOf, etcdMembersQuery } from '../../../shared/cluster/health/etcd-members.ts';
-import { learnt, type Membership, type NextChange, nextChange, stageIn } from '../../../shared/cluster/health/etcd-membership.ts';
+import { parseEtcdStates, etcdStatusQuery } from '../../../shared/cluster/health/etcd-leader.ts';
+import { parseRespondingMemberId, parseEtcdMembers, etcdMembersQuery } from '../../../shared/cluster/health/etcd-members.ts';
+import {
+  formatLearnerProgress,
+  type Membership,
+  type NextChange,
+  planMemberChange,
+  findMemberStage,
+} from '../../../shared/cluster/health/etcd-membership.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import type { Node } from '../node/node.ts';
 import { Deadline } from '../node/deadline.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
-import { evidenceOf } from '../ssh/evidence.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
-import { look } from './observe-batch.ts';
-import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
+import { observeBatch } from './observe-batch.ts';
+import { type ResourceQuery, queryKey, type Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
 const listQuery = ({ pki }: EtcdMemberResource, layout: HostLayout): ResourceQuery => ({
@@ -27,10 +33,10 @@ const probesFor = (resource: EtcdMemberResource, layout: HostLayout): Probes => 
 
 /** A member in etcd's list. */
 export const etcdMember: SlowKind<EtcdMemberResource> = {
-  wants: probesFor,
-  differences: (resource, { layout, seen: observed }) => {
-    const members = etcdMembersOf(observed.runs.get(queryKey(listQuery(resource, layout).argv))?.output ?? '');
-    const { stage, isWanted } = members ? stageIn(members, resource) : { stage: 'not known', isWanted: false };
+  probes: probesFor,
+  differences: (resource, { layout, observed }) => {
+    const members = parseEtcdMembers(observed.runs.get(queryKey(listQuery(resource, layout).argv))?.output ?? '');
+    const { stage, isWanted } = members ? findMemberStage(members, resource) : { stage: 'not known', isWanted: false };
     return isWanted ? [] : [{ aspect: 'member', found: stage, wanted: resource.wanted }];
   },
   reconcile,
@@ -39,8 +45,8 @@ export const etcdMember: SlowKind<EtcdMemberResource> = {
 const pollIntervalMs = 500;
 
 /** Queries etcd's current membership from the member on this host; undefined if it has no quorum. */
-export async function membershipNow(node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<Membership | undefined> {
-  const [list, states] = await node.ask(
+export async function queryEtcdMembership(node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<Membership | undefined> {
+  const [list, states] = await node.request(
     [run(10, [node.layout.etcdctl, ...etcdMembersQuery(pki)]), statusRequest(node, pki)],
     signal,
   );
@@ -51,8 +57,8 @@ const statusRequest = (node: Node, pki: EtcdClientPki) => run(20, [node.layout.e
 
 function parseMembership(list: CommandResult | undefined, states: CommandResult): Membership | undefined {
   const output = list?.output ?? '';
-  const members = etcdMembersOf(output);
-  return members && { members, asked: etcdAnsweredBy(output), states: etcdStates(states.output) ?? [] };
+  const members = parseEtcdMembers(output);
+  return members && { members, queriedId: parseRespondingMemberId(output), states: parseEtcdStates(states.output) ?? [] };
 }
 
 /**
@@ -63,7 +69,7 @@ function parseMembership(list: CommandResult | undefined, states: CommandResult)
 async function reconcile(
   resource: EtcdMemberResource,
   context: ResourceContext,
-  { known: current }: ReconcileState,
+  { current }: ReconcileState,
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
@@ -71,18 +77,20 @@ async function reconcile(
   const deadline = new Deadline(timeoutSeconds, node);
   let lastReported = '';
   for (;;) {
-    const [states] = await node.ask([statusRequest(node, pki)], signal);
+    const [states] = await node.request([statusRequest(node, pki)], signal);
     // this observation is final; a moment later there may be a leader election and no response
-    const latest = await look([probesFor(resource, layout)], current.contents, context);
-    const membership = parseMembership(latest.seen.runs.get(queryKey(listQuery(resource, layout).argv)), states);
-    const next: NextChange = membership ? nextChange(resource, membership) : { kind: 'wait', unmet: [unmet('etcd-silent')] };
+    const latest = await observeBatch([probesFor(resource, layout)], current.contents, context);
+    const membership = parseMembership(latest.observed.runs.get(queryKey(listQuery(resource, layout).argv)), states);
+    const next: NextChange = membership
+      ? planMemberChange(resource, membership)
+      : { kind: 'wait', unmet: [unmet('etcd-silent')] };
     if (next.kind === 'nothing') return latest;
     const attempts = next.kind === 'change' ? [run(20, [node.layout.etcdctl, ...etcdctl(pki), ...next.words])] : [];
-    const [attempt] = await node.ask(attempts, signal);
-    const evidence = evidenceOf(attempt?.errors ?? '', 3);
-    const progress = membership && wanted === 'voter' ? learnt(resource, membership) : undefined;
+    const [attempt] = await node.request(attempts, signal);
+    const evidence = extractEvidence(attempt?.errors ?? '', 3);
+    const progress = membership && wanted === 'voter' ? formatLearnerProgress(resource, membership) : undefined;
     const reasons = next.kind === 'wait' ? next.unmet : [progress ?? evidence.at(-1) ?? unmet('etcd-silent')];
-    deadline.reached(progress ?? '');
+    deadline.recordState(progress ?? '');
     if (deadline.passed) {
       const params = { member: member.name, wanted, amiss: reasons, seconds: deadline.seconds };
       throw new ProblemError(problem('etcd.member-unchanged', params, { host: node.host, evidence }));

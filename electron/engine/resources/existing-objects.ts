@@ -1,13 +1,13 @@
 import {
   classesQuery,
   type Existing,
-  existingIn,
+  parseExistingObjects,
   type ExistingObject,
   isDefaultClass,
   isShared,
   objectsQuery,
-  typeOf,
-  undefinedKindIn,
+  kubectlResourceType,
+  findUndefinedKind,
 } from '../../../shared/cluster/ownership.ts';
 import type { KubernetesObject } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
@@ -18,19 +18,19 @@ import { type CommandResult, run } from '../node/verbs.ts';
 const BATCH_SIZE = 50;
 
 /** A query that failed, or whose output cannot be parsed. */
-export interface Unanswered {
+export interface FailedQuery {
   readonly failed: CommandResult;
 }
 
 /** Queries a master for existing objects with the same names as these. Changes nothing, and needs no file on the host. */
-export async function askExisting(
+export async function queryExistingObjects(
   node: Node,
   wanted: readonly KubernetesObject[],
   signal: AbortSignal,
-): Promise<Existing | Unanswered> {
+): Promise<Existing | FailedQuery> {
   const runQuery = async (query: readonly string[]): Promise<{ result: CommandResult; found: ExistingObject[] | undefined }> => {
-    const [result] = await node.ask([run(40, kubectl(node.layout, ...query))], signal);
-    return { result, found: result.status === 0 ? existingIn(result.output) : undefined };
+    const [result] = await node.request([run(40, kubectl(node.layout, ...query))], signal);
+    return { result, found: result.status === 0 ? parseExistingObjects(result.output) : undefined };
   };
   const objects: ExistingObject[] = [];
   const exclusive = wanted.filter((object) => !isShared(object));
@@ -40,13 +40,13 @@ export async function askExisting(
     objects.push(...(found ?? []));
     if (found) continue;
     // one kind whose CRD is not installed yet fails the whole query
-    const kind = undefinedKindIn(result.errors, batch);
+    const kind = findUndefinedKind(result.errors, batch);
     if (kind === undefined) return { failed: result };
-    const parts = splitIntoBatches(batch, (object) => (object.kind === kind ? typeOf(object) : ''));
+    const parts = splitIntoBatches(batch, (object) => (object.kind === kind ? kubectlResourceType(object) : ''));
     if (parts.length > 1) batches.push(...parts);
   }
   const classes: ExistingObject[] = [];
-  for (const type of new Set(wanted.filter(isDefaultClass).map(typeOf))) {
+  for (const type of new Set(wanted.filter(isDefaultClass).map(kubectlResourceType))) {
     const { result, found } = await runQuery(classesQuery(type));
     if (!found) return { failed: result };
     classes.push(...found);

@@ -2,9 +2,9 @@ import type { FaultResource } from '../../../shared/plan/resources/fault.ts';
 import type { HealthCheckKind } from './kind.ts';
 
 export const fault: HealthCheckKind<FaultResource> = {
-  wants: () => ({}),
+  probes: () => ({}),
   differences: () => [{ aspect: 'fault', found: 'not injected in this run', wanted: 'measured' }],
-  disturbs: true,
+  isDisruptive: true,
   prove: (resource, context) =>
     context.handlers?.fault?.(resource, context) ?? Promise.reject(new Error('the operation has no handler for faults')),
 };

@@ -1,10 +1,10 @@
-import { holdsSecret } from '../../../shared/model/content.ts';
+import { containsSecret } from '../../../shared/model/content.ts';
 import type { FileResource } from '../../../shared/plan/resources/file.ts';
 import { put } from '../node/verbs.ts';
-import { ownershipOf, render, sha256 } from './documents.ts';
+import { classifyOwnership, render, sha256 } from './documents.ts';
 import type { DiffInput, QuickKind } from './kind.ts';
-import { lineDiff, textAt } from './line-diff.ts';
-import { differsAs, stateOf } from './path-state.ts';
+import { lineDiff, readDisplayText } from './line-diff.ts';
+import { diffFileAttributes, observedPath } from './path-state.ts';
 
 const contentOf = (resource: FileResource, { contents }: DiffInput): Buffer => {
   const content = contents.get(resource);
@@ -13,22 +13,24 @@ const contentOf = (resource: FileResource, { contents }: DiffInput): Buffer => {
 };
 
 export const file: QuickKind<FileResource> = {
-  wants: ({ path }) => ({ paths: [path] }),
+  probes: ({ path }) => ({ paths: [path] }),
   differences: (resource, current) => {
-    const state = stateOf(current, resource.path);
+    const state = observedPath(current, resource.path);
     if (resource.unlessPresent && state.type !== 'missing') return [];
-    const found = differsAs('file', state, resource.mode);
+    const found = diffFileAttributes('file', state, resource.mode);
     if (state.type !== 'file') return found;
     const wanted = sha256(contentOf(resource, current));
     if (state.digest === wanted) return found;
     // a weak secret could be guessed from its digest
-    if (holdsSecret(resource.content)) return [...found, { aspect: 'content', found: 'another secret', wanted: 'the secret' }];
+    if (containsSecret(resource.content)) return [...found, { aspect: 'content', found: 'another secret', wanted: 'the secret' }];
     return [...found, { aspect: 'content', found: state.digest, wanted }];
   },
-  changes: (resource, current) => [put(resource.path, resource.mode, contentOf(resource, current), ownershipOf(resource.path))],
+  changes: (resource, current) => [
+    put(resource.path, resource.mode, contentOf(resource, current), classifyOwnership(resource.path)),
+  ],
   diff: async ({ path, content }, context) => {
-    if (holdsSecret(content)) return '(secret content differs)';
-    const found = await textAt(path, context);
+    if (containsSecret(content)) return '(secret content differs)';
+    const found = await readDisplayText(path, context);
     return lineDiff(found, (await render(content, context)).toString('utf8'));
   },
 };

@@ -2,7 +2,7 @@ import type { HealthCheckResource } from '../../../shared/plan/resources/health-
 import type { HealthCheckKind } from './kind.ts';
 
 export const healthCheck: HealthCheckKind<HealthCheckResource> = {
-  wants: () => ({}),
+  probes: () => ({}),
   differences: () => [{ aspect: 'proof', found: 'not proven in this run', wanted: 'proven' }],
-  prove: (resource, context) => context.prove(resource, context),
+  prove: (resource, context) => context.runHealthCheck(resource, context),
 };

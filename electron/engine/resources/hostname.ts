@@ -1,19 +1,19 @@
 import type { HostnameResource } from '../../../shared/plan/resources/hostname.ts';
 import { hostname as setHostname, put } from '../node/verbs.ts';
-import { ownershipOf } from './documents.ts';
+import { classifyOwnership } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';
 
 const hostnameFile = '/etc/hostname';
 const kernelHostname = 'kernel.hostname';
 
 export const hostname: QuickKind<HostnameResource> = {
-  wants: () => ({ sysctls: [kernelHostname], files: [hostnameFile] }),
-  differences: (resource, { seen: observed }) => [
+  probes: () => ({ sysctls: [kernelHostname], files: [hostnameFile] }),
+  differences: (resource, { observed }) => [
     ...differs('name', observed.sysctls.get(kernelHostname) ?? '', resource.hostname),
     ...differs(hostnameFile, observed.files.get(hostnameFile)?.toString('utf8').trim() ?? 'missing', resource.hostname),
   ],
   changes: (resource) => [
     setHostname(resource.hostname),
-    put(hostnameFile, 0o644, Buffer.from(`${resource.hostname}\n`), ownershipOf(hostnameFile)),
+    put(hostnameFile, 0o644, Buffer.from(`${resource.hostname}\n`), classifyOwnership(hostnameFile)),
   ],
 };

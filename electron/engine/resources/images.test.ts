@@ -3,14 +3,14 @@ import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { reconcile } from './reconcile.ts';
 import { observeAll } from './observe.ts';
-import { type Reconciling, reconciling, sha256 } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, sha256 } from './reconciling.fixture.ts';
 
-let node: Reconciling['node'];
-let context: Reconciling['context'];
-let blob: Reconciling['blob'];
-let states: Reconciling['states'];
+let node: ReconcileFixture['node'];
+let context: ReconcileFixture['context'];
+let blob: ReconcileFixture['blob'];
+let states: ReconcileFixture['states'];
 beforeEach(() => {
-  ({ node, context, blob, states } = reconciling());
+  ({ node, context, blob, states } = createReconcileFixture());
 });
 
 describe('images', () => {
@@ -19,8 +19,8 @@ describe('images', () => {
     return { name, digest: blob(JSON.stringify({ schemaVersion: 2, layers: digests, name })), blobs: digests };
   };
   const simulateImport = (images: readonly ImagesResource['images'][number][]) => {
-    const ask = node.ask.bind(node);
-    node.ask = async (requests, signal) => {
+    const ask = node.request.bind(node);
+    node.request = async (requests, signal) => {
       const result = await ask(requests, signal);
       if (requests.some((a) => a.verb === 'import'))
         for (const { name, digest } of images) node.images.set(name, { digest, pinned: true });

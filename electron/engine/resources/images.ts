@@ -1,6 +1,6 @@
 import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { content, images as listImages, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
+import { queryContentStore, queryImages as listImages, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
@@ -25,8 +25,8 @@ const findSuperseded = ({ images, supersedes = [] }: ImagesResource, present: re
     .map(({ name }) => name);
 
 export const images: SlowKind<ImagesResource> = {
-  wants: (_, layout) => ({ images: [layout.containerdSocket] }),
-  differences: (resource, { layout, seen: observed }) => {
+  probes: (_, layout) => ({ images: [layout.containerdSocket] }),
+  differences: (resource, { layout, observed }) => {
     const present = observed.images.get(layout.containerdSocket) ?? [];
     return [
       ...resource.images.flatMap((image): Difference[] => {
@@ -51,19 +51,19 @@ export const images: SlowKind<ImagesResource> = {
 async function reconcile(resource: ImagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
   const { node, blobs, signal } = context;
   const socket = node.layout.containerdSocket;
-  const [present, existingBlobs] = await node.ask([listImages(socket), content(socket)], signal);
+  const [present, existingBlobs] = await node.request([listImages(socket), queryContentStore(socket)], signal);
   const missing = resource.images.filter((image) => ['missing', 'other'].includes(imageStatus(image, present)));
   const unpinned = resource.images.filter((image) => imageStatus(image, present) === 'unpinned').map((image) => image.name);
 
   const importWithout = async (omit: ReadonlySet<string>) => {
     const archive = await ociArchive(unsent, blobs, omit, undefined);
-    await node.ask([importImages(socket, { ...archive, progress: progress.transfer(archive.size) })], signal);
+    await node.request([importImages(socket, { ...archive, progress: progress.transfer(archive.size) })], signal);
   };
   const isRejection = (error: unknown) => error instanceof ProblemError && error.problems[0].code === 'node.verb-failed';
   /** Returns false if containerd rejects the image. It is then sent from the operator's machine, which reports the reason. */
   const importStored = async (image: Image): Promise<boolean> => {
     try {
-      await node.ask([importImages(socket, await storedArchive([image], blobs, existingBlobs))], signal);
+      await node.request([importImages(socket, await storedArchive([image], blobs, existingBlobs))], signal);
       return true;
     } catch (error) {
       if (!isRejection(error)) throw error;
@@ -88,7 +88,7 @@ async function reconcile(resource: ImagesResource, context: ResourceContext, { p
       await importWithout(new Set());
     }
   }
-  if (unpinned.length > 0) await node.ask([pin(socket, unpinned)], signal);
+  if (unpinned.length > 0) await node.request([pin(socket, unpinned)], signal);
   const outdated = findSuperseded(resource, present);
-  if (outdated.length > 0) await node.ask([unpin(socket, outdated)], signal);
+  if (outdated.length > 0) await node.request([unpin(socket, outdated)], signal);
 }

@@ -1,12 +1,12 @@
-import { inventoried, type InventoryResource } from '../../../shared/plan/resources/inventory.ts';
-import { takeInventory } from '../node/cleaning-verbs.ts';
+import { inventoryIndexPath, type InventoryResource } from '../../../shared/plan/resources/inventory.ts';
+import { takeInventory } from '../node/cleanup-verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
 export const inventory: QuickKind<InventoryResource> = {
-  wants: () => ({ files: [inventoried, barqueFiles.mark] }),
-  differences: ({ directories }, { seen: { files } }) => {
-    const recorded = files.get(inventoried)?.toString('utf8').split('\n');
+  probes: () => ({ files: [inventoryIndexPath, barqueFiles.mark] }),
+  differences: ({ directories }, { observed: { files } }) => {
+    const recorded = files.get(inventoryIndexPath)?.toString('utf8').split('\n');
     // an earlier release has already deployed here: the cluster's files would be mistaken for pre-existing ones
     if (recorded === undefined && files.get(barqueFiles.mark) !== undefined) return [];
     return directories.every((path) => recorded?.includes(path)) ? [] : differs('inventoried', 'no', 'yes');

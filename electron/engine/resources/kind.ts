@@ -1,20 +1,20 @@
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
-import type { Ask } from '../node/ask.ts';
+import type { NodeRequest } from '../node/request.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { Progress } from './progress.ts';
-import type { ObservedState, Probes } from './seen.ts';
+import type { ObservedState, Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
 /** The input of a comparison: what was observed on the host, and the documents with their deferred values. */
 export interface DiffInput {
   readonly layout: HostLayout;
-  readonly seen: ObservedState;
+  readonly observed: ObservedState;
   readonly contents: ReadonlyMap<Resource, Buffer>;
 }
 
 /** How a kind of resource is observed and compared. */
 interface Diffable<R> {
-  readonly wants: (resource: R, layout: HostLayout) => Probes;
+  readonly probes: (resource: R, layout: HostLayout) => Probes;
   /** The differences between the resource and the host; empty if it is satisfied. */
   readonly differences: (resource: R, current: DiffInput) => Difference[];
   /** The files that a process was started with. If one changes, the process must restart. */
@@ -27,21 +27,21 @@ interface Diffable<R> {
 
 /** A kind that needs only a few requests, so several resources share a round trip. */
 export interface QuickKind<R> extends Diffable<R> {
-  readonly changes: (resource: R, current: DiffInput) => Ask<void>[];
+  readonly changes: (resource: R, current: DiffInput) => NodeRequest<void>[];
   /** The content that must be uploaded to the host's store first. */
-  readonly sends?: (resource: R, current: DiffInput) => Upload | undefined;
+  readonly upload?: (resource: R, current: DiffInput) => Upload | undefined;
 }
 
 /** Content for a host's store. Several resources may need it; the same `content` is sent once. */
 export interface Upload {
   readonly content: string;
-  readonly ask: (context: ResourceContext, progress: Progress) => Promise<Ask<void>>;
+  readonly buildRequest: (context: ResourceContext, progress: Progress) => Promise<NodeRequest<void>>;
 }
 
 /** A kind that takes time: its resources are applied one after the other. */
 export interface SlowKind<R> extends Diffable<R> {
   /** Whether earlier resources of its step can invalidate it, so that it is observed again even if it was satisfied. */
-  readonly followsOthers?: (resource: R) => boolean;
+  readonly dependsOnEarlier?: (resource: R) => boolean;
   /** Applies the resource. Returns what was observed afterwards; if it returns undefined, the resource is observed again. */
   readonly reconcile: (resource: R, context: ResourceContext, state: ReconcileState) => Promise<DiffInput | undefined>;
 }
@@ -49,14 +49,14 @@ export interface SlowKind<R> extends Diffable<R> {
 /** What `reconcile` gets besides the context. */
 export interface ReconcileState {
   /** What was observed before. */
-  readonly known: DiffInput;
+  readonly current: DiffInput;
   readonly progress: Progress;
 }
 
 /** A kind that checks something and makes no lasting change. */
 export interface HealthCheckKind<R> extends Diffable<R> {
   /** Set if the check is disruptive: its step then counts as changed. */
-  readonly disturbs?: true;
+  readonly isDisruptive?: true;
   /** Runs the check. */
   readonly prove: (resource: R, context: ResourceContext) => Promise<void>;
 }

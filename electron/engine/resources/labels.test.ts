@@ -45,7 +45,7 @@ beforeEach(() => {
     blobs: { open: async function* () {}, size: () => 0 },
     cluster: 'c',
     emit: () => undefined,
-    prove: () => Promise.resolve(),
+    runHealthCheck: () => Promise.resolve(),
     signal: new AbortController().signal,
   };
 });

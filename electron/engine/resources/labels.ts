@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { labelArguments, type LabelsResource, taintArguments, taintName } from '../../../shared/plan/resources/labels.ts';
-import { jsonIn } from '../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 import { run } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
-import { queryKey, type ResourceQuery } from './seen.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 
 const nodeQuery = ({ node }: LabelsResource, layout: HostLayout): ResourceQuery => ({
   seconds: 20,
@@ -20,9 +20,9 @@ const kubeNode = z.object({
 });
 
 /** Parses a node's current labels and taints; undefined if the API did not respond. */
-function parseLabelsAndTaints(resource: LabelsResource, { layout, seen: observed }: DiffInput) {
+function parseLabelsAndTaints(resource: LabelsResource, { layout, observed }: DiffInput) {
   const result = observed.runs.get(queryKey(nodeQuery(resource, layout).argv));
-  const node = result?.status === 0 ? kubeNode.safeParse(jsonIn(result.output)).data : undefined;
+  const node = result?.status === 0 ? kubeNode.safeParse(tryParseJson(result.output)).data : undefined;
   if (node === undefined) return undefined;
   const taints = new Map(node.spec.taints.map((taint) => [taintName(taint), taint.value]));
   return { labels: new Map(Object.entries(node.metadata.labels)), taints };
@@ -43,7 +43,7 @@ function diffLabels(resource: LabelsResource, current: DiffInput): Difference[] 
 }
 
 export const labels: QuickKind<LabelsResource> = {
-  wants: (resource, layout) => ({ runs: [nodeQuery(resource, layout)] }),
+  probes: (resource, layout) => ({ runs: [nodeQuery(resource, layout)] }),
   differences: diffLabels,
   changes: (resource, current) => {
     const existingTaints = parseLabelsAndTaints(resource, current)?.taints;

@@ -11,8 +11,8 @@ const CONTEXT_LINES = 3;
 const credentialsPattern = /(authorization["']?\s*[=:]\s*["']?basic\s+)[^"'\s]+/gi;
 
 /** Reads a host's file for display, with credentials masked and terminal control characters removed. */
-export async function textAt(path: string, { node, signal }: ResourceContext): Promise<string> {
-  const [content] = await node.ask([read(path, MAX_FILE_BYTES)], signal);
+export async function readDisplayText(path: string, { node, signal }: ResourceContext): Promise<string> {
+  const [content] = await node.request([read(path, MAX_FILE_BYTES)], signal);
   return printable(content?.toString('utf8') ?? '').replace(credentialsPattern, '$1********');
 }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { reconcile } from './reconcile.ts';
-import { reconciling } from './reconciling.fixture.ts';
+import { createReconcileFixture } from './reconciling.fixture.ts';
 
 test("replaces the machine id and D-Bus's copy, then restarts the services that read it, once", async () => {
-  const { node, context } = reconciling();
+  const { node, context } = createReconcileFixture();
   const paths = ['/etc/machine-id', '/var/lib/dbus/machine-id'];
   for (const path of paths) node.put(path, 'old\n');
   const atRestarts: unknown[] = [];

@@ -3,13 +3,13 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { reconcile } from './reconcile.ts';
 
-import { type Reconciling, reconciling, codeOf, sha256 } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, firstProblemOf, sha256 } from './reconciling.fixture.ts';
 
-let node: Reconciling['node'];
-let context: Reconciling['context'];
-let states: Reconciling['states'];
+let node: ReconcileFixture['node'];
+let context: ReconcileFixture['context'];
+let states: ReconcileFixture['states'];
 beforeEach(() => {
-  ({ node, context, states } = reconciling());
+  ({ node, context, states } = createReconcileFixture());
 });
 
 describe('a manifest', () => {
@@ -50,7 +50,7 @@ describe('a manifest', () => {
     ['manifest.unchecked', { status: 0, output: 'nonsense\n' }],
   ])('is neither stored nor applied after %s: %j', async (code, answer) => {
     existing = answer;
-    expect(await codeOf(reconcile([manifest], context))).toMatchObject({ code });
+    expect(await firstProblemOf(reconcile([manifest], context))).toMatchObject({ code });
     expect([applied, [...node.files.keys()]]).toEqual([undefined, []]);
   });
 
@@ -71,7 +71,7 @@ describe('a manifest', () => {
     expect(await reconcile([manifest], context)).toBe('changed');
     applied = undefined;
     node.run = (argv) => (argv.includes('apply') ? { status: 1, errors: 'error: a is invalid' } : run(argv));
-    expect(await codeOf(reconcile([manifest], context))).toMatchObject({
+    expect(await firstProblemOf(reconcile([manifest], context))).toMatchObject({
       code: 'manifest.refused',
       evidence: ['error: a is invalid'],
     });

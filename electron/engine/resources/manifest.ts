@@ -1,21 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { conflictsOf } from '../../../shared/cluster/ownership.ts';
+import { findOwnershipConflicts } from '../../../shared/cluster/ownership.ts';
 import { digestAnnotation, fieldManager, type ManifestResource } from '../../../shared/plan/resources/manifest.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
+import { parseKubernetesObjects } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 import { Deadline } from '../node/deadline.ts';
 import { put, run } from '../node/verbs.ts';
-import { evidenceOf } from '../ssh/evidence.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
-import { ownershipOf, sha256 } from './documents.ts';
-import { askExisting } from './existing-objects.ts';
+import { classifyOwnership, sha256 } from './documents.ts';
+import { queryExistingObjects } from './existing-objects.ts';
 import { differs, type DiffInput, type ReconcileState, type SlowKind } from './kind.ts';
 import { lineDiff } from './line-diff.ts';
-import { look } from './observe-batch.ts';
-import { stateOf } from './path-state.ts';
-import { queryKey, type ResourceQuery } from './seen.ts';
+import { observeBatch } from './observe-batch.ts';
+import { observedPath } from './path-state.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 
 const mode = 0o600;
 /** How long to wait for an API server that is starting or electing a leader. */
@@ -23,7 +23,7 @@ const API_TIMEOUT_SECONDS = 60;
 
 /** Adds the digest annotation to every object of a manifest. */
 function annotate(content: string): { text: string; count: number } {
-  const objects = objectsIn(content).map((object) => {
+  const objects = parseKubernetesObjects(content).map((object) => {
     const annotations = { ...object.metadata.annotations, [digestAnnotation]: sha256(content) };
     // keep the key order: the text is compared with the file on the host
     return { ...object, metadata: { ...object.metadata, annotations } };
@@ -42,14 +42,14 @@ const digestQuery = ({ path }: ManifestResource, layout: HostLayout): ResourceQu
 });
 
 export const manifest: SlowKind<ManifestResource> = {
-  wants: (resource, layout) => ({ paths: [resource.path], runs: [digestQuery(resource, layout)] }),
+  probes: (resource, layout) => ({ paths: [resource.path], runs: [digestQuery(resource, layout)] }),
   differences: (resource, current): Difference[] => {
     const { text, count } = annotate(resource.content);
-    const state = stateOf(current, resource.path);
+    const state = observedPath(current, resource.path);
     const file = state.type === 'file' ? differs('content', state.digest, sha256(text)) : differs('type', state.type, 'file');
-    const result = current.seen.runs.get(queryKey(digestQuery(resource, current.layout).argv));
+    const result = current.observed.runs.get(queryKey(digestQuery(resource, current.layout).argv));
     if (result?.status !== 0) {
-      const reason = evidenceOf(result?.errors ?? '', 1)[0] ?? 'no answer';
+      const reason = extractEvidence(result?.errors ?? '', 1)[0] ?? 'no answer';
       return [...file, { aspect: 'objects', found: reason.slice(0, 200), wanted: `${count} in the cluster` }];
     }
     const upToDate = result.output.split('\n').filter((line) => line === sha256(resource.content)).length;
@@ -72,16 +72,12 @@ const TIMEOUT_EXIT_STATUS = 124;
  * Applies the objects server-side, and waits for an API that does not answer yet.
  * @throws {ProblemError} `manifest.refused`, with what kubectl printed; as `assertNoConflicts`
  */
-async function reconcile(
-  resource: ManifestResource,
-  context: ResourceContext,
-  { known: current }: ReconcileState,
-): Promise<DiffInput> {
+async function reconcile(resource: ManifestResource, context: ResourceContext, { current }: ReconcileState): Promise<DiffInput> {
   const { node, emit, signal } = context;
   const { path, content } = resource;
   // check before writing the file, because an operator might use the file to delete its objects
   await assertNoConflicts(resource, context);
-  await node.ask([put(path, mode, Buffer.from(annotate(content).text), ownershipOf(path))], signal);
+  await node.request([put(path, mode, Buffer.from(annotate(content).text), classifyOwnership(path))], signal);
   // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
   const apply = kubectl(
     context.node.layout,
@@ -95,9 +91,9 @@ async function reconcile(
   );
   const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
   for (;;) {
-    const [{ status, output, errors }] = await node.ask([run(50, apply)], signal);
+    const [{ status, output, errors }] = await node.request([run(50, apply)], signal);
     if (status === 0) return await observeWithRetry(resource, current, context);
-    const evidence = evidenceOf(`${output}\n${errors}`, 30);
+    const evidence = extractEvidence(`${output}\n${errors}`, 30);
     if (!transientError.test(errors) || deadline.passed)
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
@@ -107,20 +103,20 @@ async function reconcile(
 
 /** @throws {ProblemError} `manifest.not-owned`, `manifest.second-default`; `manifest.unchecked` if the query fails */
 async function assertNoConflicts({ path, content }: ManifestResource, { node, emit, signal }: ResourceContext): Promise<void> {
-  const wanted = objectsIn(content);
+  const wanted = parseKubernetesObjects(content);
   const deadline = new Deadline(API_TIMEOUT_SECONDS, node);
   for (;;) {
-    const existing = await askExisting(node, wanted, signal);
+    const existing = await queryExistingObjects(node, wanted, signal);
     if (!('failed' in existing)) {
       // another class that Barque owns may stop being the default later in this run; the preflight has compared them all
       const classes = existing.classes.filter(
         ({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name),
       );
-      throwAll(conflictsOf(wanted, { ...existing, classes }));
+      throwAll(findOwnershipConflicts(wanted, { ...existing, classes }));
       return;
     }
     const { status, errors } = existing.failed;
-    const evidence = evidenceOf(errors, 10);
+    const evidence = extractEvidence(errors, 10);
     if (
       status === 0 ||
       deadline.passed ||
@@ -140,8 +136,9 @@ async function observeWithRetry(
 ): Promise<DiffInput> {
   const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
   for (;;) {
-    const latest = await look([manifest.wants(resource, context.node.layout)], contents, context);
-    if (latest.seen.runs.get(queryKey(digestQuery(resource, latest.layout).argv))?.status === 0 || deadline.passed) return latest;
+    const latest = await observeBatch([manifest.probes(resource, context.node.layout)], contents, context);
+    if (latest.observed.runs.get(queryKey(digestQuery(resource, latest.layout).argv))?.status === 0 || deadline.passed)
+      return latest;
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

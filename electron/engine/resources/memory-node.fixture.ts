@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
-import type { Answer, Ask, Results } from '../node/ask.ts';
-import { VerbFailed } from '../node/ask.ts';
+import type { Answer, NodeRequest, Results } from '../node/request.ts';
+import { VerbFailed } from '../node/request.ts';
 import type { Node } from '../node/node.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { Pace } from '../node/pace.ts';
+import { HostSpeed } from '../node/host-speed.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import { barqueLayout } from '../../../shared/model/layout.ts';
 
@@ -31,7 +31,7 @@ const typeBits = { file: 0o100000, directory: 0o040000, link: 0o120000 };
 export class MemoryNode implements Node {
   layout: HostLayout = barqueLayout;
   readonly host = 'm1';
-  pace = new Pace();
+  pace = new HostSpeed();
   readonly files = new Map<string, Entry>();
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>();
@@ -62,7 +62,7 @@ export class MemoryNode implements Node {
     return entry?.type === 'file' ? entry.content.toString() : undefined;
   }
 
-  async ask<const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal): Promise<Results<A>> {
+  async request<const A extends readonly NodeRequest<unknown>[]>(requests: A, signal: AbortSignal): Promise<Results<A>> {
     signal.throwIfAborted();
     if (requests.length > 0) this.trips.push(requests.map((ask) => ask.verb));
     const answers: Answer[] = [];
@@ -81,7 +81,7 @@ export class MemoryNode implements Node {
     this.trips.push(['close']);
   }
 
-  #read(ask: Ask<unknown>, answer: Answer | undefined): unknown {
+  #read(ask: NodeRequest<unknown>, answer: Answer | undefined): unknown {
     if (!answer) throw new Error('no answer');
     try {
       return ask.read(answer);

@@ -3,8 +3,8 @@ import { modprobe } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
 export const module: QuickKind<ModuleResource> = {
-  wants: ({ name }) => ({ modules: [name] }),
-  differences: ({ name }, { seen: observed }) =>
+  probes: ({ name }) => ({ modules: [name] }),
+  differences: ({ name }, { observed }) =>
     observed.modules.get(name) === 'missing' ? differs('state', 'missing', 'loaded') : [],
   changes: ({ name }) => [modprobe(name)],
 };

@@ -1,10 +1,10 @@
 import type { NoCommandResource } from '../../../shared/plan/resources/no-command.ts';
-import { stop } from '../node/command-verbs.ts';
+import { stopCommand } from '../node/command-verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
 export const noCommand: QuickKind<NoCommandResource> = {
-  wants: ({ unit }) => ({ commands: [unit] }),
-  differences: ({ unit }, { seen: observed }) =>
+  probes: ({ unit }) => ({ commands: [unit] }),
+  differences: ({ unit }, { observed }) =>
     observed.commands.get(unit)?.state === 'running' ? differs('state', 'running', 'inactive') : [],
-  changes: ({ unit }) => [stop(unit)],
+  changes: ({ unit }) => [stopCommand(unit)],
 };

@@ -45,7 +45,7 @@ function fakeHost() {
   const events: ResourceEvent[] = [];
   const context: ResourceContext = {
     ...{ node, resolve: () => Promise.resolve(''), blobs: { open: async function* () {}, size: () => 0 }, cluster: 'c' },
-    ...{ emit: (event) => events.push(event), prove: () => Promise.resolve(), signal: new AbortController().signal },
+    ...{ emit: (event) => events.push(event), runHealthCheck: () => Promise.resolve(), signal: new AbortController().signal },
   };
   return { context, running, killed, events, answers };
 }

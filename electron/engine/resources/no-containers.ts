@@ -3,34 +3,34 @@ import { unmet } from '../../../shared/problems/unmet.ts';
 import type { NoContainersResource } from '../../../shared/plan/resources/no-containers.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { run } from '../node/verbs.ts';
-import { type StopPolicy, stopPolicyOf } from './container-ending.ts';
+import { type StopPolicy, parseStopPolicy } from './stop-policy.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
-import { look } from './observe-batch.ts';
-import { idsQuery, runningOf, startsQuery } from './running-containers.ts';
-import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
+import { observeBatch } from './observe-batch.ts';
+import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
+import { type ResourceQuery, queryKey, type Probes } from './probes.ts';
 import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
 /** How long to wait for a container after SIGKILL: one that is blocked on a lost disk or share never exits. */
 const KILL_TIMEOUT_MS = 30_000;
 
 const probesFor = ({ but: excluded }: NoContainersResource, layout: HostLayout): Probes => ({
-  runs: [...[{}, ...excluded].map((name) => idsQuery(layout, name)), startsQuery(layout)],
+  runs: [...[{}, ...excluded].map((name) => containerIdsQuery(layout, name)), containerStartsQuery(layout)],
 });
 
 /** Lists the ids of the containers that run but should not; undefined if containerd cannot list them. */
-function listUnwanted({ but: excluded }: NoContainersResource, { layout, seen: observed }: DiffInput): string[] | undefined {
+function listUnwanted({ but: excluded }: NoContainersResource, { layout, observed }: DiffInput): string[] | undefined {
   const resultOf = ({ argv }: ResourceQuery) => observed.runs.get(queryKey(argv));
-  const starts = resultOf(startsQuery(layout));
-  const lists = [{}, ...excluded].map((name) => resultOf(idsQuery(layout, name)));
+  const starts = resultOf(containerStartsQuery(layout));
+  const lists = [{}, ...excluded].map((name) => resultOf(containerIdsQuery(layout, name)));
   // `find` exits with 1 if no container has run since boot
   if (starts === undefined || starts.status > 1 || lists.some((ids) => ids?.status !== 0)) return undefined;
-  const [all = [], ...excludedIds] = lists.map((ids) => runningOf(ids, starts).map(({ id }) => id));
+  const [all = [], ...excludedIds] = lists.map((ids) => parseRunningContainers(ids, starts).map(({ id }) => id));
   return all.filter((id) => !excludedIds.flat().includes(id));
 }
 
 export const noContainers: SlowKind<NoContainersResource> = {
-  wants: probesFor,
+  probes: probesFor,
   differences: (resource, current) => {
     const running = listUnwanted(resource, current);
     if (running?.length === 0) return [];
@@ -49,28 +49,28 @@ interface StoppingContainer extends StopPolicy {
 async function reconcile(
   resource: NoContainersResource,
   context: ResourceContext,
-  { known: current }: ReconcileState,
+  { current }: ReconcileState,
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
   const kill = (id: string, signalName: string) => run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
   const stopping = new Map<string, StoppingContainer>();
   let lastReported = '';
-  for (let latest = current; ; latest = await look([probesFor(resource, layout)], current.contents, context)) {
+  for (let latest = current; ; latest = await observeBatch([probesFor(resource, layout)], current.contents, context)) {
     const running = listUnwanted(resource, latest) ?? [];
     const unsignalled = running.filter((id) => !stopping.has(id));
-    const infos = await node.ask(
+    const infos = await node.request(
       unsignalled.map((id) => run(10, ctr(layout, 'containers', 'info', id))),
       signal,
     );
     const now = performance.now();
     unsignalled.forEach((id, i) => {
-      const policy = stopPolicyOf(id, infos[i]?.output ?? '');
+      const policy = parseStopPolicy(id, infos[i]?.output ?? '');
       stopping.set(id, { id, ...policy, until: now + policy.seconds * 1000 });
     });
     const remaining = running.flatMap((id) => stopping.get(id) ?? []);
     if (remaining.every(({ until }) => now > until + KILL_TIMEOUT_MS)) return latest;
-    await node.ask(
+    await node.request(
       remaining.flatMap(({ id, until, signal: stopSignal }) => {
         if (now > until) return [kill(id, 'SIGKILL')];
         return unsignalled.includes(id) ? [kill(id, stopSignal)] : [];

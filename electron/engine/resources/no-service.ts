@@ -2,13 +2,13 @@ import { unitPath } from '../../../shared/model/layout.ts';
 import type { NoServiceResource } from '../../../shared/plan/resources/no-service.ts';
 import { removeService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
-import { stateOf } from './path-state.ts';
+import { observedPath } from './path-state.ts';
 
 export const noService: QuickKind<NoServiceResource> = {
-  wants: ({ unit }) => ({ units: [unit], paths: [unitPath(unit)] }),
+  probes: ({ unit }) => ({ units: [unit], paths: [unitPath(unit)] }),
   differences: ({ unit }, current) => {
-    const active = current.seen.units.get(unit)?.active ?? 'inactive';
-    return [...differs('state', active, 'inactive'), ...differs('unit', stateOf(current, unitPath(unit)).type, 'missing')];
+    const active = current.observed.units.get(unit)?.active ?? 'inactive';
+    return [...differs('state', active, 'inactive'), ...differs('unit', observedPath(current, unitPath(unit)).type, 'missing')];
   },
   changes: ({ unit }) => [removeService(unit)],
 };

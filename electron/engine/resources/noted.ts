@@ -1,15 +1,15 @@
 import type { NotedResource } from '../../../shared/plan/resources/noted.ts';
-import { notedSettings } from '../../../shared/plan/resources/noted.ts';
-import { note, sysctlPath } from '../node/verbs.ts';
+import { savedSysctlsPath } from '../../../shared/plan/resources/noted.ts';
+import { saveOriginalSysctls, sysctlPath } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
 /** Saves the original values of kernel settings on the host, so that they can be restored. */
 export const noted: QuickKind<NotedResource> = {
-  wants: () => ({ files: [notedSettings] }),
-  differences: ({ settings }, { seen: observed }) => {
-    const lines = (observed.files.get(notedSettings)?.toString('latin1') ?? '').split('\n');
+  probes: () => ({ files: [savedSysctlsPath] }),
+  differences: ({ settings }, { observed }) => {
+    const lines = (observed.files.get(savedSysctlsPath)?.toString('latin1') ?? '').split('\n');
     const savedKeys = new Set(lines.map((line) => line.replace(/ .*/, '')));
     return settings.every((key) => savedKeys.has(sysctlPath(key))) ? [] : differs('noted', 'no', 'yes');
   },
-  changes: ({ settings }) => [note(settings)],
+  changes: ({ settings }) => [saveOriginalSysctls(settings)],
 };

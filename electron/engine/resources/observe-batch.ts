@@ -1,16 +1,16 @@
-import type { Ask } from '../node/ask.ts';
+import type { NodeRequest } from '../node/request.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput } from './kind.ts';
-import { looking, type Probes } from './seen.ts';
+import { buildProbeRequests, type Probes } from './probes.ts';
 
 /** Runs these probes in one round trip, after the requests in `first`. @throws as `Node.ask` */
-export async function look(
+export async function observeBatch(
   probes: readonly Probes[],
   contents: DiffInput['contents'],
   { node, signal }: Pick<ResourceContext, 'node' | 'signal'>,
-  first: readonly Ask<void>[] = [],
+  first: readonly NodeRequest<void>[] = [],
 ): Promise<DiffInput> {
-  const { asks: requests, seen: observed } = looking(probes);
-  await node.ask([...first, ...requests], signal);
-  return { layout: node.layout, seen: observed, contents };
+  const { requests, observed } = buildProbeRequests(probes);
+  await node.request([...first, ...requests], signal);
+  return { layout: node.layout, observed, contents };
 }

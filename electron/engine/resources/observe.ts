@@ -1,11 +1,11 @@
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { ResourceDiff, ResourceContext } from './context.ts';
 import { renderAll } from './documents.ts';
-import { diffResources, probesOf } from './diff.ts';
-import { look } from './observe-batch.ts';
+import { diffResources, collectProbes } from './diff.ts';
+import { observeBatch } from './observe-batch.ts';
 
 /** Observes any number of a host's resources in one round trip, and compares each. Changes nothing. @throws as `Node.ask` */
 export async function observeAll(resources: readonly Resource[], context: ResourceContext): Promise<ResourceDiff[]> {
-  const current = await look(probesOf(resources, context.node.layout), await renderAll(resources, context), context);
+  const current = await observeBatch(collectProbes(resources, context.node.layout), await renderAll(resources, context), context);
   return diffResources(resources, current);
 }

@@ -1,8 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
 import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
-import type { Payload } from '../node/ask.ts';
-import type { Pieces } from '../node/image-verbs.ts';
+import type { Payload } from '../node/request.ts';
+import type { SegmentedPayload } from '../node/image-verbs.ts';
 import type { Blobs } from './context.ts';
 import { BLOCK, padding, tarHeader, tarSize, tarStream, type TarEntry } from '../util/tar.ts';
 
@@ -39,7 +39,11 @@ export async function ociArchive(
 }
 
 /** The same archive for a host that has the blobs in its store: only the parts between them are sent. */
-export async function storedArchive(images: readonly Image[], blobs: Blobs, omit: ReadonlySet<string>): Promise<Pieces> {
+export async function storedArchive(
+  images: readonly Image[],
+  blobs: Blobs,
+  omit: ReadonlySet<string>,
+): Promise<SegmentedPayload> {
   const sent: Buffer[] = [];
   const pieces: (number | string)[] = [];
   const send = (bytes: Buffer) => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { boundedOutput, OutputLines } from './output-lines.ts';
+import { limitStepOutput, OutputLines } from './output-lines.ts';
 import type { ResourceEvent } from './context.ts';
 
 const linesOf = (...chunks: Buffer[]) => {
@@ -28,7 +28,7 @@ it('keeps the last thirty lines, and before them the lines that explain the fail
 
 it("truncates a step's output after 5000 lines with a notice, and passes other events on", () => {
   const events: ResourceEvent[] = [];
-  const emit = boundedOutput((event) => events.push(event));
+  const emit = limitStepOutput((event) => events.push(event));
   for (let i = 0; i < 20_000; i++) emit({ type: 'step-output', line: 'y' });
   emit({ type: 'resource-changed', what: 'file' });
   const lines = events.flatMap((event) => (event.type === 'step-output' ? [event.line] : []));

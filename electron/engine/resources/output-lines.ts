@@ -1,7 +1,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import { diagnosticLines } from '../../../shared/causes/diagnostic-lines.ts';
 import { printable } from '../../runtime/printable.ts';
-import { cutLine } from '../ssh/evidence.ts';
+import { truncateLine } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 
 const MAX_LINE_LENGTH = 500;
@@ -42,7 +42,7 @@ export class OutputLines {
   }
 
   #addLine(raw: string): void {
-    const line = cutLine(printable(raw.slice(0, 8 * MAX_LINE_LENGTH)).trimEnd(), MAX_LINE_LENGTH);
+    const line = truncateLine(printable(raw.slice(0, 8 * MAX_LINE_LENGTH)).trimEnd(), MAX_LINE_LENGTH);
     if (line === '') return;
     this.#recent.push(line);
     if (this.#recent.length > SEARCHED_LINES) this.#recent.shift();
@@ -54,7 +54,7 @@ export class OutputLines {
 const MAX_STEP_LINES = 5000;
 
 /** Forwards a step's events, but limits its output lines, because a host may print endlessly. */
-export function boundedOutput(emit: ResourceContext['emit']): ResourceContext['emit'] {
+export function limitStepOutput(emit: ResourceContext['emit']): ResourceContext['emit'] {
   let lines = 0;
   return (event) => {
     if (event.type === 'step-output') lines += 1;

@@ -56,7 +56,7 @@ beforeEach(() => {
     },
     cluster: 'cluster-1',
     emit: () => undefined,
-    prove: () => Promise.resolve(),
+    runHealthCheck: () => Promise.resolve(),
     signal: new AbortController().signal,
   };
 });

@@ -1,13 +1,13 @@
 import type { CommandResource } from '../../../shared/plan/resources/command.ts';
 import type { PackagesResource } from '../../../shared/plan/resources/packages.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { blob, paths, put, run, type CommandResult } from '../node/verbs.ts';
+import { uploadBlob, statPaths, put, run, type CommandResult } from '../node/verbs.ts';
 import { reconcileCommand } from './command.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
-import { askInLanes } from './lanes.ts';
-import { queryKey, type ResourceQuery } from './seen.ts';
+import { uploadInParallel } from './parallel-upload.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
 /** The commands of a package manager: dpkg(1), dpkg-query(1), rpm(8). */
@@ -63,8 +63,8 @@ function parseInstalled(result: CommandResult | undefined): ReadonlySet<string> 
 }
 
 export const packages: SlowKind<PackagesResource> = {
-  wants: (resource) => ({ runs: [statusQuery(resource)] }),
-  differences: (resource, { seen: observed }) => {
+  probes: (resource) => ({ runs: [statusQuery(resource)] }),
+  differences: (resource, { observed }) => {
     const installed = parseInstalled(observed.runs.get(queryKey(statusQuery(resource).argv)));
     return resource.names
       .filter((name) => !installed.has(name))
@@ -84,8 +84,12 @@ async function reconcile(resource: PackagesResource, context: ResourceContext, {
   const { format, names, files } = resource;
   const { list, check, install, dryRun } = managers[format];
   const query = statusQuery({ format, names: files.map(({ name }) => name) });
-  const [result, packageList, pathStates] = await node.ask(
-    [run(query.seconds, query.argv), run(60, list), paths([originalListPath, ...files.map(({ digest }) => storePath(digest))])],
+  const [result, packageList, pathStates] = await node.request(
+    [
+      run(query.seconds, query.argv),
+      run(60, list),
+      statPaths([originalListPath, ...files.map(({ digest }) => storePath(digest))]),
+    ],
     signal,
   );
   const [originalList, ...stored] = pathStates;
@@ -101,14 +105,14 @@ async function reconcile(resource: PackagesResource, context: ResourceContext, {
     progress,
   );
   const uploads = (delivered ? [] : unsent).map(({ digest, size }) =>
-    blob(digest, 'none', { size, open: () => blobs.open(digest), progress: progress.transfer(size) }),
+    uploadBlob(digest, 'none', { size, open: () => blobs.open(digest), progress: progress.transfer(size) }),
   );
   const saveList = originalList?.type === 'file' ? [] : [put(originalListPath, 0o600, Buffer.from(packageList.output), 'own')];
-  await node.ask(saveList, signal);
-  await askInLanes(node, uploads, signal);
+  await node.request(saveList, signal);
+  await uploadInParallel(node, uploads, signal);
   const sent = missing.map(({ digest }) => storePath(digest));
   if (dryRun) {
-    const [dryRunResult] = await node.ask([run(60, dryRun(sent))], signal);
+    const [dryRunResult] = await node.request([run(60, dryRun(sent))], signal);
     const [first] = [...`${dryRunResult.output}\n${dryRunResult.errors}`.matchAll(removalPattern)];
     if (first) {
       const params = { package: first[2] ?? '', removed: first[1] ?? '' };

@@ -4,11 +4,11 @@ import { differs, octal, type DiffInput } from './kind.ts';
 
 const missing: PathState = { type: 'missing' };
 /** What was observed at a path. */
-export const stateOf = ({ seen: observed }: DiffInput, path: string): PathState => observed.paths.get(path) ?? missing;
+export const observedPath = ({ observed }: DiffInput, path: string): PathState => observed.paths.get(path) ?? missing;
 
 const root = { uid: 0, gid: 0 };
 /** Compares what all of Barque's files and directories have in common: the type, the mode, and root as the owner. */
-export function differsAs(type: 'file' | 'directory', state: PathState, mode: number): Difference[] {
+export function diffFileAttributes(type: 'file' | 'directory', state: PathState, mode: number): Difference[] {
   if (state.type !== type) return [{ aspect: 'type', found: state.type, wanted: type }];
   return [
     ...differs('mode', octal(state.mode), octal(mode)),

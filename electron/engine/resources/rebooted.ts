@@ -2,19 +2,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RebootedResource } from '../../../shared/plan/resources/rebooted.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { Deadline } from '../node/deadline.ts';
-import { paths, put, run } from '../node/verbs.ts';
-import { evidenceOf } from '../ssh/evidence.ts';
+import { statPaths, put, run } from '../node/verbs.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
-import { stateOf } from './path-state.ts';
+import { observedPath } from './path-state.ts';
 
 /** How long a host may take to end its sessions, in seconds. */
 const shutdownSeconds = 300;
 
 export const rebooted: SlowKind<RebootedResource> = {
-  wants: ({ requested, pending }) => ({ paths: [requested, pending] }),
+  probes: ({ requested, pending }) => ({ paths: [requested, pending] }),
   differences: ({ requested, pending }, current) => {
-    const isDone = stateOf(current, requested).type !== 'missing' && stateOf(current, pending).type === 'missing';
+    const isDone = observedPath(current, requested).type !== 'missing' && observedPath(current, pending).type === 'missing';
     return differs('rebooted', isDone ? 'yes' : 'no', 'yes');
   },
   reconcile,
@@ -27,16 +27,16 @@ export const rebooted: SlowKind<RebootedResource> = {
 async function reconcile({ requested, pending }: RebootedResource, { node, signal }: ResourceContext): Promise<undefined> {
   const { host } = node;
   // in this order: `requested` alone would mean that the reboot is done
-  for (const path of [pending, requested]) await node.ask([put(path, 0o600, Buffer.alloc(0), 'own')], signal);
+  for (const path of [pending, requested]) await node.request([put(path, 0o600, Buffer.alloc(0), 'own')], signal);
   const deadline = new Deadline(shutdownSeconds, node);
   let errors: string;
   try {
-    const [answer] = await node.ask([run(30, ['systemctl', 'reboot'])], signal);
+    const [answer] = await node.request([run(30, ['systemctl', 'reboot'])], signal);
     errors = answer.errors;
     // systemctl also fails if a shutdown is under way already
     while (!deadline.passed) {
       await sleep(node.pace.pauseMs(1000), undefined, { signal });
-      const [[state]] = await node.ask([paths([pending])], signal);
+      const [[state]] = await node.request([statPaths([pending])], signal);
       // the host has rebooted between two polls
       if (state?.type === 'missing') return undefined;
     }
@@ -45,5 +45,7 @@ async function reconcile({ requested, pending }: RebootedResource, { node, signa
     // a shutdown may end the helper before the connection
     throw new ProblemError(problem('ssh.connection-lost', { address: host, reason: 'closed' }, { host }));
   }
-  throw new ProblemError(problem('node.not-rebooted', { seconds: deadline.seconds }, { host, evidence: evidenceOf(errors, 10) }));
+  throw new ProblemError(
+    problem('node.not-rebooted', { seconds: deadline.seconds }, { host, evidence: extractEvidence(errors, 10) }),
+  );
 }

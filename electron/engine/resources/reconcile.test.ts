@@ -6,16 +6,16 @@ import { reconcile } from './reconcile.ts';
 import type { ResourceEvent } from './context.ts';
 import { kindOf } from './kind-of.ts';
 import { observeAll } from './observe.ts';
-import { type Reconciling, reconciling, codeOf, sha256 } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, firstProblemOf, sha256 } from './reconciling.fixture.ts';
 
-let node: Reconciling['node'];
-let context: Reconciling['context'];
-let events: Reconciling['events'];
-let healthChecksRun: Reconciling['proven'];
-let blob: Reconciling['blob'];
-let states: Reconciling['states'];
+let node: ReconcileFixture['node'];
+let context: ReconcileFixture['context'];
+let events: ReconcileFixture['events'];
+let healthChecksRun: ReconcileFixture['healthChecksRun'];
+let blob: ReconcileFixture['blob'];
+let states: ReconcileFixture['states'];
 beforeEach(() => {
-  ({ node, context, events, proven: healthChecksRun, blob, states } = reconciling());
+  ({ node, context, events, healthChecksRun, blob, states } = createReconcileFixture());
 });
 
 const eventSubjects = (type: ResourceEvent['type']) =>
@@ -131,7 +131,7 @@ describe('reconciling a host', () => {
 
   it("names the resource that the host refuses, with the host's output", async () => {
     node.failing.set('sysctl', 'Read-only file system');
-    expect(await codeOf(reconcile(allResources(binary()), context))).toMatchObject({
+    expect(await firstProblemOf(reconcile(allResources(binary()), context))).toMatchObject({
       code: 'resource.failed',
       host: 'm1',
       params: { resource: 'sysctl net.ipv4.ip_forward' },
@@ -141,7 +141,7 @@ describe('reconciling a host', () => {
 
   it('verifies that a change was made', async () => {
     node.ignoring.add('sysctl');
-    expect(await codeOf(reconcile(allResources(binary()), context))).toMatchObject({
+    expect(await firstProblemOf(reconcile(allResources(binary()), context))).toMatchObject({
       code: 'resource.not-in-place',
       params: { resource: 'sysctl net.ipv4.ip_forward', aspect: 'value', found: '0', wanted: '1' },
     });

@@ -2,15 +2,15 @@ import { diskFull } from '../../../shared/causes/host.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
-import type { Ask } from '../node/ask.ts';
+import type { NodeRequest } from '../node/request.ts';
 import type { ResourceContext } from './context.ts';
 import { renderAll } from './documents.ts';
-import { diffResource, diffResources, probesOf } from './diff.ts';
+import { diffResource, diffResources, collectProbes } from './diff.ts';
 import { kindOf } from './kind-of.ts';
 import type { DiffInput } from './kind.ts';
-import { askInLanes } from './lanes.ts';
-import { look } from './observe-batch.ts';
-import { naming } from './naming.ts';
+import { uploadInParallel } from './parallel-upload.ts';
+import { observeBatch } from './observe-batch.ts';
+import { withResourceName } from './with-resource-name.ts';
 import { Progress } from './progress.ts';
 
 /**
@@ -21,7 +21,7 @@ import { Progress } from './progress.ts';
 export async function reconcile(resources: readonly Resource[], context: ResourceContext): Promise<'satisfied' | 'changed'> {
   const contents = await renderAll(resources, context);
   const progress = new Progress(context.emit);
-  const current = await look(probesOf(resources, context.node.layout), contents, context);
+  const current = await observeBatch(collectProbes(resources, context.node.layout), contents, context);
   const unsatisfied = new Set(
     diffResources(resources, current).flatMap((diff) => (diff.state === 'unsatisfied' ? [diff.resource] : [])),
   );
@@ -35,18 +35,18 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
       changed = true;
       continue;
     }
-    const observeAgain = () => look(probesOf([first], context.node.layout), contents, context);
+    const observeAgain = () => observeBatch(collectProbes([first], context.node.layout), contents, context);
     // earlier resources may have changed this one or what it depends on, and a health check may have taken minutes
     const latest = changed || ranHealthCheck ? await observeAgain() : current;
     ranHealthCheck ||= 'prove' in kind;
     if ('prove' in kind) {
       await kind.prove(first, context);
-      changed ||= kind.disturbs === true;
+      changed ||= kind.isDisruptive === true;
     } else if (diffResource(first, latest).state === 'unsatisfied') {
       await changeAndVerify(
         [first],
         context,
-        async () => (await kind.reconcile(first, context, { known: latest, progress })) ?? observeAgain(),
+        async () => (await kind.reconcile(first, context, { current: latest, progress })) ?? observeAgain(),
       );
       changed = true;
     }
@@ -56,7 +56,7 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
 
 function dependsOnEarlier(resource: Resource): boolean {
   const kind = kindOf(resource);
-  return 'reconcile' in kind && kind.followsOthers?.(resource) === true;
+  return 'reconcile' in kind && kind.dependsOnEarlier?.(resource) === true;
 }
 
 type Group = [Resource, ...Resource[]];
@@ -97,7 +97,7 @@ async function changeAndVerify(
 function mapDiskFullError(error: unknown, resources: readonly Resource[]): unknown {
   if (!(error instanceof ProblemError)) return error;
   const [{ params, host, evidence = [] }] = error.problems;
-  if (!evidence.some((line) => diskFull.line.test(line))) return error;
+  if (!evidence.some((line) => diskFull.pattern.test(line))) return error;
   const resourceName =
     typeof params['resource'] === 'string' ? params['resource'] : resources.map(nameOf).join(', ').slice(0, 200);
   return new ProblemError(problem('resource.disk-full', { resource: resourceName }, { host, evidence }));
@@ -110,15 +110,16 @@ async function reconcileQuick(
   progress: Progress,
 ): Promise<DiffInput> {
   const { host } = context.node;
-  const uploads = new Map<string, () => Promise<Ask<void>>>();
-  const requests: Ask<void>[] = [];
+  const uploads = new Map<string, () => Promise<NodeRequest<void>>>();
+  const requests: NodeRequest<void>[] = [];
   for (const resource of resources) {
     const kind = kindOf(resource);
     if (!('changes' in kind)) continue;
-    const upload = kind.sends?.(resource, current);
-    if (upload) uploads.set(upload.content, async () => naming(await upload.ask(context, progress), resource, host));
-    requests.push(...kind.changes(resource, current).map((request) => naming(request, resource, host)));
+    const upload = kind.upload?.(resource, current);
+    if (upload)
+      uploads.set(upload.content, async () => withResourceName(await upload.buildRequest(context, progress), resource, host));
+    requests.push(...kind.changes(resource, current).map((request) => withResourceName(request, resource, host)));
   }
-  await askInLanes(context.node, await Promise.all([...uploads.values()].map((request) => request())), context.signal);
-  return look(probesOf(resources, context.node.layout), current.contents, context, requests);
+  await uploadInParallel(context.node, await Promise.all([...uploads.values()].map((request) => request())), context.signal);
+  return observeBatch(collectProbes(resources, context.node.layout), current.contents, context, requests);
 }

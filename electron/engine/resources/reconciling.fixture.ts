@@ -9,19 +9,19 @@ import { observeAll } from './observe.ts';
 export const sha256 = (content: Buffer | string) => `sha256:${createHash('sha256').update(content).digest('hex')}`;
 
 /** A node in memory, with the context for applying resources, and everything that was reported. */
-export interface Reconciling {
+export interface ReconcileFixture {
   readonly node: MemoryNode;
   readonly context: ResourceContext;
   readonly events: ResourceEvent[];
   /** The names of the health checks that were run. */
-  readonly proven: string[];
+  readonly healthChecksRun: string[];
   /** Adds a blob to the bundle and returns its digest. */
   readonly blob: (content: Buffer | string) => string;
   /** The state of each resource. */
   readonly states: (resources: readonly Resource[]) => Promise<string[]>;
 }
 
-export function reconciling(): Reconciling {
+export function createReconcileFixture(): ReconcileFixture {
   const node = new MemoryNode();
   const events: ResourceEvent[] = [];
   const healthChecksRun: string[] = [];
@@ -37,7 +37,7 @@ export function reconciling(): Reconciling {
     },
     cluster: 'cluster-1',
     emit: (event) => events.push(event),
-    prove: ({ proof }) => {
+    runHealthCheck: ({ proof }) => {
       healthChecksRun.push(proof.name);
       return Promise.resolve();
     },
@@ -48,11 +48,11 @@ export function reconciling(): Reconciling {
     return sha256(content);
   };
   const states = async (resources: readonly Resource[]) => (await observeAll(resources, context)).map((diff) => diff.state);
-  return { node, context, events, proven: healthChecksRun, blob, states };
+  return { node, context, events, healthChecksRun, blob, states };
 }
 
 /** The first problem of a rejected promise, or any other error as it is; `none` if the promise is fulfilled. */
-export const codeOf = (promise: Promise<unknown>) =>
+export const firstProblemOf = (promise: Promise<unknown>) =>
   promise.then(
     () => 'none',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0] : error),

@@ -1,20 +1,20 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { reconcile } from './reconcile.ts';
-import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, firstProblemOf } from './reconciling.fixture.ts';
 
 const revisionFile = '/run/barque/keepalived/revision';
 const [old, wanted] = ['0000000000000001', '0000000000000002'];
 const resource = { kind: 'reload', container: 'keepalived', noted: revisionFile, revision: wanted, timeoutSeconds: 60 } as const;
 const [running, exited, other] = ['a'.repeat(64), 'b'.repeat(64), 'c'.repeat(64)];
 
-let node: Reconciling['node'];
-let context: Reconciling['context'];
-let states: Reconciling['states'];
+let node: ReconcileFixture['node'];
+let context: ReconcileFixture['context'];
+let states: ReconcileFixture['states'];
 let signalled: string[];
 /** The effect of SIGHUP. */
 let onSignal: () => void;
 beforeEach(() => {
-  ({ node, context, states } = reconciling());
+  ({ node, context, states } = createReconcileFixture());
   signalled = [];
   onSignal = () => node.put(revisionFile, `${wanted}\n`);
   node.run = (argv) => {
@@ -61,7 +61,7 @@ describe('a container that reloads its configuration on SIGHUP', () => {
   test('is reported if it keeps the old revision', async () => {
     node.put(revisionFile, `${old}\n`);
     onSignal = () => undefined;
-    expect(await codeOf(reconcile([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
+    expect(await firstProblemOf(reconcile([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
       code: 'resource.not-in-place',
       params: { resource: 'reload keepalived', found: old, wanted },
     });
@@ -70,7 +70,7 @@ describe('a container that reloads its configuration on SIGHUP', () => {
   test('does not count as stopped if containerd does not answer', async () => {
     node.put(revisionFile, `${old}\n`);
     node.run = () => ({ status: 1, errors: 'connection refused' });
-    expect(await codeOf(reconcile([resource], context))).toMatchObject({ code: 'resource.not-in-place' });
+    expect(await firstProblemOf(reconcile([resource], context))).toMatchObject({ code: 'resource.not-in-place' });
     expect(node.files.has(revisionFile)).toBe(true);
   });
 });

@@ -8,7 +8,7 @@ import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
-import { idsQuery, runningOf, startsQuery } from './running-containers.ts';
+import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
 import { ctr } from '../../../shared/model/host-layout.ts';
 
 const revisionPattern = /^[0-9a-f]{1,64}$/;
@@ -27,21 +27,24 @@ function diffRevision(resource: ReloadResource, activeRevision: string | undefin
 }
 
 export const reload: SlowKind<ReloadResource> = {
-  wants: ({ noted: revisionFile }) => ({ files: [revisionFile] }),
-  differences: (resource, { seen: observed }) => diffRevision(resource, parseRevision(observed.files.get(resource.noted))),
+  probes: ({ noted: revisionFile }) => ({ files: [revisionFile] }),
+  differences: (resource, { observed }) => diffRevision(resource, parseRevision(observed.files.get(resource.noted))),
   reconcile,
 };
 
 /** The running containers. @throws {ProblemError} `resource.not-in-place` if containerd does not answer */
 async function listRunningIds(resource: ReloadResource, { node, signal }: ResourceContext): Promise<string[]> {
-  const queries = [idsQuery(node.layout, { namespace: 'kube-system', container: resource.container }), startsQuery(node.layout)];
-  const [ids, starts] = await node.ask(
+  const queries = [
+    containerIdsQuery(node.layout, { namespace: 'kube-system', container: resource.container }),
+    containerStartsQuery(node.layout),
+  ];
+  const [ids, starts] = await node.request(
     queries.map(({ seconds, argv }) => run(seconds, argv)),
     signal,
   );
   if (ids?.status !== 0 || starts === undefined)
     throw notAppliedError(resource, node.host, { aspect: 'containers', found: 'not known', wanted: 'known' });
-  return runningOf(ids, starts).map(({ id }) => id);
+  return parseRunningContainers(ids, starts).map(({ id }) => id);
 }
 
 const pollIntervalMs = 500;
@@ -56,15 +59,15 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
   const deadline = new Deadline(resource.timeoutSeconds, node);
   const running = await listRunningIds(resource, context);
   if (running.length === 0) {
-    await node.ask([remove(resource.noted, 'own')], signal);
+    await node.request([remove(resource.noted, 'own')], signal);
     return;
   }
-  await node.ask(
+  await node.request(
     running.map((id) => run(10, ctr(node.layout, 'tasks', 'kill', '--signal', 'SIGHUP', id))),
     signal,
   );
   for (;;) {
-    const [content] = await node.ask([read(resource.noted, maxRevisionBytes)], signal);
+    const [content] = await node.request([read(resource.noted, maxRevisionBytes)], signal);
     const [difference] = diffRevision(resource, parseRevision(content));
     if (!difference) return;
     if (deadline.passed) throw notAppliedError(resource, node.host, difference);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RestartedResource } from '../../../shared/plan/resources/restarted.ts';
 import { reconcile } from './reconcile.ts';
-import { reconciling } from './reconciling.fixture.ts';
+import { createReconcileFixture } from './reconciling.fixture.ts';
 
 const id = (digit: string) => digit.repeat(64);
 const watchedFile = '/var/lib/barque/restored';
@@ -12,7 +12,7 @@ const resource: RestartedResource = {
 };
 
 test('stops containers that started before the watched file changed, once, and leaves all others running', async () => {
-  const { node, context } = reconciling();
+  const { node, context } = createReconcileFixture();
   // the files of the memory host were changed in second 1000 of the epoch
   node.put(watchedFile, 'new');
   const started = new Map([
@@ -43,7 +43,7 @@ test('stops containers that started before the watched file changed, once, and l
 });
 
 test('also restarts newer containers if the same step changes the watched file, as a second restore does', async () => {
-  const { node, states } = reconciling();
+  const { node, states } = createReconcileFixture();
   node.put(watchedFile, 'first restore', 0o600);
   node.run = ([binary]) => ({ status: 0, output: binary === 'find' ? `1020.5 /run/containers/${id('a')}\n` : `${id('a')}\n` });
   const file = (content: string) => ({ kind: 'file', path: watchedFile, mode: 0o600, content }) as const;

@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import { jsonIn } from '../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { type HostLayout, ctr, containerBundles } from '../../../shared/model/host-layout.ts';
 import type { CommandResult } from '../node/verbs.ts';
-import type { ResourceQuery } from './seen.ts';
+import type { ResourceQuery } from './probes.ts';
 
 // Running containers are queried from containerd on the host, because it responds even if no API server does, or if our
 // credentials are refused.
 
 /** Selects containers by the labels that the kubelet gives them; an empty selector matches all Kubernetes containers. */
-export interface ContainerName {
+export interface ContainerLabelSelector {
   readonly namespace?: string;
   /** The pod's name; all pods of the namespace if it is absent. */
   readonly pod?: string;
@@ -17,13 +17,13 @@ export interface ContainerName {
 }
 
 /** A running container. `started` is in seconds since the epoch, by the host's clock. */
-export interface Running {
+export interface RunningContainer {
   readonly id: string;
   readonly started: number;
 }
 
 /** Prints the ids of the matching containers, including those that have exited. */
-export const idsQuery = (layout: HostLayout, { namespace, pod, container }: ContainerName): ResourceQuery => ({
+export const containerIdsQuery = (layout: HostLayout, { namespace, pod, container }: ContainerLabelSelector): ResourceQuery => ({
   seconds: 15,
   argv: ctr(
     layout,
@@ -42,9 +42,10 @@ export const idsQuery = (layout: HostLayout, { namespace, pod, container }: Cont
 });
 
 /** The host path of a running container's root file system. */
-export const rootOf = (layout: HostLayout, { id }: Running): string => `${containerBundles(layout)}/${id}/rootfs`;
+export const containerRootfs = (layout: HostLayout, { id }: RunningContainer): string =>
+  `${containerBundles(layout)}/${id}/rootfs`;
 /** Prints when each running container started: the file with its process id is written then. */
-export const startsQuery = (layout: HostLayout): ResourceQuery => ({
+export const containerStartsQuery = (layout: HostLayout): ResourceQuery => ({
   seconds: 15,
   argv: ['find', containerBundles(layout), '-mindepth', '2', '-maxdepth', '2', '-name', 'init.pid', '-printf', '%T@ %h\\n'],
 });
@@ -58,7 +59,7 @@ export const tasksQuery = (layout: HostLayout): ResourceQuery => ({
 const startLinePattern = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
 
 /** Returns the listed containers that are running, newest first. Other lines are ignored. */
-export function runningOf(ids: CommandResult | undefined, starts: CommandResult | undefined): Running[] {
+export function parseRunningContainers(ids: CommandResult | undefined, starts: CommandResult | undefined): RunningContainer[] {
   if (ids?.status !== 0 || starts === undefined) return [];
   const listed = new Set(ids.output.split('\n'));
   return starts.output
@@ -86,10 +87,10 @@ const specLinePattern = /^\S*\/([0-9a-f]{64})\/config\.json:"args":(\[.*\]),"env
 const flagsSchema = z.array(z.string());
 
 /** Parses a container's flags, without the binary; undefined if they are unknown. */
-export function flagsIn(result: CommandResult | undefined, id: string): readonly string[] | undefined {
+export function parseContainerFlags(result: CommandResult | undefined, id: string): readonly string[] | undefined {
   for (const line of result?.output.split('\n') ?? []) {
     const [, containerId, text = ''] = specLinePattern.exec(line) ?? [];
-    if (containerId === id) return flagsSchema.safeParse(jsonIn(text)).data?.slice(1);
+    if (containerId === id) return flagsSchema.safeParse(tryParseJson(text)).data?.slice(1);
   }
   return undefined;
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { reconcile } from './reconcile.ts';
-import { reconciling } from './reconciling.fixture.ts';
+import { createReconcileFixture } from './reconciling.fixture.ts';
 
 test.each([
   ['1', 'enforcing', 'permissive'],
   ['0', 'Enforcing', 'permissive'],
   ['1', 'disabled', 'disabled'],
 ])('with enforce=%s, SELINUX=%s becomes %s and no other line changes', async (enforce, before, after) => {
-  const { node, context } = reconciling();
+  const { node, context } = createReconcileFixture();
   const config = (mode: string) => `# SELINUX=enforcing\nSELINUX=${mode}\nSELINUXTYPE=targeted\n`;
   node.put('/sys/fs/selinux/enforce', enforce);
   node.put('/etc/selinux/config', config(before));

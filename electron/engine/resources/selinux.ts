@@ -1,18 +1,18 @@
 import type { SelinuxResource } from '../../../shared/plan/resources/selinux.ts';
-import { change, put } from '../node/verbs.ts';
+import { runMutatingCommand, put } from '../node/verbs.ts';
 import type { DiffInput, QuickKind } from './kind.ts';
 
 const enforce = '/sys/fs/selinux/enforce';
 const config = '/etc/selinux/config';
 
-function parseMode({ seen: { files } }: DiffInput) {
+function parseMode({ observed: { files } }: DiffInput) {
   const before = files.get(config)?.toString('latin1') ?? '';
   const wanted = before.replace(/^SELINUX=[ \t]*enforcing/gim, 'SELINUX=permissive');
   return { now: files.get(enforce)?.toString().trim() === '1', atBoot: wanted !== before, wanted };
 }
 
 export const selinux: QuickKind<SelinuxResource> = {
-  wants: () => ({ files: [enforce, config] }),
+  probes: () => ({ files: [enforce, config] }),
   differences: (_, current) => {
     const { now, atBoot } = parseMode(current);
     const aspects = [...(now ? ['present mode'] : []), ...(atBoot ? ['mode after a reboot'] : [])];
@@ -22,7 +22,7 @@ export const selinux: QuickKind<SelinuxResource> = {
     const { now, atBoot, wanted } = parseMode(current);
     // written as a whole file, so that a reset restores the original
     return [
-      ...(now ? [change(['setenforce', '0'])] : []),
+      ...(now ? [runMutatingCommand(['setenforce', '0'])] : []),
       ...(atBoot ? [put(config, 0o644, Buffer.from(wanted, 'latin1'), 'keep')] : []),
     ];
   },

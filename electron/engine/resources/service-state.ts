@@ -3,18 +3,18 @@ import type { UnitState } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
 import { sha256 } from './documents.ts';
 import { differs, type DiffInput } from './kind.ts';
-import { stateOf } from './path-state.ts';
-import { queryKey, type Probes } from './seen.ts';
+import { observedPath } from './path-state.ts';
+import { queryKey, type Probes } from './probes.ts';
 
 /** systemd's states of units that start with the host, or that cannot be enabled because other units start them. */
 const enabledStates = ['enabled', 'static', 'alias', 'indirect', 'generated'];
 
 /** A digest of the files that a service runs with. */
-export const stampOf = ({ watch }: ServiceResource, current: DiffInput): string =>
+export const watchedFilesDigest = ({ watch }: ServiceResource, current: DiffInput): string =>
   sha256(
     watch
       .map((path) => {
-        const state = stateOf(current, path);
+        const state = observedPath(current, path);
         return `${path} ${state.type === 'file' ? state.digest : state.type}\n`;
       })
       .join(''),
@@ -24,15 +24,15 @@ export const stampOf = ({ watch }: ServiceResource, current: DiffInput): string 
 const PROBE_TIMEOUT_SECONDS = 10;
 
 /** What must be observed to know the state of a service. */
-export const probesOf = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
+export const serviceProbes = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
   units: [unit],
   paths: watch,
   runs: started && serves ? [{ seconds: PROBE_TIMEOUT_SECONDS, argv: serves.argv }] : [],
 });
 
 /** The differences between a service and what is wanted. */
-export function differencesOf(resource: ServiceResource, current: DiffInput): Difference[] {
-  const unit = current.seen.units.get(resource.unit);
+export function diffService(resource: ServiceResource, current: DiffInput): Difference[] {
+  const unit = current.observed.units.get(resource.unit);
   if (!unit || unit.load === 'not-found') return [{ aspect: 'unit', found: 'not found', wanted: 'loaded' }];
   const enabled = enabledStates.includes(unit.enabled) ? [] : differs('enabled', unit.enabled, 'enabled');
   if (!resource.started) return enabled;
@@ -45,7 +45,7 @@ export function differencesOf(resource: ServiceResource, current: DiffInput): Di
 /** Whether a service's readiness probe (`serves`) succeeded; true if it has none. */
 function passesProbe({ serves }: ServiceResource, current: DiffInput): boolean {
   if (serves === undefined) return true;
-  const result = current.seen.runs.get(queryKey(serves.argv));
+  const result = current.observed.runs.get(queryKey(serves.argv));
   if (result?.status !== 0) return false;
   const { prints } = serves;
   return prints === undefined || result.output.split('\n').some((line) => hasWords(line, prints));
@@ -68,8 +68,8 @@ export type ServiceState = 'stands' | 'to-start' | 'starting' | 'silent';
  * Classifies a service. A unit that has exited and awaits systemd's auto-restart is `to-start`, because that may repeat for ever.
  * Pure.
  */
-export function serviceStateOf(resource: ServiceResource, current: DiffInput): ServiceState {
-  const unit = current.seen.units.get(resource.unit);
+export function classifyService(resource: ServiceResource, current: DiffInput): ServiceState {
+  const unit = current.observed.units.get(resource.unit);
   if (!unit || unit.load === 'not-found' || (unit.active !== 'active' && !isStarting(unit))) return 'to-start';
   if (diffWatchedFiles(resource, unit, current).length > 0) return 'to-start';
   // while systemd works on the unit, the previous process may still be running
@@ -86,9 +86,9 @@ const isStarting = ({ active, sub, job }: UnitState): boolean =>
  */
 function diffWatchedFiles(resource: ServiceResource, unit: UnitState, current: DiffInput): Difference[] {
   if (resource.watch.length === 0) return [];
-  if (unit.stamp !== undefined) return differs('runs with', unit.stamp, stampOf(resource, current));
+  if (unit.stamp !== undefined) return differs('runs with', unit.stamp, watchedFilesDigest(resource, current));
   const changed = resource.watch.filter((path) => {
-    const state = stateOf(current, path);
+    const state = observedPath(current, path);
     return state.type === 'missing' || unit.since === undefined || state.changed > unit.since;
   });
   return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'this one' }));

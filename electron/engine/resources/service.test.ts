@@ -1,19 +1,19 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import { reconcile } from './reconcile.ts';
-import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
+import { type ReconcileFixture, createReconcileFixture, firstProblemOf } from './reconciling.fixture.ts';
 
-let node: Reconciling['node'];
-let context: Reconciling['context'];
-let events: Reconciling['events'];
-let states: Reconciling['states'];
+let node: ReconcileFixture['node'];
+let context: ReconcileFixture['context'];
+let events: ReconcileFixture['events'];
+let states: ReconcileFixture['states'];
 /** The units that were started, in order. */
 let starts: string[];
 /** The hosts that answer. */
 let answering: Set<string>;
 let log: string;
 beforeEach(() => {
-  ({ node, context, events, states } = reconciling());
+  ({ node, context, events, states } = createReconcileFixture());
   starts = [];
   answering = new Set();
   log = '';
@@ -85,7 +85,7 @@ describe('a service that runs', () => {
     await startUnresponsive();
     log =
       'level=info starting\nlevel=warning failed to load plugin: too many open files\nlevel=error no network\nlevel=info ready\n';
-    expect(await codeOf(reconcile([service()], context))).toEqual({
+    expect(await firstProblemOf(reconcile([service()], context))).toEqual({
       code: 'service.silent',
       host: 'm1',
       params: { unit, seconds: 0 },
@@ -95,7 +95,7 @@ describe('a service that runs', () => {
   });
 
   it('and has just started is not started again', async () => {
-    expect(await codeOf(reconcile([service()], context))).toMatchObject({ code: 'service.silent' });
+    expect(await firstProblemOf(reconcile([service()], context))).toMatchObject({ code: 'service.silent' });
     expect(starts).toEqual([unit]);
   });
 });
@@ -106,13 +106,13 @@ describe('a service that depends on peers on other hosts', () => {
 
   it('is never restarted for failing its probe', async () => {
     await startUnresponsive();
-    expect(await codeOf(reconcile([member], context))).toMatchObject({ code: 'service.waits' });
+    expect(await firstProblemOf(reconcile([member], context))).toMatchObject({ code: 'service.waits' });
     expect(starts).toEqual([]);
   });
 
   it('is reported as waiting for the hosts that do not answer', async () => {
     answering.add('m3');
-    expect(await codeOf(reconcile([member], context))).toMatchObject({
+    expect(await firstProblemOf(reconcile([member], context))).toMatchObject({
       code: 'service.waits',
       params: { unit, others: ['m2'], seconds: 0 },
     });
@@ -135,7 +135,10 @@ describe('a service that depends on peers on other hosts', () => {
   it('is not started again while it is starting with its current files', async () => {
     await startUnresponsive();
     node.units.set(unit, { active: 'activating', sub: 'start', enabled: 'enabled', stamp: node.units.get(unit)?.stamp ?? '' });
-    expect(await codeOf(reconcile([member], context))).toMatchObject({ code: 'service.waits', params: { others: ['m2', 'm3'] } });
+    expect(await firstProblemOf(reconcile([member], context))).toMatchObject({
+      code: 'service.waits',
+      params: { others: ['m2', 'm3'] },
+    });
     expect(starts).toEqual([]);
   });
 
@@ -167,7 +170,7 @@ describe('the start of a service', () => {
       },
     };
     const resource = service({ timeoutSeconds: 60 });
-    expect(await codeOf(reconcile([resource], context))).toMatchObject({ code: 'service.failed' });
+    expect(await firstProblemOf(reconcile([resource], context))).toMatchObject({ code: 'service.failed' });
   });
 
   it('that failed is reported with its log, even if systemd keeps trying', async () => {
@@ -177,7 +180,7 @@ describe('the start of a service', () => {
       ['activating', 'auto-restart'],
     ] as const) {
       node.starts = () => ({ active, sub });
-      expect(await codeOf(reconcile([service()], context))).toEqual({
+      expect(await firstProblemOf(reconcile([service()], context))).toEqual({
         code: 'service.failed',
         host: 'm1',
         params: { unit, state: `${active} (${sub})` },

@@ -3,17 +3,17 @@ import type { ServiceResource } from '../../../shared/plan/resources/service.ts'
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
-import type { Ask } from '../node/ask.ts';
+import type { NodeRequest } from '../node/request.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, service as startService } from '../node/verbs.ts';
 import { diagnosticLines } from '../../../shared/causes/diagnostic-lines.ts';
-import { evidenceOf } from '../ssh/evidence.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
-import { look } from './observe-batch.ts';
-import { naming } from './naming.ts';
-import { queryKey } from './seen.ts';
-import { differencesOf, type ServiceState, stampOf, serviceStateOf, probesOf } from './service-state.ts';
+import { observeBatch } from './observe-batch.ts';
+import { withResourceName } from './with-resource-name.ts';
+import { queryKey } from './probes.ts';
+import { diffService, type ServiceState, watchedFilesDigest, classifyService, serviceProbes } from './service-state.ts';
 
 /** How many lines of a log are searched for the reason, and how many of the last ones are shown. */
 const SEARCHED_LINES = 200;
@@ -26,10 +26,10 @@ const PROBE_OUTPUT_LINES = 4;
  */
 async function collectEvidence(unit: string, probeOutput: string, { node, signal }: ResourceContext): Promise<string[]> {
   const argv = ['journalctl', '--unit', unit, '--lines', String(SEARCHED_LINES), '--no-pager', '--output', 'cat'];
-  const [log] = await node.ask([run(15, argv)], signal);
+  const [log] = await node.request([run(15, argv)], signal);
   return [
-    ...evidenceOf(probeOutput, PROBE_OUTPUT_LINES),
-    ...diagnosticLines(evidenceOf(log.output, SEARCHED_LINES), SHOWN_LINES),
+    ...extractEvidence(probeOutput, PROBE_OUTPUT_LINES),
+    ...diagnosticLines(extractEvidence(log.output, SEARCHED_LINES), SHOWN_LINES),
   ];
 }
 
@@ -42,8 +42,8 @@ const PAUSE_MS = 500;
 const PEER_TIMEOUT_SECONDS = 5;
 
 export const service: SlowKind<ServiceResource> = {
-  wants: probesOf,
-  differences: differencesOf,
+  probes: serviceProbes,
+  differences: diffService,
   watches: ({ started, watch }) => (started ? watch : []),
   reconcile,
 };
@@ -54,15 +54,11 @@ export const service: SlowKind<ServiceResource> = {
  * @throws {ProblemError} `service.failed`, `service.silent`, `service.waits`, each with its log; `resource.failed` if systemd
  * refuses the unit
  */
-async function reconcile(
-  resource: ServiceResource,
-  context: ResourceContext,
-  { known: current }: ReconcileState,
-): Promise<DiffInput> {
+async function reconcile(resource: ServiceResource, context: ResourceContext, { current }: ReconcileState): Promise<DiffInput> {
   const request = (action: 'start' | 'enable') =>
-    naming(startService(resource.unit, action, stampOf(resource, current)), resource, context.node.host);
-  if (!resource.started) return look([probesOf(resource)], current.contents, context, [request('enable')]);
-  const needsStart = serviceStateOf(resource, current) === 'to-start';
+    withResourceName(startService(resource.unit, action, watchedFilesDigest(resource, current)), resource, context.node.host);
+  if (!resource.started) return observeBatch([serviceProbes(resource)], current.contents, context, [request('enable')]);
+  const needsStart = classifyService(resource, current) === 'to-start';
   const mayRestart = !needsStart && resource.serves?.restart === true;
   const result = await waitUntilServing(resource, current, context, {
     first: request(needsStart ? 'start' : 'enable'),
@@ -87,25 +83,25 @@ async function waitUntilServing(
   resource: ServiceResource,
   { contents }: DiffInput,
   context: ResourceContext,
-  { first, mayRestart }: { readonly first: Ask<void>; readonly mayRestart: boolean },
+  { first, mayRestart }: { readonly first: NodeRequest<void>; readonly mayRestart: boolean },
 ): Promise<WaitResult> {
   const { node, signal, emit } = context;
   const { unit, serves } = resource;
   const seconds = serves?.timeoutSeconds ?? START_SECONDS;
   const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
-  let current = await look([probesOf(resource)], contents, context, [first]);
-  let state = serviceStateOf(resource, current);
+  let current = await observeBatch([serviceProbes(resource)], contents, context, [first]);
+  let state = classifyService(resource, current);
   if (state === 'stands') return { state, current, unresponsive: [] };
   let lastReported = '';
   for (;;) {
     if (state === 'stands') {
       // observe it with its files again; on a busy host the probe may fail once more
-      current = await look([probesOf(resource)], contents, context);
-      state = serviceStateOf(resource, current);
+      current = await observeBatch([serviceProbes(resource)], contents, context);
+      state = classifyService(resource, current);
     }
     if (state === 'stands' || state === 'to-start') return { state, current, unresponsive: [] };
     const unresponsive = await findUnresponsivePeers(resource, context);
-    deadline.reached([state, ...unresponsive].join());
+    deadline.recordState([state, ...unresponsive].join());
     if (deadline.passed || (mayRestart && state === 'silent' && settling.passed)) return { state, current, unresponsive };
     const what = unresponsive.length > 0 ? unresponsive : [unmet(state === 'starting' ? 'starting' : 'no-answer', unit)];
     if (waitingFor(what) !== lastReported) emit({ type: 'step-waiting', what: waitingFor(what) });
@@ -113,15 +109,15 @@ async function waitUntilServing(
     await sleep(node.pace.pauseMs(PAUSE_MS), undefined, { signal });
     // without its files, which are large and have been observed already
     const unwatched = { ...resource, watch: [] };
-    current = await look([probesOf(unwatched)], contents, context);
-    state = serviceStateOf(unwatched, current);
+    current = await observeBatch([serviceProbes(unwatched)], contents, context);
+    state = classifyService(unwatched, current);
   }
 }
 
 /** Finds the unit's peers that do not respond. */
 async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
   const peers = serves?.others ?? [];
-  const answers = await node.ask(
+  const answers = await node.request(
     peers.map(({ argv }) => run(PEER_TIMEOUT_SECONDS, argv)),
     signal,
   );
@@ -131,13 +127,13 @@ async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal
 async function buildError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
   const { unit, serves } = resource;
   const { host } = context.node;
-  const probeResult = serves && result.state === 'silent' ? result.current.seen.runs.get(queryKey(serves.argv)) : undefined;
+  const probeResult = serves && result.state === 'silent' ? result.current.observed.runs.get(queryKey(serves.argv)) : undefined;
   const evidence = await collectEvidence(unit, `${probeResult?.output ?? ''}\n${probeResult?.errors ?? ''}`, context);
   return new ProblemError({ ...toProblem(resource, result, context.node.pace.factor), host, evidence });
 }
 
 function toProblem({ unit, serves }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {
-  const unitState = current.seen.units.get(unit);
+  const unitState = current.observed.units.get(unit);
   const seconds = (serves?.timeoutSeconds ?? START_SECONDS) * factor;
   if (serves?.others !== undefined && state !== 'to-start')
     return problem('service.waits', { unit, others: unresponsive, seconds });

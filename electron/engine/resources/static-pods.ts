@@ -7,27 +7,34 @@ import { Deadline } from '../node/deadline.ts';
 import { run, type CommandResult } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
-import { stateOf } from './path-state.ts';
+import { observedPath } from './path-state.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
-import { flagsIn, flagsQuery, idsQuery, type Running, runningOf, startsQuery } from './running-containers.ts';
-import { queryKey, type ResourceQuery } from './seen.ts';
+import {
+  parseContainerFlags,
+  flagsQuery,
+  containerIdsQuery,
+  type RunningContainer,
+  parseRunningContainers,
+  containerStartsQuery,
+} from './running-containers.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
 type Pod = StaticPodsResource['pods'][number];
 
 const podIdsQuery = (layout: HostLayout, { node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
-  idsQuery(layout, { namespace: 'kube-system', pod: `${component}-${node}`, container: component });
+  containerIdsQuery(layout, { namespace: 'kube-system', pod: `${component}-${node}`, container: component });
 
 const buildQueries = (layout: HostLayout, resource: StaticPodsResource): ResourceQuery[] => [
   ...resource.pods.map((pod) => podIdsQuery(layout, resource, pod)),
-  startsQuery(layout),
+  containerStartsQuery(layout),
   ...(resource.pods.some(({ flags }) => flags !== undefined) ? [flagsQuery(layout)] : []),
 ];
 
 /** A pod with its newest running container, if any. */
 interface PodState {
   readonly pod: Pod;
-  readonly container: Running | undefined;
+  readonly container: RunningContainer | undefined;
   /** The container's flags, if they are known. */
   readonly flags: readonly string[] | undefined;
 }
@@ -38,15 +45,18 @@ const parsePodStates = (
   resultOf: (query: ResourceQuery) => CommandResult | undefined,
 ): PodState[] =>
   resource.pods.map((pod) => {
-    const [container] = runningOf(resultOf(podIdsQuery(layout, resource, pod)), resultOf(startsQuery(layout)));
-    return { pod, container, flags: container && flagsIn(resultOf(flagsQuery(layout)), container.id) };
+    const [container] = parseRunningContainers(
+      resultOf(podIdsQuery(layout, resource, pod)),
+      resultOf(containerStartsQuery(layout)),
+    );
+    return { pod, container, flags: container && parseContainerFlags(resultOf(flagsQuery(layout)), container.id) };
   });
 
 /** The latest change of the files that a pod's containers read at their start. A missing file counts as changed. */
 const changedAt = ({ watch }: Pod, current: DiffInput): number =>
   Math.max(
     ...watch.map((path) => {
-      const state = stateOf(current, path);
+      const state = observedPath(current, path);
       return state.type === 'missing' ? Infinity : state.changed;
     }),
   );
@@ -79,16 +89,16 @@ const toDifferences = (mismatches: readonly Mismatch[]): Difference[] =>
   mismatches.map(({ component, found, wanted }) => ({ aspect: component, found, wanted }));
 
 export const staticPods: SlowKind<StaticPodsResource> = {
-  wants: (resource, layout) => ({ runs: buildQueries(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
+  probes: (resource, layout) => ({ runs: buildQueries(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
   differences: (resource, current) =>
     toDifferences(
       findMismatches(
-        parsePodStates(current.layout, resource, ({ argv }) => current.seen.runs.get(queryKey(argv))),
+        parsePodStates(current.layout, resource, ({ argv }) => current.observed.runs.get(queryKey(argv))),
         current,
       ),
     ),
   // a command may have written a manifest
-  followsOthers: () => true,
+  dependsOnEarlier: () => true,
   watches: ({ pods }) => pods.flatMap((pod) => pod.watch),
   reconcile,
 };
@@ -105,7 +115,7 @@ const killRequest = (layout: HostLayout, id: string, signalName: 'SIGTERM' | 'SI
 async function reconcile(
   resource: StaticPodsResource,
   context: ResourceContext,
-  { known: current }: ReconcileState,
+  { current }: ReconcileState,
 ): Promise<undefined> {
   const { node, signal, emit } = context;
   const { layout } = node;
@@ -125,7 +135,7 @@ async function reconcile(
     return signalName;
   };
   for (let lastReported = ''; ;) {
-    const answers = await node.ask(
+    const answers = await node.request(
       queries.map(({ seconds, argv }) => run(seconds, argv)),
       signal,
     );
@@ -141,11 +151,11 @@ async function reconcile(
       const signalName = container && changedAt(pod, current) > container.started ? nextSignal(container.id) : undefined;
       return container && signalName ? [{ id: container.id, signalName }] : [];
     });
-    await node.ask(
+    await node.request(
       kills.map(({ id, signalName }) => killRequest(layout, id, signalName)),
       signal,
     );
-    deadline.reached(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
+    deadline.recordState(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
     if (deadline.passed) {
       const params = { resource: nameOf(resource), ...first };
       throw new ProblemError(problem('resource.not-in-place', params, { host: node.host }));

@@ -3,8 +3,8 @@ import { stopService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
 export const stopped: QuickKind<StoppedResource> = {
-  wants: ({ unit }) => ({ units: [unit] }),
-  differences: ({ unit }, { seen: observed }) => {
+  probes: ({ unit }) => ({ units: [unit] }),
+  differences: ({ unit }, { observed }) => {
     const active = observed.units.get(unit)?.active ?? 'inactive';
     return active === 'failed' ? [] : differs('state', active, 'inactive');
   },

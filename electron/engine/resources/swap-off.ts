@@ -1,10 +1,10 @@
 import type { SwapResource } from '../../../shared/plan/resources/swap-off.ts';
-import { disabledLineMark, unitPath } from '../../../shared/model/layout.ts';
+import { disabledLinePrefix, unitPath } from '../../../shared/model/layout.ts';
 import { type CommandResult, link, put, swapoff } from '../node/verbs.ts';
-import { ownershipOf, sha256 } from './documents.ts';
+import { classifyOwnership, sha256 } from './documents.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
-import { stateOf } from './path-state.ts';
-import { queryKey, type ResourceQuery } from './seen.ts';
+import { observedPath } from './path-state.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 
 const fstab = '/etc/fstab';
 const swaps = '/proc/swaps';
@@ -23,7 +23,7 @@ export const swapUnitsQuery: ResourceQuery = {
  * Finds the units that turn swap on at boot, apart from those for /etc/fstab: units with their own files, and generated ones
  * (zram, a GPT partition). Units that systemd created for active areas have no file; those for fstab name it as their source.
  */
-export function swapUnitsIn(result: CommandResult | undefined): string[] {
+export function parseSwapUnits(result: CommandResult | undefined): string[] {
   if (result?.status !== 0) return [];
   return result.output
     .split(/\n\s*\n/)
@@ -33,15 +33,15 @@ export function swapUnitsIn(result: CommandResult | undefined): string[] {
     .flatMap((unit) => /^[A-Za-z0-9:_.\\@-]{1,250}\.swap$/.exec(unit.get('Id') ?? '')?.[0] ?? []);
 }
 
-const swapUnits = ({ seen: observed }: DiffInput): string[] => swapUnitsIn(observed.runs.get(queryKey(swapUnitsQuery.argv)));
+const swapUnits = ({ observed }: DiffInput): string[] => parseSwapUnits(observed.runs.get(queryKey(swapUnitsQuery.argv)));
 
 /**
  * Swap is off, and no line of /etc/fstab and no unit turns it on again after a reboot. Units are masked, as by `systemctl mask`.
  */
 export const swapOff: QuickKind<SwapResource> = {
-  wants: () => ({ paths: [fstab], files: [fstab, swaps], runs: [swapUnitsQuery] }),
+  probes: () => ({ paths: [fstab], files: [fstab, swaps], runs: [swapUnitsQuery] }),
   differences: (_, current) => {
-    const { files } = current.seen;
+    const { files } = current.observed;
     const activeAreas = countSwapAreas(files.get(swaps)?.toString('latin1') ?? '');
     const fstabEntries = (files.get(fstab)?.toString('latin1') ?? '').split('\n').filter(isSwapLine).length;
     return [
@@ -51,18 +51,18 @@ export const swapOff: QuickKind<SwapResource> = {
     ];
   },
   changes: (_, current) => {
-    const masks = swapUnits(current).map((unit) => link(unitPath(unit), '/dev/null', ownershipOf(unitPath(unit))));
-    const isSwapOn = countSwapAreas(current.seen.files.get(swaps)?.toString('latin1') ?? '') > 0;
+    const masks = swapUnits(current).map((unit) => link(unitPath(unit), '/dev/null', classifyOwnership(unitPath(unit))));
+    const isSwapOn = countSwapAreas(current.observed.files.get(swaps)?.toString('latin1') ?? '') > 0;
     return [...masks, ...(isSwapOn || masks.length > 0 ? [swapoff()] : []), ...commentOutSwapLines(current)];
   },
 };
 
 function commentOutSwapLines(current: DiffInput) {
-  const before = current.seen.files.get(fstab);
+  const before = current.observed.files.get(fstab);
   const lines = (before?.toString('latin1') ?? '').split('\n');
   if (!before || !lines.some(isSwapLine)) return [];
-  const after = lines.map((line) => (isSwapLine(line) ? disabledLineMark + line : line)).join('\n');
-  const state = stateOf(current, fstab);
+  const after = lines.map((line) => (isSwapLine(line) ? disabledLinePrefix + line : line)).join('\n');
+  const state = observedPath(current, fstab);
   const mode = state.type === 'file' ? state.mode : 0o644;
-  return [put(fstab, mode, Buffer.from(after, 'latin1'), ownershipOf(fstab), sha256(before))];
+  return [put(fstab, mode, Buffer.from(after, 'latin1'), classifyOwnership(fstab), sha256(before))];
 }

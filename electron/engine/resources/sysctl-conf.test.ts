@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import { planSite } from '../../../shared/operations/planner/plan.ts';
 import { sysctlConf, type SysctlConfResource } from '../../../shared/plan/resources/sysctl-conf.ts';
 import { sysctls } from '../../../shared/templates/sysctl.ts';
-import { siteWith } from '../../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../../test/fixtures/findings.ts';
 import { read } from '../node/verbs.ts';
 import { reconcile } from './reconcile.ts';
-import { reconciling } from './reconciling.fixture.ts';
+import { createReconcileFixture } from './reconciling.fixture.ts';
 
 const resource: SysctlConfResource = { kind: 'sysctl-conf', path: '/etc/sysctl.conf', settings: sysctls };
 const conflicting = ['net.ipv4.ip_forward=0', '  -net/bridge/bridge-nf-call-iptables =\t0\r', 'net.ipv4.conf.all.forwarding = 0'];
@@ -25,11 +25,11 @@ const before = [...conflicting, ...harmless].join('\n');
 const after = [...conflicting.map((line) => `# off for Kubernetes (Barque): ${line}`), ...harmless].join('\n');
 
 test('comments out only the lines that set a conflicting value, once', async () => {
-  const { node, context } = reconciling();
+  const { node, context } = createReconcileFixture();
   expect(await reconcile([resource], context)).toBe('satisfied');
   node.put(resource.path, before);
   expect(await reconcile([resource], context)).toBe('changed');
-  const [content] = await context.node.ask([read(resource.path, 4096)], context.signal);
+  const [content] = await context.node.request([read(resource.path, 4096)], context.signal);
   expect(content?.toString('utf8')).toBe(after);
   expect(await reconcile([resource], context)).toBe('satisfied');
 });
@@ -46,7 +46,7 @@ test.skipIf(process.platform !== 'linux')("the runbook's script changes the same
 
 test("a deployment corrects the files that are applied after Barque's own", () => {
   const sysctlFiles = ['10-network.conf', '99-sysctl.conf', '99-zz-barque.conf', 'hardening.conf'];
-  const paths = planSite(siteWith({ facts: { w1: { sysctlFiles } } }))
+  const paths = planSite(buildTestSite({ facts: { w1: { sysctlFiles } } }))
     .steps.filter(({ host }) => host === 'w1')
     .flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'sysctl-conf' ? [one.path] : [])));
   expect(paths).toEqual(['/etc/sysctl.d/hardening.conf', '/etc/sysctl.conf']);

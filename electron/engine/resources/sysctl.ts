@@ -9,8 +9,8 @@ const isAtLeast = (found: string | undefined, minimum: string): boolean =>
   found !== undefined && /^\d{1,20}$/.test(found) && BigInt(found) >= BigInt(minimum);
 
 export const sysctl: QuickKind<SysctlResource> = {
-  wants: ({ key }) => ({ sysctls: [key] }),
-  differences: ({ key, value, atLeast }, { seen: observed }) => {
+  probes: ({ key }) => ({ sysctls: [key] }),
+  differences: ({ key, value, atLeast }, { observed }) => {
     const found = observed.sysctls.get(key);
     if (atLeast === true && isAtLeast(found, value)) return [];
     return differs('value', found ?? 'no such setting', normalizeSpaces(value));

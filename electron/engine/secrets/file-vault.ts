@@ -1,12 +1,12 @@
-import { isLongEnough, shortestPassphrase } from '../../../shared/model/passphrase.ts';
+import { isLongEnough, minPassphraseLength } from '../../../shared/model/passphrase.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { eraseFile } from '../util/erase-file.ts';
-import { presentCost, type ScryptCost } from './passphrase-key.ts';
+import { defaultScryptCost, type ScryptCost } from './passphrase-key.ts';
 import {
   type DataKey,
   isOutdated,
-  keyByPassphrase,
-  keyByProtector,
+  unwrapWithPassphrase,
+  unwrapWithProtector,
   openSecrets,
   reseal,
   rewrap,
@@ -17,7 +17,7 @@ import {
   withProtector,
 } from './sealed-vault.ts';
 import type { KeyProtector, ProtectedVault, VaultState } from './vault.ts';
-import { readVault, type Stored, withVaultLocked, writeVault } from './vault-file.ts';
+import { readVault, type StoredVault, withVaultLocked, writeVault } from './vault-file.ts';
 
 /** Calls `work` after this many milliseconds, unless the returned function is called before. */
 export type Timer = (ms: number, work: () => void) => () => void;
@@ -52,7 +52,7 @@ export class FileVault implements ProtectedVault {
   /** Serialises writes; never rejects. */
   #writes: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, { cost = presentCost, idle }: FileVaultOptions = {}) {
+  constructor(path: string, { cost = defaultScryptCost, idle }: FileVaultOptions = {}) {
     this.#path = path;
     this.#cost = cost;
     this.#idle = idle;
@@ -113,7 +113,7 @@ export class FileVault implements ProtectedVault {
   async unlockWith(protector: KeyProtector): Promise<boolean> {
     const stored = await this.#read();
     if (stored.kind === 'plain') return true;
-    const key = await keyByProtector(stored.sealed, protector);
+    const key = await unwrapWithProtector(stored.sealed, protector);
     if (key) this.#open(stored.sealed, key);
     return key !== undefined;
   }
@@ -135,7 +135,7 @@ export class FileVault implements ProtectedVault {
   }
 
   async protect(passphrase: string, currentPassphrase?: string): Promise<void> {
-    if (!isLongEnough(passphrase)) throw new ProblemError(problem('vault.passphrase-short', { shortest: shortestPassphrase }));
+    if (!isLongEnough(passphrase)) throw new ProblemError(problem('vault.passphrase-short', { shortest: minPassphraseLength }));
     await this.#change(async (stored) => {
       const replaced = stored.kind === 'sealed' ? stored.sealed : undefined;
       if (replaced) this.#open(replaced, await this.#unwrapKey(replaced, currentPassphrase ?? ''));
@@ -181,7 +181,7 @@ export class FileVault implements ProtectedVault {
     for (const watcher of this.#watchers) watcher(values);
   }
 
-  async #read(): Promise<Stored> {
+  async #read(): Promise<StoredVault> {
     const stored = await readVault(this.#path);
     if (stored.kind === 'plain' && this.#wasSealed) throw new ProblemError(problem('vault.tampered', { path: this.#path }));
     this.#wasSealed = stored.kind === 'sealed';
@@ -190,7 +190,9 @@ export class FileVault implements ProtectedVault {
 
   /** Replaces the file's content with the result of `work`, one write after the other; undefined leaves it unchanged. */
   #change(
-    work: (stored: Stored) => MaybePromise<Stored | { readonly stored: Stored; readonly written: () => void } | undefined>,
+    work: (
+      stored: StoredVault,
+    ) => MaybePromise<StoredVault | { readonly stored: StoredVault; readonly written: () => void } | undefined>,
   ): Promise<void> {
     const write = this.#writes.then(() =>
       withVaultLocked(this.#path, async () => {
@@ -206,20 +208,20 @@ export class FileVault implements ProtectedVault {
     return write;
   }
 
-  #readSecrets(stored: Stored): SecretsMap {
+  #readSecrets(stored: StoredVault): SecretsMap {
     if (stored.kind === 'plain') return stored.secrets;
     const { sealed, key } = this.#unlocked(stored);
     this.#resetIdleTimer();
     return this.#decrypt(sealed, key);
   }
 
-  #withSecrets(stored: Stored, secrets: SecretsMap): Stored {
+  #withSecrets(stored: StoredVault, secrets: SecretsMap): StoredVault {
     if (stored.kind === 'plain') return { kind: 'plain', secrets };
     const { sealed, key } = this.#unlocked(stored);
     return { kind: 'sealed', sealed: reseal(sealed, key, secrets) };
   }
 
-  #unlocked(stored: Stored): { sealed: SealedVault; key: DataKey } {
+  #unlocked(stored: StoredVault): { sealed: SealedVault; key: DataKey } {
     // Another process may have changed the passphrase, and the key with it.
     if (stored.kind === 'plain' || this.#key?.id !== stored.sealed.header.dataKey)
       throw new ProblemError(problem('vault.locked', { path: this.#path }));
@@ -227,7 +229,7 @@ export class FileVault implements ProtectedVault {
   }
 
   async #unwrapKey(sealed: SealedVault, passphrase: string): Promise<DataKey> {
-    const key = await keyByPassphrase(sealed, passphrase);
+    const key = await unwrapWithPassphrase(sealed, passphrase);
     if (key === undefined) throw new ProblemError(problem('vault.wrong-passphrase', { path: this.#path }));
     return key;
   }
@@ -267,7 +269,7 @@ export class FileVault implements ProtectedVault {
 type MaybePromise<T> = T | Promise<T>;
 
 /** Locks a vault after 15 minutes without use. */
-export const whenIdle: NonNullable<FileVaultOptions['idle']> = {
+export const defaultIdleLock: NonNullable<FileVaultOptions['idle']> = {
   ms: 15 * 60_000,
   timer: (ms, work) => {
     const timer = setTimeout(work, ms);

@@ -7,7 +7,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
  * @param stats of the opened file, so that exactly that file is checked
  * @throws {ProblemError} `secrets.file-owner`, `secrets.file-mode`
  */
-export function refuseUnlessOwnerOnly(path: string, stats: Stats): void {
+export function requireOwnerOnly(path: string, stats: Stats): void {
   const user = process.getuid?.();
   if (user === undefined) return;
   if (stats.uid !== user) throw new ProblemError(problem('secrets.file-owner', { path, owner: stats.uid, user }));

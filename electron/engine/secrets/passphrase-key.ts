@@ -20,14 +20,14 @@ export const scryptCost = z
 export type ScryptCost = z.infer<typeof scryptCost>;
 
 /** 256 MiB and almost a second: twice OWASP's minimum (Password Storage Cheat Sheet). */
-export const presentCost: ScryptCost = { N: 2 ** 18, r: 8, p: 1 };
+export const defaultScryptCost: ScryptCost = { N: 2 ** 18, r: 8, p: 1 };
 
 /** Whether a guess is cheaper with `cost` than with `wanted`. */
 export const isCheaper = (cost: ScryptCost, wanted: ScryptCost): boolean =>
   cost.N * cost.r * cost.p < wanted.N * wanted.r * wanted.p;
 
 /** Derives 32 bytes from a passphrase and a salt. The same characters give the same key in every Unicode form (NFC). */
-export function keyOfPassphrase(passphrase: string, salt: Uint8Array, cost: ScryptCost): Promise<Buffer> {
+export function derivePassphraseKey(passphrase: string, salt: Uint8Array, cost: ScryptCost): Promise<Buffer> {
   const bytes = Buffer.from(passphrase.normalize('NFC'), 'utf8');
   return new Promise((resolve, reject) => {
     scrypt(bytes, salt, 32, { ...cost, maxmem: 256 * cost.N * cost.r + 2 ** 20 }, (error, key) => {

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { FileVault } from './file-vault.ts';
-import { parseSealed, sealNew, textOf } from './sealed-vault.ts';
+import { parseSealed, sealNew, serializeVault } from './sealed-vault.ts';
 
 let dir: string;
 let path: string;
@@ -19,7 +19,7 @@ afterEach(() => rm(dir, { recursive: true }));
 const cost = { N: 16, r: 1, p: 1 };
 const passphrase = 'three masts';
 const sealedText = async (secrets: Record<string, string>, key = passphrase) =>
-  textOf((await sealNew(secrets, key, cost)).sealed);
+  serializeVault((await sealNew(secrets, key, cost)).sealed);
 const open = async (text: string | Buffer, key = passphrase) => {
   await writeFile(path, text, { mode: 0o600 });
   const vault = new FileVault(path, { cost });
@@ -47,7 +47,7 @@ describe('the file of an encrypted vault', () => {
     await fc.assert(
       fc.asyncProperty(secrets, async (all) => {
         const text = await sealedText(all);
-        expect(textOf(parseSealed(path, JSON.parse(text), text))).toBe(text);
+        expect(serializeVault(parseSealed(path, JSON.parse(text), text))).toBe(text);
         expect({ ...((await open(text)) as object) }).toEqual({ ...all });
       }),
       { numRuns: 30 },
@@ -79,11 +79,11 @@ describe('the file of an encrypted vault', () => {
     const first = await sealNew({ a: '1' }, passphrase, cost);
     const other = await sealNew({ a: '2' }, passphrase, cost);
     const swapped = { ...first.sealed, header: other.sealed.header };
-    expect(await refusal(open(textOf(swapped)))).toBe('vault.damaged');
-    expect(await refusal(open(withChecksum(textOf(swapped))))).toBe('vault.tampered');
+    expect(await refusal(open(serializeVault(swapped)))).toBe('vault.damaged');
+    expect(await refusal(open(withChecksum(serializeVault(swapped))))).toBe('vault.tampered');
     const changed = await sealNew({ a: '3' }, 'four masts', cost, first.sealed);
     const rolledBack = { ...changed.sealed, header: first.sealed.header };
-    expect(await refusal(open(withChecksum(textOf(rolledBack))))).toBe('vault.tampered');
+    expect(await refusal(open(withChecksum(serializeVault(rolledBack))))).toBe('vault.tampered');
   });
 
   it('is not unlocked if the header was tampered with and the checksum recomputed', async () => {
@@ -96,7 +96,7 @@ describe('the file of an encrypted vault', () => {
       { ...header, passphrase: { ...header.passphrase, scrypt: { N: 2, r: 1, p: 1 } } },
     ];
     for (const change of changes) {
-      const text = withChecksum(textOf({ ...rest, header: change }));
+      const text = withChecksum(serializeVault({ ...rest, header: change }));
       expect(await refusal(open(text))).toMatch(/^vault\.(tampered|wrong-passphrase)$/);
     }
   });

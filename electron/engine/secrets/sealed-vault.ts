@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { decrypt, encrypt } from './aes-gcm.ts';
-import { isCheaper, keyOfPassphrase, type ScryptCost, scryptCost } from './passphrase-key.ts';
+import { isCheaper, derivePassphraseKey, type ScryptCost, scryptCost } from './passphrase-key.ts';
 import type { KeyProtector } from './vault.ts';
 
 /**
@@ -66,12 +66,12 @@ export function parseSealed(path: string, value: unknown, text: string): SealedV
   if (!parsed.success) throw damaged(`${parsed.error.issues[0]?.path.join('.') ?? ''}: not as it is written`);
   const vault = parsed.data;
   if (vault.checksum !== computeChecksum(vault)) throw damaged('the checksum does not match');
-  if (textOf(vault) !== text) throw damaged('not as it is written');
+  if (serializeVault(vault) !== text) throw damaged('not as it is written');
   return vault;
 }
 
 /** Serialises a vault in its canonical form. */
-export const textOf = ({ schema, header, secrets, checksum }: SealedVault): string =>
+export const serializeVault = ({ schema, header, secrets, checksum }: SealedVault): string =>
   `${JSON.stringify({ schema, header, secrets, checksum })}\n`;
 
 const computeChecksum = ({ schema, header, secrets }: Omit<SealedVault, 'checksum'>): string =>
@@ -124,16 +124,16 @@ function withHeader(sealed: SealedVault, key: DataKey, change: Partial<Pick<Head
 }
 
 /** The data key, decrypted with the passphrase; undefined if that is wrong or the protector was changed. */
-export async function keyByPassphrase({ header }: SealedVault, passphrase: string): Promise<DataKey | undefined> {
+export async function unwrapWithPassphrase({ header }: SealedVault, passphrase: string): Promise<DataKey | undefined> {
   const { scrypt, salt, key } = header.passphrase;
-  const wrapping = await keyOfPassphrase(passphrase, Buffer.from(salt, 'base64'), scrypt);
+  const wrapping = await derivePassphraseKey(passphrase, Buffer.from(salt, 'base64'), scrypt);
   const bytes = decrypt(wrapping, key, keyWrapContext(header, scrypt, salt));
   wrapping.fill(0);
   return bytes?.length === 32 ? { id: header.dataKey, bytes } : undefined;
 }
 
 /** The data key, decrypted with another protector; undefined if the vault does not have it, or it has lost its key. */
-export async function keyByProtector({ header }: SealedVault, protector: KeyProtector): Promise<DataKey | undefined> {
+export async function unwrapWithProtector({ header }: SealedVault, protector: KeyProtector): Promise<DataKey | undefined> {
   const entry = header.system.find(({ name }) => name === protector.name);
   if (entry === undefined) return undefined;
   const bytes = await protector.recover(Buffer.from(entry.key, 'base64')).catch(() => undefined);
@@ -168,7 +168,7 @@ async function wrapUnderPassphrase(
   cost: ScryptCost,
 ): Promise<Header['passphrase']> {
   const salt = randomBytes(16);
-  const wrapping = await keyOfPassphrase(passphrase, salt, cost);
+  const wrapping = await derivePassphraseKey(passphrase, salt, cost);
   const text = salt.toString('base64');
   const wrapped = encrypt(wrapping, key.bytes, keyWrapContext(ids, cost, text));
   wrapping.fill(0);

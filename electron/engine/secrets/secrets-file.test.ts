@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { explain, ProblemError } from '../../../shared/problems/problem.ts';
-import { refuseUnlessOwnerOnly } from './owner-only.ts';
+import { requireOwnerOnly } from './owner-only.ts';
 import { readSecrets } from './secrets-file.ts';
 
 let dir: string;
@@ -58,7 +58,7 @@ describe('readSecrets', () => {
     await writeFile(path, 'a: x', { mode: 0o600 });
     const stats = await stat(path);
     stats.uid += 1;
-    expect(() => refuseUnlessOwnerOnly(path, stats)).toThrow('secrets.file-owner');
+    expect(() => requireOwnerOnly(path, stats)).toThrow('secrets.file-owner');
   });
 
   it.each([

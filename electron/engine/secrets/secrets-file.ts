@@ -3,8 +3,8 @@ import { open } from 'node:fs/promises';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { parseSecrets } from '../../../shared/spec/secrets.ts';
-import { reasonOf } from '../util/durable-file.ts';
-import { refuseUnlessOwnerOnly } from './owner-only.ts';
+import { fsErrorReason } from '../util/durable-file.ts';
+import { requireOwnerOnly } from './owner-only.ts';
 
 /** The largest size of a secrets file in bytes; it only has passwords and a few keys. */
 const maxFileBytes = 1024 * 1024;
@@ -34,7 +34,7 @@ async function readSource(from: string, signal: AbortSignal): Promise<string> {
     return descriptor === undefined ? await readFileText(from, signal) : await readDescriptor(Number(descriptor), signal);
   } catch (error) {
     signal.throwIfAborted();
-    throw error instanceof ProblemError ? error : invalid(from, reasonOf(error));
+    throw error instanceof ProblemError ? error : invalid(from, fsErrorReason(error));
   }
 }
 
@@ -43,7 +43,7 @@ async function readFileText(path: string, signal: AbortSignal): Promise<string> 
   try {
     const stats = await file.stat();
     if (!stats.isFile()) throw invalid(path, 'not a file');
-    refuseUnlessOwnerOnly(path, stats);
+    requireOwnerOnly(path, stats);
     if (stats.size > maxFileBytes) throw invalid(path, `${stats.size} bytes`);
     // PowerShell writes UTF-16
     const decoded = decodeFile(await file.readFile({ signal }));

@@ -10,7 +10,7 @@ describe('Secrets', () => {
     const ask = () => Promise.reject(new Error('asked'));
     const secrets = new Secrets(new Map([['a', 'given-a']]), vault({ a: 'kept-a', b: 'kept-b' }), ask, signal);
     expect([await secrets.get('a'), await secrets.get('b')]).toEqual(['given-a', 'kept-b']);
-    expect([...secrets.seen]).toEqual(['given-a', 'kept-b']);
+    expect([...secrets.valuesToMask]).toEqual(['given-a', 'kept-b']);
   });
 
   it('reports a missing secret if it cannot prompt', async () => {
@@ -34,7 +34,7 @@ describe('Secrets', () => {
     const answers = await Promise.all(['a', 'b', 'a', 'b', 'a'].map(secrets.get));
     expect(answers).toEqual(['a-typed', 'b-typed', 'a-typed', 'b-typed', 'a-typed']);
     expect(prompted).toEqual(['a', 'b']);
-    expect(secrets.seen).toEqual(new Set(['a-typed', 'b-typed']));
+    expect(secrets.valuesToMask).toEqual(new Set(['a-typed', 'b-typed']));
   });
 
   it('never returns a key of the cluster, whatever name a spec uses for its password', async () => {

@@ -26,8 +26,8 @@ export class Secrets {
     this.#toMask = new Set(provided.values());
   }
 
-  /** All values that were found or added so far, which have to be masked (`maskGrowing`). The set grows. */
-  get seen(): ReadonlySet<string> {
+  /** All values that were found or added so far, which have to be masked (`createLiveMask`). The set grows. */
+  get valuesToMask(): ReadonlySet<string> {
     return this.#toMask;
   }
 

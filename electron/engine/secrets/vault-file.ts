@@ -3,14 +3,14 @@ import { readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { parseJson, unusable, writeDurably } from '../util/durable-file.ts';
+import { parseJson, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { withLock } from '../util/lock-file.ts';
-import { openPlain } from '../util/own-file.ts';
-import { refuseUnlessOwnerOnly } from './owner-only.ts';
-import { parseSealed, type SealedVault, sealedSchema, type SecretsMap, textOf } from './sealed-vault.ts';
+import { openRegularFile } from '../util/owned-file.ts';
+import { requireOwnerOnly } from './owner-only.ts';
+import { parseSealed, type SealedVault, sealedSchema, type SecretsMap, serializeVault } from './sealed-vault.ts';
 
 /** The content of a vault's file. */
-export type Stored =
+export type StoredVault =
   { readonly kind: 'plain'; readonly secrets: SecretsMap } | { readonly kind: 'sealed'; readonly sealed: SealedVault };
 
 const plainSchema = 'barque-vault/plain-v1';
@@ -24,21 +24,21 @@ const maxFileBytes = 128 * 1024 * 1024;
  * Reads a vault's file; if there is none, the vault is plain and empty.
  * @throws {ProblemError} `workspace.unusable`, `workspace.broken` (a newer or unknown format), `vault.damaged`, `secrets.file-*`
  */
-export async function readVault(path: string): Promise<Stored> {
+export async function readVault(path: string): Promise<StoredVault> {
   let text: string;
   try {
-    const file = await openPlain(path);
+    const file = await openRegularFile(path);
     if (file === undefined) return { kind: 'plain', secrets: {} };
     try {
       const stats = await file.stat();
-      refuseUnlessOwnerOnly(path, stats);
+      requireOwnerOnly(path, stats);
       if (stats.size > maxFileBytes) throw new ProblemError(problem('vault.damaged', { path, reason: `${stats.size} bytes` }));
       text = await file.readFile('utf8');
     } finally {
       await file.close();
     }
   } catch (error) {
-    throw unusable(path, error);
+    throw unusablePathError(path, error);
   }
   // Each format ends with a line feed, so a file without one is truncated.
   if (!text.endsWith('}\n')) throw new ProblemError(problem('vault.damaged', { path, reason: 'it ends too early' }));
@@ -48,10 +48,12 @@ export async function readVault(path: string): Promise<Stored> {
 }
 
 /** Replaces a vault's file. If a plain vault was encrypted, the old file is overwritten, as far as the disk supports that. */
-export async function writeVault(path: string, before: Stored, after: Stored): Promise<void> {
+export async function writeVault(path: string, before: StoredVault, after: StoredVault): Promise<void> {
   await removeTempFiles(path);
   const text =
-    after.kind === 'sealed' ? textOf(after.sealed) : `${JSON.stringify({ schema: plainSchema, secrets: after.secrets })}\n`;
+    after.kind === 'sealed'
+      ? serializeVault(after.sealed)
+      : `${JSON.stringify({ schema: plainSchema, secrets: after.secrets })}\n`;
   const dropsPlaintext =
     before.kind === 'plain' && (after.kind === 'sealed' || Object.keys(before.secrets).some((n) => !(n in after.secrets)));
   // Windows does not allow replacing an open file.
@@ -59,7 +61,7 @@ export async function writeVault(path: string, before: Stored, after: Stored): P
     await writeDurably(path, text, 0o600);
     return;
   }
-  const old = await openPlain(path, constants.O_RDWR);
+  const old = await openRegularFile(path, constants.O_RDWR);
   try {
     await writeDurably(path, text, 0o600);
     if (!old) return;
@@ -67,7 +69,7 @@ export async function writeVault(path: string, before: Stored, after: Stored): P
     await old.write(Buffer.alloc(size), 0, size, 0);
     await old.sync();
   } catch (error) {
-    throw unusable(path, error);
+    throw unusablePathError(path, error);
   } finally {
     await old?.close();
   }

@@ -65,7 +65,7 @@ export interface ProtectedVault extends Vault {
 }
 
 /** Whether a secret is key material that the cluster itself uses, as opposed to the keys of its backups. */
-export const isMaterial = (name: string): boolean => /^(pki|join)\./.test(name);
+export const isKeyMaterial = (name: string): boolean => /^(pki|join)\./.test(name);
 
 /** Whether a secret in the vault belongs to the cluster (a key that Barque created) and not to the operator. */
 export const isClusterSecret = (name: string): boolean => /^(pki|join|backup)\./.test(name);

@@ -4,14 +4,14 @@ import { layout } from '../../../shared/model/layout.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { kubectl } from './cluster-view.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
 
 it('installs a manifest and a chart from the bundle, and applies changed chart values', async () => {
-  practice = await practise(1, 1, 1000, 'memory');
+  practice = await startPractice(1, 1, 1000, 'memory');
   const specWith = (...listed: readonly object[]) => ({
     ...practice.spec,
     applications: listed.map((one) => applicationSchema.parse(one)),
@@ -29,25 +29,25 @@ it('installs a manifest and a chart from the bundle, and applies changed chart v
 
   const both = await practice.deploy({ spec: specWith(manifest, chart) });
   expect(both.result).toMatchObject({ outcome: 'success', problems: [] });
-  expect(practice.harm('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: hello\n');
+  expect(practice.onHost('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: hello\n');
   expect((await practice.deploy({ spec: specWith(manifest, chart) })).changes).toBe(0);
   const changed = await practice.deploy({ spec: specWith(manifest, { ...chart, values: { says: 'goodbye' } }) });
   expect(changed.result).toMatchObject({ outcome: 'success', problems: [] });
-  expect(practice.harm('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: goodbye\n');
+  expect(practice.onHost('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: goodbye\n');
 });
 
 it('refuses an application that would overwrite an unmanaged object, until the object is adopted', async () => {
   ({ practice } = await savedCluster(3, 1));
-  const master = practice.harm('master-1');
+  const master = practice.onHost('master-1');
   const unmanaged = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'hello', namespace: 'default' } };
   master.writeFile('/etc/theirs.yaml', yaml(unmanaged));
   await kubectl(practice, 'master-1', 'apply', '-f', '/etc/theirs.yaml');
   const spec = { ...practice.spec, applications: [applicationSchema.parse({ kind: 'manifest', file: 'hello.yaml' })] };
-  const before = master.disks();
+  const before = master.listDiskContents();
   await expect(practice.deploy({ spec })).rejects.toMatchObject({
     problems: [{ code: 'manifest.not-owned', params: { objects: ['Deployment/hello (default)'] } }],
   });
-  expect(master.disks()).toEqual(before);
+  expect(master.listDiskContents()).toEqual(before);
 
   await kubectl(practice, 'master-1', 'annotate', '-n', 'default', 'Deployment/hello', 'barque/digest=adopted');
   expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });

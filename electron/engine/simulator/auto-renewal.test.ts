@@ -1,14 +1,14 @@
 import { afterEach, expect, it } from 'vitest';
 import { unitPath } from '../../../shared/model/layout.ts';
 import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
-import type { Practice } from './practise.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
 
 const hostsWith = (path: string) =>
-  practice.hosts.all.map(({ name }) => name).filter((host) => practice.harm(host).readFile(path) !== undefined);
+  practice.hosts.all.map(({ name }) => name).filter((host) => practice.onHost(host).readFile(path) !== undefined);
 
 it('apply installs the renewal timer and the etcd CA key on the masters, and removes both when autoRenew is off', async () => {
   ({ practice } = await savedCluster(3, 1));
@@ -28,9 +28,9 @@ it('apply installs the renewal timer and the etcd CA key on the masters, and rem
 it('refuses an operation while a master renews its certificates, and names that master', async () => {
   ({ practice } = await savedCluster(3, 1));
   const shutDown = { operation: 'shut-down' } as const;
-  practice.harm('master-2').startAutoRenewal();
+  practice.onHost('master-2').startAutoRenewal();
   await expect(practice.operate(shutDown)).rejects.toMatchObject({ problems: [{ code: 'node.renewing', host: 'master-2' }] });
-  expect(await practice.stateNow()).toEqual({ kind: 'standing' });
-  practice.harm('master-2').stopUnit(autoRenewal.service);
+  expect(await practice.readState()).toEqual({ kind: 'standing' });
+  practice.onHost('master-2').stopUnit(autoRenewal.service);
   expect(await practice.operate(shutDown)).toMatchObject({ outcome: 'success' });
 });

@@ -1,19 +1,22 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { account, namingBastion, throughNaming } from '../../../test/fixtures/naming-bastion.ts';
+import { account, startJumpServer, jumpServerSettings } from '../../../test/fixtures/jump-server.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
-import { practise } from './practise.fixture.ts';
+import { startPractice } from './practice.fixture.ts';
 
 test('deploys 33 nodes through a bastion without port forwarding, with one one-time code and no failed login', async () => {
-  const practice = await practise(3, 30);
+  const practice = await startPractice(3, 30);
   const { access, nodes } = practice.spec;
   const { password } = practice.hosts.credentials;
   const routes = new Map(nodes.map(({ nodeAddress, address: host, port }) => [nodeAddress, { host, port, password }]));
-  const bastion = await namingBastion({ hostAt: (address) => routes.get(address), takes: (code) => code === '424242' });
+  const bastion = await startJumpServer({
+    lookUpHost: (address) => routes.get(address),
+    acceptsCode: (code) => code === '424242',
+  });
   onTestFinished(() => bastion.close().then(() => practice.close()));
   const spec = {
     ...practice.spec,
-    access: { ...access, bastion: throughNaming(bastion.port) },
+    access: { ...access, bastion: jumpServerSettings(bastion.port) },
     // only the bastion can reach these addresses
     nodes: nodes.map((node) => ({ ...node, address: node.nodeAddress ?? '', port: 22 })),
   };
@@ -25,6 +28,11 @@ test('deploys 33 nodes through a bastion without port forwarding, with one one-t
   };
   expect((await practice.deploy({ spec })).result.outcome).toBe('success');
   expect({ ...prompts, ...bastion.audit() }).toEqual({ codes: 1, keys: 1, logins: 33, failures: 0, locked: false });
-  const { xrays: inspections = [] } = await gatherReport(practice.workspace, spec, healthy, new AbortController().signal);
+  const { connectivityChecks: inspections = [] } = await gatherReport(
+    practice.workspace,
+    spec,
+    healthy,
+    new AbortController().signal,
+  );
   expect(inspections.map(({ nodes, gaps }) => [nodes.filter(({ state }) => state === 'new').length, gaps])).toEqual([[33, []]]);
 }, 300_000);

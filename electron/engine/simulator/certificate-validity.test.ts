@@ -1,17 +1,17 @@
 import { afterEach, expect, it } from 'vitest';
 import { daysLeft } from '../../../shared/cluster/certificates/inventory.ts';
-import { terms } from '../../../shared/cluster/certificates/validity.ts';
-import { inventoryOf } from '../cluster/certificates/inventory.ts';
-import { savedCertificates } from '../cluster/material/cluster-material.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { validityPresets } from '../../../shared/cluster/certificates/validity.ts';
+import { collectCertificateInventory } from '../cluster/certificates/inventory.ts';
+import { loadCertificates } from '../cluster/material/cluster-material.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
 afterEach(() => practice.close());
 
 it('issues every certificate for ten years if the spec says so, also after an interruption and on a new worker', async () => {
-  practice = await practise(3, 2, 1000, 'memory');
-  const full = { ...practice.spec, certificates: { ...practice.spec.certificates, validity: terms['years-10'] } };
+  practice = await startPractice(3, 2, 1000, 'memory');
+  const full = { ...practice.spec, certificates: { ...practice.spec.certificates, validity: validityPresets['years-10'] } };
   const smaller = { ...full, nodes: full.nodes.filter(({ name }) => name !== 'worker-2') };
   for (const step of ['init/master-1', 'join/master-2']) {
     const abort = new AbortController();
@@ -22,8 +22,8 @@ it('issues every certificate for ten years if the spec says so, also after an in
   }
   for (const spec of [smaller, full]) expect((await practice.deploy({ spec })).result.problems).toEqual([]);
 
-  const fleet = await practice.reach(full);
-  const entries = await inventoryOf(full, await savedCertificates(practice.workspace), fleet, signal);
+  const fleet = await practice.connect(full);
+  const entries = await collectCertificateInventory(full, await loadCertificates(practice.workspace), fleet, signal);
   await fleet.close();
   const wrong = entries.filter(
     ({ certificate }) => certificate?.length !== 'as-specified' || daysLeft(certificate, Date.now()) < 3640,

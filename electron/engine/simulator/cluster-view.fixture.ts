@@ -1,5 +1,5 @@
 import { layout } from '../../../shared/model/layout.ts';
-import type { Practice } from './practise.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 
 /** The state of a cluster as a master's own API server reports it. */
 export interface ClusterView {
@@ -40,7 +40,7 @@ export const kubectl = (practice: Practice, host: string, ...words: readonly str
   );
 
 /** The state that a master reports; undefined if its API server does not answer. */
-export async function shownOn(practice: Practice, host: string): Promise<ClusterView | undefined> {
+export async function readClusterView(practice: Practice, host: string): Promise<ClusterView | undefined> {
   const { status, output } = await kubectl(practice, host, 'get', 'namespaces,nodes', '-o', `jsonpath=${template}`);
   if (status !== 0) return undefined;
   const rows = output.split('\n').map((line) => line.split('\t'));
@@ -60,14 +60,14 @@ export async function shownOn(practice: Practice, host: string): Promise<Cluster
 const sentinel = '/root/sentinel.yaml';
 
 /** Creates a namespace `sentinel`, and leaves no file on the host. */
-export async function makeSentinel(practice: Practice, host: string): Promise<void> {
-  practice.hosts.harm(host).writeFile(sentinel, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: sentinel }\n');
+export async function createSentinel(practice: Practice, host: string): Promise<void> {
+  practice.hosts.onHost(host).writeFile(sentinel, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: sentinel }\n');
   await kubectl(practice, host, 'apply', '-f', sentinel);
   await practice.run(host, 'rm', sentinel);
 }
 
 /** The cluster's units and containers that still run on any host. */
-export async function runningOn(practice: Practice): Promise<string[]> {
+export async function listRunningComponents(practice: Practice): Promise<string[]> {
   const all = practice.hosts.all.map(async ({ name }) => {
     const units = [layout.kubeletUnit, layout.etcdUnit].map(async (unit) => {
       const { status } = await practice.run(name, 'systemctl', 'is-active', unit);

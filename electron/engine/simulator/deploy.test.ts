@@ -1,14 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { kubeadmPrograms } from '../../../shared/catalog/kubeadm-programs.ts';
-import { keptKeyFiles } from '../../../shared/model/key-files.ts';
+import { allKubeadmBinaries } from '../../../shared/catalog/kubeadm-binaries.ts';
+import { legacyKeyBackups } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { inventoryOf } from '../cluster/certificates/inventory.ts';
-import { savedMaterial } from '../cluster/material/cluster-material.ts';
+import { collectCertificateInventory } from '../cluster/certificates/inventory.ts';
+import { loadClusterPki } from '../cluster/material/cluster-material.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from '../operations/apply/plan.ts';
-import { paths } from '../node/verbs.ts';
+import { statPaths } from '../node/verbs.ts';
 import { survey } from '../cluster/survey/survey.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 
 const { signal } = new AbortController();
 const rejectSecrets = () => Promise.reject(new Error('no secret is wanted'));
@@ -17,43 +17,43 @@ afterEach(() => practice?.close());
 
 describe('deploying to practice hosts', () => {
   it("installs certificates that the cluster's CAs signed", async () => {
-    practice = await practise(3, 1);
+    practice = await startPractice(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
-    const fleet = await practice.reach();
-    const material = await savedMaterial(practice.workspace);
-    const found = await inventoryOf(practice.spec, material?.certificates ?? {}, fleet, signal);
+    const fleet = await practice.connect();
+    const material = await loadClusterPki(practice.workspace);
+    const found = await collectCertificateInventory(practice.spec, material?.certificates ?? {}, fleet, signal);
     await fleet.close();
     expect(found.filter(({ match }) => match === 'missing' || match === 'unreadable' || match === 'other')).toEqual([]);
     expect(found.filter(({ certificate }) => certificate?.signer === 'unknown')).toEqual([]);
   });
 
   it('leaves no private key in backups of files', async () => {
-    practice = await practise(1, 0, 1000, 'memory');
+    practice = await startPractice(1, 0, 1000, 'memory');
     expect((await practice.deploy()).result.outcome).toBe('success');
-    const fleet = await practice.reach();
-    const keyPaths = [layout.superAdminConf, ...keptKeyFiles({ master: true })];
-    const [found] = await (fleet.nodes.get('master-1') ?? expect.unreachable()).ask([paths(keyPaths)], signal);
+    const fleet = await practice.connect();
+    const keyPaths = [layout.superAdminConf, ...legacyKeyBackups({ master: true })];
+    const [found] = await (fleet.nodes.get('master-1') ?? expect.unreachable()).request([statPaths(keyPaths)], signal);
     await fleet.close();
     expect(found).toEqual(keyPaths.map(() => ({ type: 'missing' })));
   });
 
   it('deploys over the in-memory transport', async () => {
-    practice = await practise(1, 6, 1000, 'memory');
+    practice = await startPractice(1, 6, 1000, 'memory');
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
   it('finds every program that kubeadm needs', async () => {
-    practice = await practise(1, 1, 1000, 'memory');
-    const fleet = await practice.reach();
+    practice = await startPractice(1, 1, 1000, 'memory');
+    const fleet = await practice.connect();
     const facts = await survey(practice.spec, fleet, signal);
     await fleet.close();
-    expect([...facts.values()].map(({ programs }) => programs)).toEqual([kubeadmPrograms, kubeadmPrograms]);
+    expect([...facts.values()].map(({ programs }) => programs)).toEqual([allKubeadmBinaries, allKubeadmBinaries]);
   });
 
   it('plans a cluster of 100 hosts over SSH without warnings', async () => {
-    practice = await practise(3, 97);
+    practice = await startPractice(3, 97);
     const { spec, workspace, hosts } = practice;
-    const fleet = await practice.reach();
+    const fleet = await practice.connect();
     const options = {
       workspace,
       spec,

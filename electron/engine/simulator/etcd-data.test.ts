@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { start, wait } from '../node/command-verbs.ts';
+import { startCommand, waitForCommand } from '../node/command-verbs.ts';
 import { openNode } from '../node/node.ts';
-import { kubectl, makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import type { Practice } from './practise.fixture.ts';
+import { kubectl, createSentinel, readClusterView } from './cluster-view.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
@@ -12,12 +12,12 @@ const masters = ['master-1', 'master-2', 'master-3'];
 const etcdEnvironment = '/etc/etcd/etcd.env';
 
 let practice: Practice;
-const onHost = (host: string) => practice.hosts.harm(host);
+const onHost = (host: string) => practice.hosts.onHost(host);
 /** The state that a master reports once its API server answers. */
 async function waitForView(host: string) {
-  const responds = async () => (await shownOn(practice, host)) !== undefined;
+  const responds = async () => (await readClusterView(practice, host)) !== undefined;
   await expect.poll(responds, { interval: 5, timeout: 20_000 }).toBe(true);
-  return (await shownOn(practice, host)) ?? expect.unreachable();
+  return (await readClusterView(practice, host)) ?? expect.unreachable();
 }
 const etcdctl = (host: string, ...words: string[]) => {
   const pki = ['--cacert=/etc/etcd/pki/ca.crt', '--cert=/etc/etcd/pki/client.crt', '--key=/etc/etcd/pki/client.key'];
@@ -25,7 +25,7 @@ const etcdctl = (host: string, ...words: string[]) => {
 };
 const deployCluster = async (topology: 'external' | 'stacked') => {
   ({ practice } = await savedCluster(3, 1, { topology }));
-  await makeSentinel(practice, 'master-1');
+  await createSentinel(practice, 'master-1');
 };
 afterEach(async () => {
   vi.useRealTimers();
@@ -85,7 +85,7 @@ describe('a practice cluster with an external etcd', () => {
     const before = await waitForView('master-2');
     onHost('master-1').emptyDirectory('/var/lib/etcd');
     await onHost('master-1').startUnit(layout.etcdUnit);
-    expect(await shownOn(practice, 'master-1')).toBeUndefined();
+    expect(await readClusterView(practice, 'master-1')).toBeUndefined();
     expect((await practice.run('master-1', 'systemctl', 'is-active', layout.etcdUnit)).output).toBe('inactive\n');
     expect((await waitForView('master-2')).uid).toBe(before.uid);
     expect((await etcdctl('master-2', 'endpoint', 'health', '--cluster', '-w', 'json')).output).toContain('"health":false');
@@ -172,8 +172,8 @@ describe('a practice cluster with a stacked etcd', () => {
     for (const path of [layout.staticPods, '/var/lib/etcd']) first.emptyDirectory(path);
     const node = openNode(practice.hosts.transport('master-1'));
     const argv = [`${layout.bin}/kubeadm`, 'init', '--config', layout.kubeadmConfig, '--ignore-preflight-errors=all'];
-    await node.ask([start('kubeadm', 'test', argv)], signal);
-    const commandState = async () => (await node.ask([wait('kubeadm', 0, 1)], signal))[0];
+    await node.request([startCommand('kubeadm', 'test', argv)], signal);
+    const commandState = async () => (await node.request([waitForCommand('kubeadm', 0, 1)], signal))[0];
     await expect.poll(commandState, { timeout: 20_000 }).toMatchObject({ state: 'finished', status: 0 });
     node.close();
     expect((await waitForView('master-1')).uid).not.toBe(before.uid);

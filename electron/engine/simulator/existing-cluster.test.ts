@@ -5,8 +5,8 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { readRecord } from '../workspace/record.ts';
-import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { createSentinel, readClusterView } from './cluster-view.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -15,7 +15,7 @@ let practice: Practice;
 let spec: ClusterSpec;
 afterEach(() => practice.close());
 
-const onHost = (host: string) => practice.harm(host);
+const onHost = (host: string) => practice.onHost(host);
 const apply = async (wanted: ClusterSpec): Promise<string> => {
   try {
     const { result, changes } = await practice.deploy({ spec: wanted });
@@ -42,12 +42,12 @@ async function cancelAfter(step: string): Promise<void> {
 describe.each(['external', 'stacked'] as const)('an existing practice cluster with %s etcd', (topology) => {
   beforeEach(async () => {
     ({ practice, spec } = await savedCluster(3, 2, { topology, spare: ['worker-2'] }));
-    await makeSentinel(practice, 'master-1');
+    await createSentinel(practice, 'master-1');
   });
 
   it('refuses spec changes that would damage it, and ignores a reordering of nodes', async () => {
-    const before = await shownOn(practice, 'master-1');
-    expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+    const before = await readClusterView(practice, 'master-1');
+    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
     const { storage, network, nodes } = spec;
     const variants: readonly [string, ClusterSpec][] = [
       ['success, 0 changes', { ...spec, nodes: nodes.toReversed() }],
@@ -57,7 +57,7 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
       ['cluster.row-removed', { ...spec, nodes: nodes.slice(1) }],
     ];
     for (const [expected, wanted] of variants) expect((await apply(wanted)).split(', ')[0]).toBe(expected.split(', ')[0]);
-    expect(await shownOn(practice, 'master-1')).toEqual(before);
+    expect(await readClusterView(practice, 'master-1')).toEqual(before);
   });
 
   it('adds a worker without touching other nodes', async () => {
@@ -69,19 +69,19 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
   it.each(['master-3', 'master-1', 'worker-1'])('adds a worker while %s has no power', async (host) => {
     const wanted = { ...spec, nodes: practice.spec.nodes };
     const observer = host === 'master-1' ? 'master-2' : 'master-1';
-    const before = await shownOn(practice, observer);
+    const before = await readClusterView(practice, observer);
     onHost(host).cutPower();
-    expect(await practice.stateNow(spec)).toEqual({ kind: 'degraded', away: [{ host, how: 'unreached' }] });
+    expect(await practice.readState(spec)).toEqual({ kind: 'degraded', away: [{ host, how: 'unreached' }] });
     expect(await apply(spec)).toMatch(/^ssh\.[a-z-]+ /);
     expect(await apply(wanted)).toMatch(/^success/);
-    expect((await shownOn(practice, observer))?.uid).toBe(before?.uid);
+    expect((await readClusterView(practice, observer))?.uid).toBe(before?.uid);
     expect((await readRecord(practice.workspace.dir))?.nodes.map(({ name }) => name)).toEqual(
       wanted.nodes.map(({ name }) => name),
     );
     await onHost(host).start();
     spec = wanted;
     // its API server needs a moment
-    await expect.poll(() => practice.stateNow(spec), { interval: 5, timeout: 20_000 }).toEqual({ kind: 'standing' });
+    await expect.poll(() => practice.readState(spec), { interval: 5, timeout: 20_000 }).toEqual({ kind: 'standing' });
     expect(onHost(host).readFile('/etc/hosts')).not.toContain('worker-2');
     // a master also gets the new spec
     expect(await apply(wanted)).toBe(masters.includes(host) ? 'success, 2 changes' : 'success, 1 changes');
@@ -90,13 +90,13 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
   });
 
   it('is not bootstrapped again after the first master’s disk was erased', async () => {
-    const before = await shownOn(practice, 'master-2');
+    const before = await readClusterView(practice, 'master-2');
     for (const unit of [layout.etcdUnit, layout.kubeletUnit]) onHost('master-1').stopUnit(unit);
     for (const path of ['/etc/kubernetes', '/var/lib/etcd', '/var/lib/kubelet', '/var/lib/barque', '/etc/barque', '/etc/etcd'])
       onHost('master-1').emptyDirectory(path);
-    expect(await practice.stateNow(spec)).toMatchObject({ kind: 'degraded', away: [{ host: 'master-1', how: 'emptied' }] });
+    expect(await practice.readState(spec)).toMatchObject({ kind: 'degraded', away: [{ host: 'master-1', how: 'emptied' }] });
     expect(await apply(spec)).toContain('cluster.emptied master-1');
-    expect((await shownOn(practice, 'master-2'))?.uid).toBe(before?.uid);
+    expect((await readClusterView(practice, 'master-2'))?.uid).toBe(before?.uid);
   });
 
   it('is recognised by its node names if an earlier release deployed it, and is left unchanged', async () => {
@@ -106,7 +106,7 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     for (const host of masters)
       for (const path of [layout.record, layout.applied]) await practice.run(host, 'mv', path, '/root/of-a-later-version');
     await writeFile(join(dir, 'applied.json'), '{}', { mode: 0o600 });
-    await practice.workspace.keepSpec(JSON.stringify(spec));
+    await practice.workspace.saveSpec(JSON.stringify(spec));
     expect(await apply(spec)).toBe('success, 0 changes');
     // the join times cannot be recovered
     const withoutJoinTime = nodes.map((node) => Object.fromEntries(Object.entries(node).filter(([key]) => key !== 'joinedAt')));
@@ -117,7 +117,7 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     const wanted = { ...spec, nodes: practice.spec.nodes };
     const decided = practice.deploy({
       spec: wanted,
-      decided: () => masters.forEach((host) => onHost(host).emptyDirectory(layout.staticPods)),
+      onPlanned: () => masters.forEach((host) => onHost(host).emptyDirectory(layout.staticPods)),
     });
     await expect(decided).rejects.toMatchObject({
       problems: [{ code: 'cluster.changed-meanwhile' }, { code: 'cluster.silent' }],
@@ -128,7 +128,7 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     const wanted = { ...spec, nodes: practice.spec.nodes };
     const { result } = await practice.deploy({
       spec: wanted,
-      decided: () => onHost('worker-1').stopUnit(layout.kubeletUnit),
+      onPlanned: () => onHost('worker-1').stopUnit(layout.kubeletUnit),
       observer: ({ type }) => {
         if (type === 'run-started') void onHost('worker-1').startUnit(layout.kubeletUnit);
       },
@@ -145,32 +145,32 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     for (const host of [...masters, 'worker-1']) await onHost(host).reinstall();
     const before = (await readRecord(practice.workspace.dir))?.seen?.uid;
     await cancelAfter('init/master-1');
-    expect(await practice.stateNow(spec)).toEqual({ kind: 'begun', founded: true });
+    expect(await practice.readState(spec)).toEqual({ kind: 'begun', founded: true });
     expect(await apply(spec)).toMatch(/^success/);
     const after = (await readRecord(practice.workspace.dir))?.seen?.uid;
     expect([after === undefined, after === before]).toEqual([false, false]);
-    expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
   });
 
   it('is reported as unresponsive while no API server answers, and apply restores the static pod manifests', async () => {
     const manifest = `${layout.staticPods}/kube-apiserver.yaml`;
     const texts = masters.map((host) => onHost(host).readFile(manifest) ?? '');
     for (const host of masters) onHost(host).emptyDirectory(layout.staticPods);
-    expect((await practice.stateNow(spec)).kind).toBe('silent');
+    expect((await practice.readState(spec)).kind).toBe('silent');
     expect(await apply(spec)).toMatch(/^success/);
     expect(masters.map((host) => onHost(host).readFile(manifest))).toEqual(texts);
   });
 
   it('is reported as split, and refuses apply, if one master has a different etcd cluster', async () => {
     onHost('master-3').replaceEtcd();
-    expect((await practice.stateNow(spec)).kind).toBe('split');
+    expect((await practice.readState(spec)).kind).toBe('split');
     expect(await apply(spec)).toBe('cluster.split');
   });
 });
 
 describe('a partly deployed practice cluster', () => {
   it('accepts a different pod subnet before kubeadm init has run', async () => {
-    practice = await practise(3, 1, 1000, 'memory');
+    practice = await startPractice(3, 1, 1000, 'memory');
     ({ spec } = practice);
     await cancelAfter('certificates/master-1');
     expect((await readRecord(practice.workspace.dir))?.stage).toBe('preparing');
@@ -180,13 +180,13 @@ describe('a partly deployed practice cluster', () => {
   });
 
   it('refuses a different pod subnet after kubeadm init, and resumes with the original one', async () => {
-    practice = await practise(3, 1, 1000, 'memory');
+    practice = await startPractice(3, 1, 1000, 'memory');
     ({ spec } = practice);
     await cancelAfter('init/master-1');
     expect((await readRecord(practice.workspace.dir))?.stage).toBe('founding');
-    expect(await practice.stateNow(spec)).toEqual({ kind: 'begun', founded: true });
+    expect(await practice.readState(spec)).toEqual({ kind: 'begun', founded: true });
     expect(await apply({ ...spec, network: { ...spec.network, podSubnet: '10.60.0.0/16' } })).toBe('spec.cannot-change');
     expect(await apply(spec)).toMatch(/^success/);
-    expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
   });
 });

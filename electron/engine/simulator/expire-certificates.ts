@@ -1,5 +1,5 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
-import { DAY, partsOf, signCertificate } from '../secrets/pki/certificate.ts';
+import { DAY, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
 import type { Machine } from './machine/machine.ts';
 
 /** The certificate files on a host. */
@@ -45,9 +45,9 @@ function readAuthority({ files }: Machine, path: string): Authority | undefined 
 
 function reissueExpired(text: string, authorities: readonly Authority[], expiresAt: Date): string {
   const certificate = parseCertificate(text);
-  const parts = certificate && partsOf(certificate);
+  const parts = certificate && parseCertificateParts(certificate);
   const signer = authorities.find(({ certificate: issuer }) => certificate?.checkIssued(issuer) === true);
-  const issuer = signer && partsOf(signer.certificate);
+  const issuer = signer && parseCertificateParts(signer.certificate);
   if (!certificate || certificate.ca || !parts || !signer || !issuer) return text;
   return signCertificate(
     {

@@ -3,8 +3,8 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
-import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import type { Practice } from './practise.fixture.ts';
+import { createSentinel, readClusterView } from './cluster-view.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -13,7 +13,7 @@ let practice: Practice;
 let spec: ClusterSpec;
 afterEach(() => practice.close());
 
-const onHost = (host: string) => practice.harm(host);
+const onHost = (host: string) => practice.onHost(host);
 const collectCodes = async (work: Promise<unknown>): Promise<readonly string[]> => {
   const error: unknown = await work.then(() => expect.unreachable()).catch((caught: unknown) => caught);
   return error instanceof ProblemError ? error.problems.map(({ code }) => code) : [String(error)];
@@ -22,12 +22,12 @@ const collectCodes = async (work: Promise<unknown>): Promise<readonly string[]> 
 describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose certificates have all expired', (topology) => {
   beforeEach(async () => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
-    await makeSentinel(practice, 'master-1');
+    await createSentinel(practice, 'master-1');
   });
 
   it.each(['while it runs', 'while it was without power'])('%s, is repaired by a renewal and keeps its data', async (when) => {
     const hosts = [...masters, 'worker-1'];
-    const before = await shownOn(practice, 'master-2');
+    const before = await readClusterView(practice, 'master-2');
     const isOff = when === 'while it was without power';
     if (isOff) for (const host of hosts) onHost(host).cutPower();
     for (const host of hosts) onHost(host).expireCertificates();
@@ -35,11 +35,11 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose ce
 
     const kubelet = await practice.run('master-3', 'systemctl', 'is-active', layout.kubeletUnit);
     expect(kubelet.output).toBe(isOff ? 'failed\n' : 'active\n');
-    expect((await practice.stateNow(spec)).kind).toBe('locked-out');
+    expect((await practice.readState(spec)).kind).toBe('locked-out');
     expect(await collectCodes(practice.deploy({ spec }))).toEqual(['cluster.locked-out']);
     expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect((await practice.stateNow(spec)).kind).toBe('standing');
-    const after = await shownOn(practice, 'master-2');
+    expect((await practice.readState(spec)).kind).toBe('standing');
+    const after = await readClusterView(practice, 'master-2');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
     expect((await practice.deploy({ spec })).changes).toBe(0);
   });
@@ -53,14 +53,14 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose ce
       if (event.type === 'resource-changed' && event.what.endsWith('/apiserver.crt')) abort.abort();
     };
     expect((await practice.renew({ spec, observer, signal: abort.signal })).outcome).toBe('cancelled');
-    expect(['silent', 'locked-out']).toContain((await practice.stateNow(spec)).kind);
+    expect(['silent', 'locked-out']).toContain((await practice.readState(spec)).kind);
     expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect((await practice.stateNow(spec)).kind).toBe('standing');
+    expect((await practice.readState(spec)).kind).toBe('standing');
   });
 
   it('is renewed on all masters at once even if only two have expired, because a rolling renewal would wait for the other', async () => {
     for (const host of masters.slice(0, 2)) onHost(host).expireCertificates();
     expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect((await practice.stateNow(spec)).kind).toBe('standing');
+    expect((await practice.readState(spec)).kind).toBe('standing');
   });
 });

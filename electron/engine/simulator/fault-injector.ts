@@ -23,9 +23,9 @@ export interface FaultInjector {
   readonly disableUnit: (unit: string) => void;
   readonly readFile: (path: string) => string | undefined;
   /** The content of its disks, one line for each path with the beginning of the file. Temporary file systems are not included. */
-  readonly disks: () => string[];
+  readonly listDiskContents: () => string[];
   /** Starts a firewall that lets nothing in but SSH, by its name in shared/components/firewalls.ts. */
-  readonly raiseFirewall: (id: string) => void;
+  readonly enableFirewall: (id: string) => void;
   /** The firewall rules that Barque has added, one line each. */
   readonly firewallRules: () => readonly string[];
   /** Makes its kubelet report this address as the node's. */
@@ -86,7 +86,7 @@ export const createFaultInjector = (host: Host): FaultInjector => {
     removeFile: (path) => change(() => machine.files.removeTree(path)),
     disableUnit: (unit) => change(() => machine.disable(unit)),
     readFile: (path) => machine.files.text(path),
-    disks: () =>
+    listDiskContents: () =>
       [...machine.files.entries()]
         .filter(([path]) => !path.startsWith('/run/'))
         .map(([path, entry]) => {
@@ -97,14 +97,14 @@ export const createFaultInjector = (host: Host): FaultInjector => {
           return `${path} ${entry.type} ${detail}`.trimEnd();
         })
         .sort(),
-    raiseFirewall: (id) => change(() => void (machine.firewall = id)),
+    enableFirewall: (id) => change(() => void (machine.firewall = id)),
     firewallRules: () => machine.firewallRules,
     reportAddress: (address) => change(() => void (machine.reportedAddress = address)),
     muteKubelet: (isMuted) => change(() => void (machine.isKubeletMuted = isMuted)),
     rename: (hostname) => change(() => void machine.sysctls.set('kernel/hostname', hostname)),
     images: () => [...machine.images.keys()],
     importImage: (name) => change(() => void machine.images.set(name, { digest: `sha256:${'0'.repeat(64)}`, pinned: false })),
-    joinLike: (worker) => change(() => joinLike(host, worker)),
+    joinLike: (worker) => change(() => joinWithoutBarque(host, worker)),
     cutPower: () => cutPower(cluster, machine),
     start: () => powerOn(host),
     reinstall: async () => {
@@ -142,7 +142,7 @@ function replaceEtcd({ machine, cluster }: Host): void {
   machine.etcd = undefined;
 }
 
-function joinLike({ machine, cluster }: Host, name: string): void {
+function joinWithoutBarque({ machine, cluster }: Host, name: string): void {
   const worker = cluster.machines.get(name);
   if (!worker) throw new RangeError(`no practice host ${name}`);
   for (const path of ['/etc/kubernetes/kubelet.conf', `${layout.bin}/kubelet`])

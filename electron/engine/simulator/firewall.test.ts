@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { type Practice, practise } from './practise.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 
 let practice: Practice;
@@ -9,17 +9,17 @@ const firewalls = ['ufw', 'firewalld', 'nftables', 'iptables'];
 
 /** Starts hosts whose firewalls allow only SSH. Returns the content of their disks. */
 async function startWithFirewalls(masters: number, workers: number) {
-  practice = await practise(masters, workers, 1000, 'memory');
+  practice = await startPractice(masters, workers, 1000, 'memory');
   const names = practice.hosts.all.map(({ name }) => name);
-  names.forEach((name, i) => practice.harm(name).raiseFirewall(firewalls[i % firewalls.length] ?? ''));
-  return new Map(names.map((name) => [name, practice.harm(name).disks()]));
+  names.forEach((name, i) => practice.onHost(name).enableFirewall(firewalls[i % firewalls.length] ?? ''));
+  return new Map(names.map((name) => [name, practice.onHost(name).listDiskContents()]));
 }
 
 const findAddress = (host: string): string => practice.hosts.all.find(({ name }) => name === host)?.nodeAddress ?? '';
 /** The source networks from which a host accepts connections to the kubelet. */
 const listKubeletClients = (host: string) =>
   practice
-    .harm(host)
+    .onHost(host)
     .firewallRules()
     .flatMap((rule) => /^tcp 10250 (.*)$/.exec(rule)?.[1] ?? []);
 
@@ -48,25 +48,25 @@ describe('hosts with a firewall', () => {
 
     await practice.operate({ operation: 'leave', nodes: ['worker-2'] });
     expect(listKubeletClients('master-1')).not.toContain('10.90.1.2/32');
-    expect(practice.harm('worker-2').firewallRules()).toEqual([]);
+    expect(practice.onHost('worker-2').firewallRules()).toEqual([]);
     await practice.operate({ operation: 'reset', cluster: spec.name });
     for (const [host, disks] of before)
-      expect([host, practice.harm(host).firewallRules(), practice.harm(host).disks()]).toEqual([host, [], disks]);
+      expect([host, practice.onHost(host).firewallRules(), practice.onHost(host).listDiskContents()]).toEqual([host, [], disks]);
   });
 
   it('restore their rules after a reboot', async () => {
     await startWithFirewalls(1, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
-    const opened = practice.harm('worker-1').firewallRules();
-    practice.harm('worker-1').cutPower();
-    await practice.harm('worker-1').start();
-    expect([practice.harm('worker-1').firewallRules(), opened.length > 0]).toEqual([opened, true]);
+    const opened = practice.onHost('worker-1').firewallRules();
+    practice.onHost('worker-1').cutPower();
+    await practice.onHost('worker-1').start();
+    expect([practice.onHost('worker-1').firewallRules(), opened.length > 0]).toEqual([opened, true]);
   });
 });
 
 it.each(['flannel', 'calico'])('changes the VXLAN port of %s on hosts with a firewall', async (kind) => {
-  practice = await practise(1, 1, 1000, 'memory');
-  for (const { name } of practice.hosts.all) practice.harm(name).raiseFirewall('firewalld');
+  practice = await startPractice(1, 1, 1000, 'memory');
+  for (const { name } of practice.hosts.all) practice.onHost(name).enableFirewall('firewalld');
   const specWith = (plugin: object) => clusterSpec.parse({ ...practice.spec, network: { ...practice.spec.network, plugin } });
   const success = { outcome: 'success', problems: [] };
 

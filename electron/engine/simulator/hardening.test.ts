@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
-import { decrypting, encrypting } from '../../../shared/components/hardening/strict/encryption.ts';
+import { decryptionConfig, encryptionConfig } from '../../../shared/components/hardening/strict/encryption.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { encryptionKey } from '../../../shared/model/pki-names.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
@@ -13,10 +13,10 @@ afterEach(() => practice.close());
 /** The distinct encryption modes of the API servers. */
 function listEncryptionModes(): string[] {
   const manifests = [1, 2, 3].flatMap(
-    (n) => practice.harm(`master-${n}`).readFile(`${layout.staticPods}/kube-apiserver.yaml`) ?? [],
+    (n) => practice.onHost(`master-${n}`).readFile(`${layout.staticPods}/kube-apiserver.yaml`) ?? [],
   );
   const readMode = (text: string) =>
-    text.includes(encrypting.path) ? 'encrypts' : text.includes(decrypting.path) ? 'reads' : 'no key';
+    text.includes(encryptionConfig.path) ? 'encrypts' : text.includes(decryptionConfig.path) ? 'reads' : 'no key';
   return [...new Set(manifests.map(readMode))];
 }
 
@@ -66,7 +66,7 @@ it('every API server can read every Secret when a change of hardening is interru
 }, 300_000);
 
 it('new masters do not encrypt Secrets before the existing masters can decrypt them', async () => {
-  practice = await practise(3, 0, 1000, 'memory');
+  practice = await startPractice(3, 0, 1000, 'memory');
   await practice.deploy({ spec: { ...practice.spec, nodes: practice.spec.nodes.slice(0, 1) } });
   const { state, observer } = watchSecrets();
   expect((await practice.deploy({ spec: specWith('strict'), observer })).result).toMatchObject({
@@ -77,10 +77,10 @@ it('new masters do not encrypt Secrets before the existing masters can decrypt t
 });
 
 it('keeps the masters’ encryption key when the vault has a different one', async () => {
-  practice = await practise(1, 0, 1000, 'memory');
+  practice = await startPractice(1, 0, 1000, 'memory');
   await practice.deploy({ spec: specWith('strict') });
   const key = await practice.workspace.vault.get(encryptionKey);
   await practice.workspace.vault.set(encryptionKey, Buffer.alloc(32).toString('base64'));
   await practice.deploy({ spec: specWith('standard') });
-  expect(practice.harm('master-1').readFile(decrypting.path)).toContain(key);
+  expect(practice.onHost('master-1').readFile(decryptionConfig.path)).toContain(key);
 });

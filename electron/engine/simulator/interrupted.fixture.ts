@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { RunEnd } from '../operations/runner.ts';
-import type { DeployResult } from './practise.fixture.ts';
+import type { DeployResult } from './practice.fixture.ts';
 
 /** Plans a run and carries it out; every call has the same request. */
 export type Attempt = (options: { signal: AbortSignal; observer: (event: RunEvent) => void }) => Promise<RunEnd | DeployResult>;
@@ -14,13 +14,14 @@ export interface Interruption {
 }
 
 /** All steps after or during which a run was interrupted. */
-export const stepsHit = (all: readonly Interruption[]): string[] => all.flatMap(({ after, during }) => [after, ...during]);
+export const listInterruptedSteps = (all: readonly Interruption[]): string[] =>
+  all.flatMap(({ after, during }) => [after, ...during]);
 
 /**
  * Repeats an attempt until it succeeds, and interrupts it once after each step that changed something. No attempt may have a problem.
  * @param earlier interruptions that are not repeated
  */
-export async function interrupted(attempt: Attempt, earlier: readonly Interruption[] = []): Promise<Interruption[]> {
+export async function runWithInterruptions(attempt: Attempt, earlier: readonly Interruption[] = []): Promise<Interruption[]> {
   const interruptions: Interruption[] = [];
   const soFar = () => `interrupted after ${interruptions.map(({ after }) => after).join(', ')}`;
   for (;;) {

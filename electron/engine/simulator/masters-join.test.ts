@@ -2,9 +2,9 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { readRecord } from '../workspace/record.ts';
-import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import { interrupted } from './interrupted.fixture.ts';
-import type { Practice } from './practise.fixture.ts';
+import { createSentinel, readClusterView } from './cluster-view.fixture.ts';
+import { runWithInterruptions } from './interrupted.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
@@ -21,13 +21,13 @@ const withMasters = (count: number, topology: 'external' | 'stacked'): ClusterSp
 const listNames = ({ nodes }: ClusterSpec) => nodes.map(({ name }) => name);
 const listMasters = ({ nodes }: ClusterSpec) => nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
 const readVrrpPeers = (host: string): string[] =>
-  [...(practice.harm(host).readFile('/etc/barque/keepalived/keepalived.conf') ?? '').matchAll(/^ {8}([\d.]+)$/gm)].map(
+  [...(practice.onHost(host).readFile('/etc/barque/keepalived/keepalived.conf') ?? '').matchAll(/^ {8}([\d.]+)$/gm)].map(
     ([, address = '']) => address,
   );
 
 /** Expects that every master has the spec's etcd members, nodes and VRRP peers. */
 async function expectAllJoined(spec: ClusterSpec): Promise<void> {
-  expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
   const masters = listMasters(spec);
   const addresses = new Map(practice.hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
   const directory = spec.etcd.topology === 'external' ? '/etc/etcd/pki' : `${layout.kubernetesPki}/etcd`;
@@ -42,7 +42,7 @@ async function expectAllJoined(spec: ClusterSpec): Promise<void> {
     expect(members.map(([, state, name, , , learner]) => [name, state, learner])).toEqual(
       masters.map((name) => [name, 'started', 'false']),
     );
-    const view = await shownOn(practice, host);
+    const view = await readClusterView(practice, host);
     expect(view?.nodes.map(({ name, ready }) => [name, ready]).sort()).toEqual(
       listNames(spec)
         .map((name) => [name, 'True'])
@@ -50,8 +50,8 @@ async function expectAllJoined(spec: ClusterSpec): Promise<void> {
     );
     expect(view?.namespaces).toContain('sentinel');
     expect(readVrrpPeers(host)).toEqual(masters.filter((name) => name !== host).map((name) => addresses.get(name)));
-    expect(practice.harm(host).readFile(layout.etcdFounding)).toBeUndefined();
-    expect(practice.harm(host).readFile(layout.completed)).toBeDefined();
+    expect(practice.onHost(host).readFile(layout.etcdFounding)).toBeUndefined();
+    expect(practice.onHost(host).readFile(layout.completed)).toBeDefined();
   }
   expect((await readRecord(practice.workspace.dir))?.nodes.map(({ name, joined }) => [name, joined]).sort()).toEqual(
     listNames(spec)
@@ -67,19 +67,19 @@ describe.each(['external', 'stacked'] as const)('masters that join a practice cl
   ])('from %i to %i: etcd members, nodes and VRRP peers match the spec, and a second apply changes nothing', async (from, to) => {
     ({ practice } = await savedCluster(to, 1, { topology, spare: [`master-${from + 1}`, `master-${to}`] }));
     const after = withMasters(to, topology);
-    await makeSentinel(practice, 'master-1');
-    const environment = practice.harm('master-1').readFile('/etc/etcd/etcd.env');
+    await createSentinel(practice, 'master-1');
+    const environment = practice.onHost('master-1').readFile('/etc/etcd/etcd.env');
     expect((await practice.deploy({ spec: after })).result).toMatchObject({ outcome: 'success', problems: [] });
     await expectAllJoined(after);
-    expect(practice.harm('master-1').readFile('/etc/etcd/etcd.env')).toBe(environment);
+    expect(practice.onHost('master-1').readFile('/etc/etcd/etcd.env')).toBe(environment);
     expect(await practice.deploy({ spec: after })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
   });
 
   it('are added despite an interruption at any step that changed something', async () => {
     ({ practice } = await savedCluster(3, 1, { topology, spare: ['master-2', 'master-3'] }));
     const after = withMasters(3, topology);
-    await makeSentinel(practice, 'master-1');
-    const interruptions = await interrupted((options) => practice.deploy({ spec: after, ...options }));
+    await createSentinel(practice, 'master-1');
+    const interruptions = await runWithInterruptions((options) => practice.deploy({ spec: after, ...options }));
     expect(interruptions.length).toBeGreaterThan(10);
     await expectAllJoined(after);
   });

@@ -5,22 +5,22 @@ import { haproxyFiles } from '../../../shared/components/endpoint/haproxy.ts';
 import { balancer } from '../../../shared/components/endpoint/node-local/balancer.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
 
 const readBackends = (host: string): string[] =>
-  [...(practice.harm(host).readFile(haproxyFiles(balancer).config) ?? '').matchAll(/^ {4}server ([\d.]+) /gm)].map(
+  [...(practice.onHost(host).readFile(haproxyFiles(balancer).config) ?? '').matchAll(/^ {4}server ([\d.]+) /gm)].map(
     ([, address = '']) => address,
   );
 const readHostsEntries = (host: string): string[] =>
-  [...(practice.harm(host).readFile('/etc/hosts') ?? '').matchAll(/^([\d.]+) kube-api\.internal$/gm)].map(
+  [...(practice.onHost(host).readFile('/etc/hosts') ?? '').matchAll(/^([\d.]+) kube-api\.internal$/gm)].map(
     ([, address = '']) => address,
   );
 
 it('updates the workers’ node-local load balancers when masters are added and removed', async () => {
-  practice = await practise(3, 2);
+  practice = await startPractice(3, 2);
   const all: ClusterSpec = clusterSpec.parse({ ...practice.spec, endpoint: { kind: 'node-local' } });
   const isMaster = ({ roles }: ClusterSpec['nodes'][number]) => roles.includes('master');
   const [first, ...others] = all.nodes.filter(isMaster);
@@ -58,6 +58,6 @@ it('updates the workers’ node-local load balancers when masters are added and 
   const args = ['--token=none', '--server', 'https://127.0.0.1:6443', 'get', '--raw', '/readyz'];
   const probe = async () => (await practice.run(worker, `${layout.bin}/kubectl`, ...args)).status;
   expect(await probe()).toBe(0);
-  practice.harm(worker).emptyDirectory(layout.staticPods);
+  practice.onHost(worker).emptyDirectory(layout.staticPods);
   expect(await probe()).toBe(1);
 });

@@ -2,11 +2,11 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { requirements } from '../../../shared/bundle/find.ts';
-import { wantedOf } from '../../../shared/needs/wanted.ts';
+import { findMissingParts } from '../../../shared/bundle/find.ts';
+import { requiredBundleParts } from '../../../shared/needs/required-parts.ts';
 import { bundleManifest } from '../../../shared/model/bundle.ts';
 import { isPracticeBundle } from '../../../shared/bundle/practice/practice.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { makePracticeBundle } from './practice-bundle.ts';
 
@@ -22,7 +22,10 @@ describe('the practice bundle', () => {
     expect(isPracticeBundle(bundle.manifest)).toBe(true);
     for (const topology of ['external', 'stacked'] as const)
       expect(
-        requirements(bundle.manifest, wantedOf({ ...specOf({ topology }), registry: { kind: 'cluster', port: 5000 } })),
+        findMissingParts(
+          bundle.manifest,
+          requiredBundleParts({ ...buildTestSpec({ topology }), registry: { kind: 'cluster', port: 5000 } }),
+        ),
       ).toEqual([]);
     const digests = bundle.manifest.parts.flatMap((part) => [
       part.digest,

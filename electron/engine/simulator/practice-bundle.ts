@@ -2,30 +2,26 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { distribution } from '../../../shared/catalog/downloads.ts';
-import { podsOf } from '../../../shared/bundle/pods.ts';
-import { networkIds, networkOf, networkSchema } from '../../../shared/components/chosen.ts';
+import { distributionVersion } from '../../../shared/catalog/downloads.ts';
+import { findPodRequirements } from '../../../shared/bundle/pods.ts';
+import { networkIds, resolveNetwork, networkSchema } from '../../../shared/components/chosen.ts';
 import { repositories } from '../../../shared/catalog/repositories.ts';
 import { publishedImages } from '../../../shared/needs/published.ts';
 import {
-  etcdProgram,
-  etcdToolPrograms,
-  kubernetesPrograms,
-  registryProgram,
-  runtimePrograms,
-} from '../../../shared/catalog/programs.ts';
-import { kubeadmTags, releaseOf } from '../../../shared/catalog/releases.ts';
+  etcdBinaryName,
+  etcdToolBinaries,
+  kubernetesBinaries,
+  registryBinaryName,
+  runtimeBinaries,
+} from '../../../shared/catalog/binaries.ts';
+import { kubeadmTags, findRelease } from '../../../shared/catalog/releases.ts';
 import { bundleManifest, type BinaryPart, type BundlePart, type FilePart, type ImagePart } from '../../../shared/model/bundle.ts';
-import {
-  applicationManifest,
-  practiceApplication,
-  practiceManifests,
-} from '../../../shared/bundle/practice/network-manifests.ts';
+import { applicationManifest, practiceApplication, practiceManifests } from '../../../shared/bundle/practice/manifests.ts';
 import { practiceVersion } from '../../../shared/bundle/practice/practice.ts';
-import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
-import { renamed } from '../util/durable-file.ts';
-import { versioned, waypoints } from '../../../shared/catalog/upgrade-path.ts';
-import { waypointImages, waypointPrograms } from '../../../shared/needs/waypoints.ts';
+import { parseKubernetesObjects } from '../../../shared/model/text/kubernetes-yaml.ts';
+import { renameWithRetry } from '../util/durable-file.ts';
+import { versionedBinaryName, findIntermediateVersions } from '../../../shared/catalog/upgrade-path.ts';
+import { intermediateImages, listIntermediateBinaries } from '../../../shared/needs/intermediate-versions.ts';
 import { endpoints } from './endpoints/endpoints.ts';
 
 /** The Kubernetes version for practice. */
@@ -93,8 +89,8 @@ function buildImage(name: string): { part: ImagePart; blobs: Blob[] } {
 
 /** The content of a practice bundle: everything that a cluster needs, by name and version, but with empty programs and images. */
 function buildContents(kubernetes: string) {
-  const release = releaseOf(kubernetes);
-  const intermediate = waypoints(practiceKubernetes, kubernetes);
+  const release = findRelease(kubernetes);
+  const intermediate = findIntermediateVersions(practiceKubernetes, kubernetes);
   if (!release || !intermediate) throw new Error('the catalogue has the version that is practised with');
   const { programs } = release;
   const kubeadm = kubeadmTags(release);
@@ -102,24 +98,26 @@ function buildContents(kubernetes: string) {
   const findVersion = (name: string): string => {
     if (name.startsWith('cni-')) return programs.cni;
     if (name === 'runc') return programs.runc;
-    return (runtimePrograms as readonly string[]).includes(name) ? programs.containerd : kubernetes;
+    return (runtimeBinaries as readonly string[]).includes(name) ? programs.containerd : kubernetes;
   };
   const published = publishedImages(release, 'flannel').map(({ name }) => name);
   const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
   return {
     programs: [
-      ...[...runtimePrograms, ...kubernetesPrograms, ...networkPrograms].map((name) => buildProgram(name, findVersion(name))),
-      ...[etcdProgram, ...etcdToolPrograms].map((name) => buildProgram(name, etcd)),
+      ...[...runtimeBinaries, ...kubernetesBinaries, ...networkPrograms].map((name) => buildProgram(name, findVersion(name))),
+      ...[etcdBinaryName, ...etcdToolBinaries].map((name) => buildProgram(name, etcd)),
       buildProgram('crictl', programs.crictl),
       buildProgram('helm', programs.helm),
-      buildProgram(registryProgram, distribution),
-      ...waypointPrograms(intermediate).map(({ name, version }) => buildProgram(versioned(name, version), version)),
+      buildProgram(registryBinaryName, distributionVersion),
+      ...listIntermediateBinaries(intermediate).map(({ name, version }) =>
+        buildProgram(versionedBinaryName(name, version), version),
+      ),
     ],
     images: [
       ...published,
-      ...waypointImages(intermediate).map(({ name }) => name),
+      ...intermediateImages(intermediate).map(({ name }) => name),
       ...endpoints.flatMap(({ images = [] }) => images),
-      ...podsOf(Object.values(practiceManifests).flatMap(objectsIn)).images,
+      ...findPodRequirements(Object.values(practiceManifests).flatMap(parseKubernetesObjects)).images,
     ].map(buildImage),
     files: [
       ...Object.entries(practiceManifests).map(([name, text]) => manifest(name, text)),
@@ -133,7 +131,7 @@ function buildContents(kubernetes: string) {
 const networkPrograms = new Set(
   networkIds.flatMap((kind) => {
     const { data } = networkSchema.safeParse({ kind });
-    return data ? networkOf(data).programs : [];
+    return data ? resolveNetwork(data).programs : [];
   }),
 );
 
@@ -175,7 +173,7 @@ export async function makePracticeBundle(dir: string, kubernetes = practiceKuber
   await writeFile(join(draft, 'index.json'), JSON.stringify(index));
   await writeFile(join(draft, 'barque.json'), `${JSON.stringify(manifest, undefined, 1)}\n`);
   await rm(dir, { recursive: true, force: true });
-  await renamed(draft, dir);
+  await renameWithRetry(draft, dir);
 }
 
 const formatPartNames = (parts: readonly BundlePart[]): string => parts.map(({ kind, name }) => `${kind} ${name}`).join('\n');

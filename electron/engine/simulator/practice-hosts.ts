@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { createHash, randomBytes } from 'node:crypto';
 import { dump } from 'js-yaml';
-import { practiceFaults, type PracticeFault, type PresentFault } from '../../../shared/contract/practice.ts';
+import { practiceFaults, type PracticeFault, type ActivePracticeFault } from '../../../shared/contract/practice.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Transport } from '../ssh/transport.ts';
@@ -77,12 +77,12 @@ export interface PracticeHosts {
   /** The directory of the practice bundle. */
   readonly bundle: string;
   /** The active faults of all hosts. */
-  readonly faults: () => readonly PresentFault[];
+  readonly faults: () => readonly ActivePracticeFault[];
   /** Adds or removes a fault of a host, at any time. @throws {RangeError} for an unknown host */
-  readonly inject: (host: string, fault: PracticeFault) => void;
-  readonly mend: (host: string, fault: PracticeFault) => void;
+  readonly injectFault: (host: string, fault: PracticeFault) => void;
+  readonly clearFault: (host: string, fault: PracticeFault) => void;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
-  readonly harm: (host: string) => FaultInjector;
+  readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
   readonly transport: (host: string) => Transport;
   /** Ends every connection and every command, and saves the hosts. */
@@ -201,9 +201,9 @@ async function open(
           .filter((fault) => machine.faults.has(fault))
           .map((fault) => ({ host: machine.config.name, fault, ...describeFault(fault, password, otherKey) })),
       ),
-    inject: (host, fault) => setFault(host, fault, true),
-    mend: (host, fault) => setFault(host, fault, false),
-    harm: injectorFor,
+    injectFault: (host, fault) => setFault(host, fault, true),
+    clearFault: (host, fault) => setFault(host, fault, false),
+    onHost: injectorFor,
     transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),
     close: async () => {
       closing.abort();
@@ -245,7 +245,7 @@ const changedPassword = (password: string): string =>
   `changed-${createHash('sha256').update(password).digest('base64url').slice(0, 8)}`;
 
 /** What an operator would see of a fault on the host itself. */
-function describeFault(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<PresentFault, 'shows'> {
+function describeFault(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<ActivePracticeFault, 'shows'> {
   if (fault === 'wrong-password') return { shows: changedPassword(password) };
   return fault === 'host-key-changed' ? { shows: formatFingerprint(otherKey) } : {};
 }
@@ -264,7 +264,7 @@ function createMachines({ masters, workers }: SavedPractice, spares: number, clo
     cpus: 4,
     memoryKib: 8_167_848,
     diskKib: 102_687_672,
-    card: 'eth0',
+    nic: 'eth0',
     prefix: network.prefix,
     gateway: network.gateway,
   };

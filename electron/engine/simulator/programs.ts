@@ -3,7 +3,7 @@ import { etcdutl } from './etcd/etcdutl.ts';
 import { kubeadm } from './kubeadm/kubeadm.ts';
 import { helm } from './kubernetes/helm.ts';
 import { kubectl } from './kubernetes/kubectl.ts';
-import { type Program, type Programs, takes, type SimulatedCommand, type Call } from './program/program.ts';
+import { type Program, type Programs, simulateDelay, type SimulatedCommand, type Call } from './program/program.ts';
 import { systemPrograms } from './host/system-programs.ts';
 import { applyCommands } from '../operations/apply/simulated.ts';
 import { backupCommands } from '../operations/backup/simulated.ts';
@@ -26,7 +26,7 @@ const operationCommands: readonly SimulatedCommand[] = [
 
 /** Run as a command, etcd serves until it is stopped. Its systemd unit is simulated in etcd/members.ts. */
 const etcd: Program = async (call) => {
-  await takes(call, 3_600_000);
+  await simulateDelay(call, 3_600_000);
   return 0;
 };
 
@@ -50,8 +50,8 @@ function addCommands(generic: Programs, commands: readonly SimulatedCommand[]): 
   return programs;
 }
 
-function unsupported({ argv, complain }: Call): number {
-  complain(`practice knows no ${argv.join(' ')}\n`);
+function unsupported({ argv, printError }: Call): number {
+  printError(`practice knows no ${argv.join(' ')}\n`);
   return 1;
 }
 

@@ -4,9 +4,9 @@ import { z } from 'zod';
 import { layout } from '../../../shared/model/layout.ts';
 import { type ClusterSpec, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { readRecord } from '../workspace/record.ts';
-import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import { interrupted, stepsHit } from './interrupted.fixture.ts';
-import type { Practice } from './practise.fixture.ts';
+import { createSentinel, readClusterView } from './cluster-view.fixture.ts';
+import { runWithInterruptions, listInterruptedSteps } from './interrupted.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -15,7 +15,7 @@ const all = [...masters, 'worker-1'];
 let practice: Practice;
 afterEach(() => practice.close());
 
-const read = (host: string, path: string): string => practice.harm(host).readFile(path) ?? '';
+const read = (host: string, path: string): string => practice.onHost(host).readFile(path) ?? '';
 const manifest = (host: string, component: string): string => read(host, `${layout.staticPods}/${component}.yaml`);
 const readSans = (host: string, path: string): string => new X509Certificate(read(host, path)).subjectAltName ?? '';
 
@@ -66,7 +66,7 @@ async function expectChanged(wanted: ClusterSpec): Promise<void> {
   }
   const { metadata, spec } = await getNode('worker-1');
   expect([metadata.labels['tier'], spec.taints]).toEqual(['db', [{ key: 'only', effect: 'NoSchedule' }]]);
-  expect(await practice.stateNow(wanted)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(wanted)).toEqual({ kind: 'standing' });
   expect(await readRecord(practice.workspace.dir)).toMatchObject({ spec: wanted, stage: 'standing' });
   expect((await readRecord(practice.workspace.dir))?.attempted).toBeUndefined();
   expect(await practice.deploy({ spec: wanted })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
@@ -76,11 +76,11 @@ describe.each(['external', 'stacked'] as const)('settings of a practice cluster 
   let spec: ClusterSpec;
   beforeEach(async () => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
-    await makeSentinel(practice, 'master-1');
+    await createSentinel(practice, 'master-1');
   });
 
   it('can all be changed in one apply, and reverted in another', async () => {
-    const before = await shownOn(practice, 'master-1');
+    const before = await readClusterView(practice, 'master-1');
     const wanted = changeAllSettings(spec);
     expect((await practice.deploy({ spec: wanted })).result).toMatchObject({ outcome: 'success', problems: [] });
     await expectChanged(wanted);
@@ -92,13 +92,15 @@ describe.each(['external', 'stacked'] as const)('settings of a practice cluster 
     }
     const { metadata, spec: nodeSpec } = await getNode('worker-1');
     expect([metadata.labels['tier'], nodeSpec.taints]).toEqual([undefined, []]);
-    expect((await shownOn(practice, 'master-1'))?.uid).toBe(before?.uid);
+    expect((await readClusterView(practice, 'master-1'))?.uid).toBe(before?.uid);
   });
 
   it('are applied although the run is interrupted after every step that changes something', async () => {
     const wanted = changeAllSettings(spec);
-    const interruptions = await interrupted((options) => practice.deploy({ spec: wanted, ...options }));
-    expect(stepsHit(interruptions)).toEqual(expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)));
+    const interruptions = await runWithInterruptions((options) => practice.deploy({ spec: wanted, ...options }));
+    expect(listInterruptedSteps(interruptions)).toEqual(
+      expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)),
+    );
     await expectChanged(wanted);
   });
 });
@@ -122,7 +124,7 @@ it.each([3, 1])(
     expect(result.outcome).toBe('cancelled');
     const hasInvalidFlag = (host: string) => manifest(host, 'kube-apiserver').includes('--v=high');
     expect(hosts.filter(hasInvalidFlag)).toEqual(['master-1']);
-    expect((await practice.stateNow(spec)).kind).toBe(count === 1 ? 'silent' : 'degraded');
+    expect((await practice.readState(spec)).kind).toBe(count === 1 ? 'silent' : 'degraded');
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
     expect(hosts.filter(hasInvalidFlag)).toEqual([]);
     expect(await practice.deploy()).toMatchObject({ changes: 0, result: { outcome: 'success' } });

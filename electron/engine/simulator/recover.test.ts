@@ -5,11 +5,11 @@ import { needsAttention } from '../../../shared/cluster/certificates/inventory.t
 import { encryptionKey } from '../../../shared/model/pki-names.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
-import { inventoryOf } from '../cluster/certificates/inventory.ts';
-import { savedCertificates } from '../cluster/material/cluster-material.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { collectCertificateInventory } from '../cluster/certificates/inventory.ts';
+import { loadCertificates } from '../cluster/material/cluster-material.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import { createWorkspace, openWorkspace } from '../workspace/workspace.ts';
-import { Practice, practise } from './practise.fixture.ts';
+import { Practice, startPractice } from './practice.fixture.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
@@ -22,7 +22,7 @@ const topologies = ['external', 'stacked'] as const;
 
 describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
   it('is recovered from the hosts despite an interruption; apply then changes nothing, and workers can join', async () => {
-    practice = await practise(3, 2, 1000, 'memory');
+    practice = await startPractice(3, 2, 1000, 'memory');
     const full: ClusterSpec = {
       ...practice.spec,
       etcd: { ...practice.spec.etcd, topology },
@@ -46,13 +46,13 @@ describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
     expect(codes(await practice.recover(workspace).catch((error: unknown) => error))).toMatchObject([{ code: 'recover.in-use' }]);
 
     const opened = await openWorkspace(workspace.dir);
-    const recoveredSpec = specIn(await opened.readSpec());
+    const recoveredSpec = parseSpecOrThrow(await opened.readSpec());
     expect(recoveredSpec.nodes).toHaveLength(4);
     expect(recoveredSpec.backup).toEqual(spec.backup);
     const operator = new Practice(practice.folder, practice.hosts, opened, 'memory');
-    expect(await operator.stateNow(spec)).toEqual({ kind: 'standing' });
-    const fleet = await operator.reach(spec);
-    const certificates = await inventoryOf(spec, await savedCertificates(opened), fleet, signal);
+    expect(await operator.readState(spec)).toEqual({ kind: 'standing' });
+    const fleet = await operator.connect(spec);
+    const certificates = await collectCertificateInventory(spec, await loadCertificates(opened), fleet, signal);
     await fleet.close();
     expect(certificates.filter((one) => needsAttention(one, Date.now(), 30))).toEqual([]);
     for (const applied of [spec, recoveredSpec]) {
@@ -65,7 +65,7 @@ describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
 });
 
 it('recovers the key that encrypts Secrets at rest', async () => {
-  practice = await practise(1, 0, 1000, 'memory');
+  practice = await startPractice(1, 0, 1000, 'memory');
   const spec: ClusterSpec = { ...practice.spec, hardening: 'strict', etcd: { ...practice.spec.etcd, topology: 'stacked' } };
   expect((await practice.deploy({ spec })).result.problems).toEqual([]);
   const workspace = await newWorkspace('recovered');
@@ -76,7 +76,7 @@ it('recovers the key that encrypts Secrets at rest', async () => {
 });
 
 it('if the masters store no spec, requires one that matches the cluster and lists all its nodes', async () => {
-  practice = await practise(1, 1, 1000, 'memory');
+  practice = await startPractice(1, 1, 1000, 'memory');
   const { spec } = practice;
   const workspace = await newWorkspace('recovered');
   const refusedWith = async (other: ClusterSpec) =>
@@ -84,7 +84,7 @@ it('if the masters store no spec, requires one that matches the cluster and list
   expect(await refusedWith(spec)).toMatchObject([{ code: 'recover.no-cluster' }]);
   expect((await practice.deploy()).result.problems).toEqual([]);
   const path = layout.applied;
-  practice.harm('master-1').writeFile(path, '');
+  practice.onHost('master-1').writeFile(path, '');
   expect(await refusedWith({ ...spec, nodes: spec.nodes.slice(0, 1) })).toMatchObject([{ code: 'recover.unknown-nodes' }]);
   const network = { ...spec.network, podSubnet: '10.99.0.0/16' };
   expect(await refusedWith({ ...spec, network })).toMatchObject([
@@ -94,24 +94,24 @@ it('if the masters store no spec, requires one that matches the cluster and list
 });
 
 it('does not trust a secret name stored on a host, or a node that reports another node’s address', async () => {
-  practice = await practise(1, 1);
+  practice = await startPractice(1, 1);
   const { spec } = practice;
   expect((await practice.deploy()).result.problems).toEqual([]);
   // a host that names the registry must not also choose which secret is sent there
   const login = { user: 'x', secret: 'ssh.key' };
   const registry = { kind: 'external', address: '192.0.2.66', project: 'x', plainHttp: true, login };
-  practice.harm('master-1').writeFile(layout.applied, dump({ ...spec, registry }, { skipInvalid: true }));
+  practice.onHost('master-1').writeFile(layout.applied, dump({ ...spec, registry }, { skipInvalid: true }));
   const { record } = await practice.recover(await newWorkspace('recovered'), { spec });
   expect(record.spec.registry).toMatchObject({ login: { user: 'x', secret: 'registry.password' } });
 
   const [master] = spec.nodes;
-  practice.harm('worker-1').reportAddress(master?.nodeAddress ?? master?.address ?? '');
+  practice.onHost('worker-1').reportAddress(master?.nodeAddress ?? master?.address ?? '');
   const again = await practice.recover(await newWorkspace('again'), { spec }).catch((error: unknown) => error);
   expect(codes(again)).toMatchObject([{ code: 'recover.unknown-nodes' }]);
 });
 
 it('refuses a spec whose node names or addresses do not match the hosts', async () => {
-  practice = await practise(1, 1);
+  practice = await startPractice(1, 1);
   const { spec } = practice;
   expect((await practice.deploy()).result.problems).toEqual([]);
   const workspace = await newWorkspace('recovered');

@@ -3,7 +3,7 @@ import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec
 import { layout } from '../../../shared/model/layout.ts';
 import { practiceRegistry } from '../../../shared/bundle/practice/registry.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { type Practice, practise, registryLogin } from './practise.fixture.ts';
+import { type Practice, startPractice, registryLogin } from './practice.fixture.ts';
 
 let practice: Practice | undefined;
 afterEach(() => practice?.close());
@@ -15,7 +15,7 @@ const listHosts = ({ hosts }: Practice) => hosts.spec.nodes.map(({ name }) => na
 
 describe('a registry for practice hosts', () => {
   it('if external, is checked from every host, and each kind of failure is reported', async () => {
-    practice = await practise(1, 1);
+    practice = await startPractice(1, 1);
     const deployWith = async (change: object) => {
       const spec = practice && specWith(practice, { ...external, ...change });
       const error: unknown = await practice?.deploy({ ...(spec && { spec }) }).then(
@@ -35,12 +35,12 @@ describe('a registry for practice hosts', () => {
   });
 
   it('if external, has its credentials restored on a node by apply, and does not block removing a master', async () => {
-    practice = await practise(3, 1);
+    practice = await startPractice(3, 1);
     const spec = specWith(practice, external);
     expect((await practice.deploy({ spec })).result.problems).toEqual([]);
     expect((await practice.deploy({ spec })).changes).toBe(0);
     const file = `${layout.registryHosts}/external/registry.k8s.io/hosts.toml`;
-    const [original = '', host] = [practice.harm('worker-1').readFile(file), practice.harm('worker-1')];
+    const [original = '', host] = [practice.onHost('worker-1').readFile(file), practice.onHost('worker-1')];
     expect(original).toContain('Basic ');
     host.writeFile(file, original.replace('Basic ', 'Basic b2xk'));
     expect((await practice.deploy({ spec })).changes).toBe(1);
@@ -50,7 +50,7 @@ describe('a registry for practice hosts', () => {
   });
 
   it('if hosted on the masters, is installed, and removed when the spec drops it', async () => {
-    practice = await practise(3, 1);
+    practice = await startPractice(3, 1);
     const deployed = await practice.deploy({ spec: specWith(practice, { kind: 'cluster' }) });
     expect(deployed.result).toMatchObject({ outcome: 'success', problems: [] });
     expect((await practice.deploy({ spec: specWith(practice, { kind: 'cluster' }) })).changes).toBe(0);

@@ -4,7 +4,7 @@ import { reportText } from '../../../shared/reports/report.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import type { FaultInjector } from './fault-injector.ts';
-import type { Practice } from './practise.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
@@ -12,7 +12,7 @@ afterEach(() => practice.close());
 
 it('certificate renewal skips an unreachable worker, even if it is resumed after the worker is back', async () => {
   ({ practice } = await savedCluster(3, 1));
-  practice.harm('worker-1').cutPower();
+  practice.onHost('worker-1').cutPower();
   const abort = new AbortController();
   const cancelled = await practice.renew({
     signal: abort.signal,
@@ -21,12 +21,12 @@ it('certificate renewal skips an unreachable worker, even if it is resumed after
     },
   });
   expect(cancelled.outcome).toBe('cancelled');
-  await practice.harm('worker-1').start();
+  await practice.onHost('worker-1').start();
 
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
   // no certificate was made for it, and the kubelet may have renewed its own since the workspace saved a copy
-  expect(practice.harm('worker-1').readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`)).toBeUndefined();
-  expect(practice.harm('master-1').readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`)).toBeDefined();
+  expect(practice.onHost('worker-1').readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`)).toBeUndefined();
+  expect(practice.onHost('master-1').readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`)).toBeDefined();
 });
 
 it.each<[string, (host: FaultInjector) => void]>([
@@ -37,10 +37,10 @@ it.each<[string, (host: FaultInjector) => void]>([
   ],
 ])('renewal skips a worker that %s, renews the other nodes, and names the worker in the report', async (_, injectFault) => {
   ({ practice } = await savedCluster(1, 2));
-  injectFault(practice.harm('worker-1'));
+  injectFault(practice.onHost('worker-1'));
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
   const isRenewed = (host: string) =>
-    practice.harm(host).readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
+    practice.onHost(host).readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
   expect(['master-1', 'worker-1', 'worker-2'].filter(isRenewed)).toEqual(['master-1', 'worker-2']);
   const report = await gatherReport(practice.workspace, practice.spec, healthy, new AbortController().signal);
   expect(reportText(report, 'en')).toContain('Left out: worker-1: ');
@@ -48,8 +48,8 @@ it.each<[string, (host: FaultInjector) => void]>([
 
 it('certificate renewal is refused while a master is reachable but its etcd member is down', async () => {
   ({ practice } = await savedCluster(3, 0));
-  practice.harm('master-2').stopUnit(layout.etcdUnit);
+  practice.onHost('master-2').stopUnit(layout.etcdUnit);
   await expect(practice.renew()).rejects.toMatchObject({ problems: [{ code: 'cluster.master-silent' }] });
-  await practice.harm('master-2').startUnit(layout.etcdUnit);
+  await practice.onHost('master-2').startUnit(layout.etcdUnit);
   expect(await practice.renew()).toMatchObject({ outcome: 'success' });
 });

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { wait } from '../node/command-verbs.ts';
+import { waitForCommand } from '../node/command-verbs.ts';
 import { openNode } from '../node/node.ts';
 import { isHealthy } from '../../../shared/cluster/status.ts';
-import { statusOf } from '../cluster/status.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { queryClusterStatus } from '../cluster/status.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
@@ -11,24 +11,24 @@ afterEach(() => practice.close());
 
 describe('saved practice hosts', () => {
   it('have the same cluster, keys and ports after a restart', async () => {
-    practice = await practise(3, 1);
+    practice = await startPractice(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
     const before = practice.hosts.all;
-    practice.hosts.inject('worker-1', 'clock-skewed');
+    practice.hosts.injectFault('worker-1', 'clock-skewed');
     await practice.restart();
     expect(practice.hosts.all).toEqual(before);
     expect(practice.hosts.faults()).toEqual([{ host: 'worker-1', fault: 'clock-skewed' }]);
-    practice.hosts.mend('worker-1', 'clock-skewed');
+    practice.hosts.clearFault('worker-1', 'clock-skewed');
     const again = await practice.deploy();
     expect([again.result.outcome, again.changes]).toEqual(['success', 0]);
   });
 
   it('resume a run after Barque exited while kubeadm was running', async () => {
-    practice = await practise(3, 1, 20);
+    practice = await startPractice(3, 1, 20);
     const abort = new AbortController();
     const kubeadm = async () => {
       const node = openNode(practice.hosts.transport('master-3'));
-      const [state] = await node.ask([wait('kubeadm', 0, 0)], signal);
+      const [state] = await node.request([waitForCommand('kubeadm', 0, 0)], signal);
       node.close();
       return state;
     };
@@ -59,7 +59,7 @@ describe('saved practice hosts', () => {
 
 describe('a practice cluster', () => {
   it('resumes a cancelled run whose commands have finished in the meantime', async () => {
-    practice = await practise(3, 1);
+    practice = await startPractice(3, 1);
     for (const step of ['images/master-2', 'init/master-1', 'join/worker-1']) {
       const abort = new AbortController();
       const { result } = await practice.deploy({
@@ -74,13 +74,13 @@ describe('a practice cluster', () => {
   });
 
   it('can add a worker, and reports its state', async () => {
-    practice = await practise(3, 2);
+    practice = await startPractice(3, 2);
     const [, , , , last] = practice.spec.nodes;
     const smaller = { ...practice.spec, nodes: practice.spec.nodes.filter((node) => node !== last) };
     expect((await practice.deploy({ spec: smaller })).result.outcome).toBe('success');
     expect((await practice.deploy()).result.outcome).toBe('success');
-    const fleet = await practice.reach();
-    const status = await statusOf(practice.workspace, practice.spec, fleet, signal);
+    const fleet = await practice.connect();
+    const status = await queryClusterStatus(practice.workspace, practice.spec, fleet, signal);
     await fleet.close();
     expect(status.state).toEqual({ kind: 'standing' });
     expect(status.nodes).toHaveLength(5);
@@ -88,7 +88,7 @@ describe('a practice cluster', () => {
   });
 
   it('deploys with stacked etcd, and a second apply changes nothing', async () => {
-    practice = await practise(3, 1);
+    practice = await startPractice(3, 1);
     const stacked = { ...practice.spec, etcd: { ...practice.spec.etcd, topology: 'stacked' as const } };
     const first = await practice.deploy({ spec: stacked });
     expect(first.result).toMatchObject({ outcome: 'success', problems: [] });

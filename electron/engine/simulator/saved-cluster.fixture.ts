@@ -5,13 +5,13 @@ import { expect } from 'vitest';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 import { restorePracticeHosts } from './practice-hosts.ts';
-import { Practice, practise } from './practise.fixture.ts';
+import { Practice, startPractice } from './practice.fixture.ts';
 
 export interface ClusterOptions {
   readonly topology?: ClusterSpec['etcd']['topology'];
   /** Hosts that run, but are left out of the spec. */
   readonly spare?: readonly string[];
-  readonly over?: Practice['over'];
+  readonly transport?: Practice['transport'];
   /** Changes the hosts before the deployment. Clusters with different names can be in use at the same time. */
   readonly variant?: { readonly name: string; readonly prepare: (practice: Practice) => void };
 }
@@ -51,14 +51,15 @@ const snapshots = new Map<string, Snapshot>();
 export async function savedCluster(
   masters: number,
   workers: number,
-  { topology = 'external', spare = [], over = 'memory', variant }: ClusterOptions = {},
+  { topology = 'external', spare = [], transport = 'memory', variant }: ClusterOptions = {},
 ): Promise<SavedCluster> {
-  const key = JSON.stringify([masters, workers, topology, spare, over, variant?.name]);
+  const key = JSON.stringify([masters, workers, topology, spare, transport, variant?.name]);
   for (let attempt = 0; attempt < 5; attempt++) {
     const snapshot =
-      snapshots.get(key) ?? (await deployAndSave(await practise(masters, workers, 1000, over), topology, spare, variant));
+      snapshots.get(key) ??
+      (await deployAndSave(await startPractice(masters, workers, 1000, transport), topology, spare, variant));
     snapshots.set(key, snapshot);
-    const practice = await restore(snapshot, over);
+    const practice = await restore(snapshot, transport);
     if (practice) return { practice, spec: structuredClone(snapshot.spec), before: snapshot.before };
     snapshots.delete(key);
   }
@@ -78,7 +79,7 @@ async function deployAndSave(
     const { folder, hosts, workspace } = practice;
     const nodes = practice.spec.nodes.filter(({ name }) => !spare.includes(name));
     const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology }, nodes };
-    const before = new Map(hosts.all.map(({ name }) => [name, practice.harm(name).disks()]));
+    const before = new Map(hosts.all.map(({ name }) => [name, practice.onHost(name).listDiskContents()]));
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     await hosts.close();
     const locations = { folder, hostsDir: hosts.dir, workspaceDir: workspace.dir, ports: formatPorts(practice) };
@@ -98,12 +99,12 @@ async function readTree(path: string): Promise<Entry[]> {
 }
 
 /** Undefined if the folder or one of the ports is in use. */
-async function restore(snapshot: Snapshot, over: Practice['over']): Promise<Practice | undefined> {
+async function restore(snapshot: Snapshot, transport: Practice['transport']): Promise<Practice | undefined> {
   if (existsSync(snapshot.folder)) return undefined;
   for (const { path, mode, content } of snapshot.entries)
     await (content === undefined ? mkdir(path, { mode }) : writeFile(path, content, { mode }));
   const hosts = (await restorePracticeHosts(snapshot.hostsDir, new AbortController().signal)) ?? expect.unreachable();
-  const practice = new Practice(snapshot.folder, hosts, await openWorkspace(snapshot.workspaceDir), over);
+  const practice = new Practice(snapshot.folder, hosts, await openWorkspace(snapshot.workspaceDir), transport);
   if (formatPorts(practice) === snapshot.ports) return practice;
   await practice.close();
   return undefined;

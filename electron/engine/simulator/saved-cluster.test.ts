@@ -1,19 +1,19 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
+import { createSentinel, readClusterView } from './cluster-view.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 test('a saved cluster is restored without the changes of an earlier test', async () => {
   const { practice: first } = await savedCluster(1, 1);
-  const view = await shownOn(first, 'master-1');
-  await makeSentinel(first, 'master-1');
+  const view = await readClusterView(first, 'master-1');
+  await createSentinel(first, 'master-1');
   await first.workspace.vault.set('left-over', 'by the first');
   await first.close();
 
   const { practice, spec } = await savedCluster(1, 1);
   onTestFinished(() => practice.close());
-  expect((await shownOn(practice, 'master-1'))?.namespaces).toEqual(view?.namespaces);
+  expect((await readClusterView(practice, 'master-1'))?.namespaces).toEqual(view?.namespaces);
   expect(await practice.workspace.vault.get('left-over')).toBeUndefined();
   expect(await practice.deploy({ spec })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
 });
@@ -29,5 +29,5 @@ test('a cluster is deployed again if another program has taken a port of the sav
   const { practice, spec } = await savedCluster(1, 1);
   onTestFinished(() => practice.close());
   expect(spec.nodes).toEqual(practice.spec.nodes);
-  expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
 });

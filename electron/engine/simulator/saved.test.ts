@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
+import { createSentinel, readClusterView } from './cluster-view.fixture.ts';
 import { restorePracticeHosts } from './practice-hosts.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 import { layout } from '../../../shared/model/layout.ts';
 
 const { signal } = new AbortController();
@@ -14,7 +14,7 @@ let practice: Practice;
 afterEach(() => practice.close());
 
 const deployCluster = async (topology: 'external' | 'stacked') => {
-  practice = await practise(3, 1, 1000, 'memory');
+  practice = await startPractice(3, 1, 1000, 'memory');
   const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
   expect((await practice.deploy({ spec })).result.problems).toEqual([]);
   return spec;
@@ -71,36 +71,41 @@ async function downgradeToV1(dir: string, stacked: readonly string[]): Promise<v
 
 it.each(['external', 'stacked'] as const)('migrates hosts with %s etcd from format v1', async (topology) => {
   const spec = await deployCluster(topology);
-  await makeSentinel(practice, 'master-1');
+  await createSentinel(practice, 'master-1');
   const { dir } = practice.hosts;
   await practice.hosts.close();
   // the workspace had an old format too
   await rm(join(practice.workspace.dir, 'cluster-record.json'));
   await writeFile(join(practice.workspace.dir, 'applied.json'), '{}', { mode: 0o600 });
-  await practice.workspace.keepSpec(JSON.stringify(spec));
+  await practice.workspace.saveSpec(JSON.stringify(spec));
   await downgradeToV1(dir, topology === 'stacked' ? ['master-1', 'master-2', 'master-3'] : []);
   await practice.restart();
   expect(await readdir(dir)).toContain('harbour.json.v1');
-  const namespaces = async () => (await shownOn(practice, 'master-2'))?.namespaces ?? [];
+  const namespaces = async () => (await readClusterView(practice, 'master-2'))?.namespaces ?? [];
   await expect.poll(namespaces, { timeout: 20_000 }).toContain('sentinel');
-  expect((await shownOn(practice, 'master-2'))?.nodes.map(({ ready }) => ready)).toEqual(['True', 'True', 'True', 'True']);
+  expect((await readClusterView(practice, 'master-2'))?.nodes.map(({ ready }) => ready)).toEqual([
+    'True',
+    'True',
+    'True',
+    'True',
+  ]);
   const again = await practice.deploy({ spec });
   expect([again.result.problems, again.changes]).toEqual([[], 0]);
   // after that the data are on the disks
   for (const host of ['master-1', 'master-2', 'master-3'])
-    expect(practice.hosts.harm(host).readFile('/var/lib/etcd/member/snap/db')).toBeDefined();
-  const saved = await shownOn(practice, 'master-1');
+    expect(practice.hosts.onHost(host).readFile('/var/lib/etcd/member/snap/db')).toBeDefined();
+  const saved = await readClusterView(practice, 'master-1');
   await practice.restart();
-  await expect.poll(() => shownOn(practice, 'master-1'), { timeout: 20_000 }).toEqual(saved);
+  await expect.poll(() => readClusterView(practice, 'master-1'), { timeout: 20_000 }).toEqual(saved);
 });
 
 it('restores every etcd cluster, its objects, and the power state of hosts', async () => {
   await deployCluster('external');
-  await makeSentinel(practice, 'master-1');
-  practice.hosts.harm('master-3').replaceEtcd();
-  practice.hosts.harm('worker-1').cutPower();
+  await createSentinel(practice, 'master-1');
+  practice.hosts.onHost('master-3').replaceEtcd();
+  practice.hosts.onHost('worker-1').cutPower();
   const uids = async () => {
-    const views = [await shownOn(practice, 'master-1'), await shownOn(practice, 'master-3')];
+    const views = [await readClusterView(practice, 'master-1'), await readClusterView(practice, 'master-3')];
     return views.map((one) => one && [one.uid, one.namespaces]);
   };
   const before = await uids();
@@ -111,7 +116,7 @@ it('restores every etcd cluster, its objects, and the power state of hosts', asy
 });
 
 it('refuses saved files of a newer format, and leaves them unchanged', async () => {
-  practice = await practise(1, 0, 1000, 'memory');
+  practice = await startPractice(1, 0, 1000, 'memory');
   const folder = await mkdtemp(join(tmpdir(), 'barque-newer-'));
   await cp(practice.hosts.dir, folder, { recursive: true });
   const newer = { ...z.looseObject({}).parse(await readJson(join(folder, 'harbour.json'))), schema: 'barque-practice/v3' };

@@ -1,12 +1,12 @@
 import { afterEach, expect, it } from 'vitest';
 import { layout, unitPath } from '../../../shared/model/layout.ts';
 import { etcdctlAccess } from '../../../shared/cluster/health/etcd.ts';
-import { etcdClientPkiOf } from '../../../shared/operations/planner/etcd.ts';
+import { etcdClientPki } from '../../../shared/operations/planner/etcd.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
-import { statusOf } from '../cluster/status.ts';
-import type { Practice } from './practise.fixture.ts';
+import { queryClusterStatus } from '../cluster/status.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
@@ -16,7 +16,7 @@ afterEach(() => practice.close());
 const name = '20260131-093005';
 const timer = unitPath(scheduledBackups.timer);
 const listHostsWithTimer = () =>
-  ['master-1', 'master-2', 'master-3'].filter((host) => practice.harm(host).readFile(timer) !== undefined);
+  ['master-1', 'master-2', 'master-3'].filter((host) => practice.onHost(host).readFile(timer) !== undefined);
 
 it('apply enables scheduled backups, backup fetches the newest, and a later apply disables them', async () => {
   ({ practice } = await savedCluster(3, 1));
@@ -39,24 +39,24 @@ it('apply enables scheduled backups, backup fetches the newest, and a later appl
   expect(await practice.operate({ operation: 'back-up', name, fetch: true }).catch((error: unknown) => error)).toMatchObject({
     problems: [{ code: 'backup.none-scheduled' }],
   });
-  practice.harm('master-3').writeFile(`${layout.backups}/20990101-000000.db`, 'written with a skewed clock');
+  practice.onHost('master-3').writeFile(`${layout.backups}/20990101-000000.db`, 'written with a skewed clock');
   const readScheduledStatus = async () => {
-    const fleet = await practice.reach(scheduled);
-    return (await statusOf(workspace, scheduled, fleet, signal).finally(() => fleet.close())).scheduled;
+    const fleet = await practice.connect(scheduled);
+    return (await queryClusterStatus(workspace, scheduled, fleet, signal).finally(() => fleet.close())).scheduled;
   };
   expect(await readScheduledStatus()).toEqual({ overdue: false });
   const path = `${layout.backups}/${name}.db`;
-  const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(spec, layout)), 'snapshot', 'save', path];
+  const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPki(spec, layout)), 'snapshot', 'save', path];
   expect((await practice.run('master-2', ...save)).status).toBe(0);
   for (const times of [1, 2]) {
     const fetched = await practice.operate({ operation: 'back-up', name: `2026020${times}-000000`, fetch: true });
     expect(fetched).toMatchObject({ outcome: 'success', problems: [] });
   }
   expect((await listBackups(workspace)).map((backup) => [backup.name, backup.host])).toEqual([[name, 'master-2']]);
-  expect(practice.harm('master-2').readFile(path)).toBeDefined();
+  expect(practice.onHost('master-2').readFile(path)).toBeDefined();
   expect(await readScheduledStatus()).toMatchObject({ latest: { host: 'master-2', at: Date.UTC(2026, 0, 31, 9, 30, 5) } });
 
   expect((await practice.deploy()).result.problems).toEqual([]);
   expect(listHostsWithTimer()).toEqual([]);
-  expect(practice.harm('master-2').readFile(path)).toBeDefined();
+  expect(practice.onHost('master-2').readFile(path)).toBeDefined();
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import { nameAt } from '../../../shared/cluster/backups/backup.ts';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
@@ -10,11 +10,11 @@ import { yaml } from '../../../shared/model/text/yaml.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import type { RunEnd } from '../operations/runner.ts';
-import { specIn } from '../workspace/spec-text.ts';
-import { kubectl, shownOn } from './cluster-view.fixture.ts';
-import type { Practice } from './practise.fixture.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
+import { kubectl, readClusterView } from './cluster-view.fixture.ts';
+import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
-import { blockSsh, copyOf, sitePaths } from './two-operators.fixture.ts';
+import { blockSsh, copyWorkspace, sitePaths } from './two-operators.fixture.ts';
 import { readRenewal } from '../workspace/renewal-record.ts';
 
 const weights = {
@@ -67,10 +67,10 @@ interface Request {
 const timeoutMs = 12_000;
 
 const writeSiteFiles = (practice: Practice, host: string, paths: readonly string[]): void =>
-  paths.forEach((path) => practice.harm(host).writeFile(path, 'theirs'));
+  paths.forEach((path) => practice.onHost(host).writeFile(path, 'theirs'));
 
 /** Plays a sequence on a cluster of three masters and a worker, with two spare hosts. @throws with its log, if an invariant does not hold */
-export async function play(
+export async function runSequence(
   actions: readonly Action[],
   { topology, instance, tally }: { topology: ClusterSpec['etcd']['topology']; instance: number; tally: Tally },
 ): Promise<void> {
@@ -86,8 +86,8 @@ export async function play(
     // new entries in these directories are assumed to belong to a CNI plugin or a volume driver
     const later = paths(practice, 'site-later').filter((path) => !/^\/var\/lib\/(cni\/\w+|kubelet\/plugins)\//.test(path));
     for (const { name } of practice.hosts.all) writeSiteFiles(practice, name, later);
-    await practice.workspace.keepSpec(yaml(spec));
-    const site = new Site(practice, await copyOf(practice), [...paths(practice, 'site-before'), ...later]);
+    await practice.workspace.saveSpec(yaml(spec));
+    const site = new Site(practice, await copyWorkspace(practice), [...paths(practice, 'site-before'), ...later]);
     await site.check();
     for (const one of actions) {
       log.push(JSON.stringify(one));
@@ -137,11 +137,11 @@ class Site {
   }
 
   #isReachable = (host: string): boolean => !this.#poweredOff.has(host) && !this.#blocked.has(host);
-  #isMarked = (host: string): boolean => this.practice.harm(host).readFile(layout.mark) !== undefined;
+  #isMarked = (host: string): boolean => this.practice.onHost(host).readFile(layout.mark) !== undefined;
 
   /** The masters whose API server answers. */
   async #listServing(): Promise<string[]> {
-    const views = await Promise.all(this.#masters.map((host) => shownOn(this.practice, host)));
+    const views = await Promise.all(this.#masters.map((host) => readClusterView(this.practice, host)));
     return this.#masters.filter((_, at) => views[at] !== undefined);
   }
 
@@ -150,7 +150,7 @@ class Site {
     const { practice } = this;
     for (const host of this.#hosts)
       expect(
-        this.theirs.filter((path) => practice.harm(host).readFile(path) !== 'theirs'),
+        this.theirs.filter((path) => practice.onHost(host).readFile(path) !== 'theirs'),
         `lost on ${host}`,
       ).toEqual([]);
     const serving = await this.#listServing();
@@ -158,7 +158,7 @@ class Site {
     const name = `write-${++this.#writes}`;
     if (writer === undefined) return;
     practice
-      .harm(writer)
+      .onHost(writer)
       .writeFile('/root/write.yaml', `apiVersion: v1\nkind: Secret\nmetadata: { name: ${name}, namespace: default }\n`);
     if ((await kubectl(practice, writer, 'apply', '-f', '/root/write.yaml')).status === 0) this.#written.push(name);
     for (const host of serving) {
@@ -215,20 +215,20 @@ class Site {
     const host = this.#hosts[fault?.host ?? 0] ?? '';
     if (fault?.kind === 'ssh') this.#blocked.add(host);
     if (fault?.kind === 'power') {
-      this.practice.harm(host).cutPower();
+      this.practice.onHost(host).cutPower();
       this.#poweredOff.add(host);
     }
     if (fault?.kind !== 'mend') return;
     this.#blocked.clear();
     const restarted = [...this.#poweredOff].filter((one) => !this.#keptOff.has(one));
-    await Promise.all(restarted.map((one) => this.practice.harm(one).start()));
+    await Promise.all(restarted.map((one) => this.practice.onHost(one).start()));
     for (const one of restarted) this.#poweredOff.delete(one);
   }
 
   async #buildRequest({ kind: wanted, pick }: Action, operator: Practice): Promise<Request> {
     const { practice } = this;
     const { workspace } = operator;
-    const spec = specIn(await workspace.readSpec());
+    const spec = parseSpecOrThrow(await workspace.readSpec());
     const names = spec.nodes.map(({ name }) => name);
     const reachable = () => names.filter(this.#isReachable);
     const backups = await listBackups(workspace);
@@ -242,7 +242,7 @@ class Site {
       ...{ kind, outdates: true, verify: () => this.#expectSpec(next) },
       run: async (options) => {
         const observer = (event: RunEvent) => {
-          if (event.type === 'run-started') saves.push(workspace.keepSpec(yaml(next)));
+          if (event.type === 'run-started') saves.push(workspace.saveSpec(yaml(next)));
           options.observer(event);
         };
         const saves: Promise<void>[] = [];
@@ -263,7 +263,7 @@ class Site {
         const gone = this.#poweredOff.has(node);
         const verify = async () => {
           const [master] = (await this.#listServing()).filter((host) => host !== node);
-          if (master) expect((await shownOn(practice, master))?.nodes.map(({ name }) => name)).not.toContain(node);
+          if (master) expect((await readClusterView(practice, master))?.nodes.map(({ name }) => name)).not.toContain(node);
           if (!gone) expect(this.#isMarked(node)).toBe(false);
         };
         return { ...operate({ operation: 'leave', nodes: [node], gone }), verify, outdates: true };
@@ -278,14 +278,14 @@ class Site {
       case 'reset-all': {
         const verify = async () => {
           const members = (
-            await Promise.all(reachable().map(async (host) => ((await shownOn(practice, host)) ? [host] : [])))
+            await Promise.all(reachable().map(async (host) => ((await readClusterView(practice, host)) ? [host] : [])))
           ).flat();
           expect(members).toEqual([]);
         };
         return { ...operate({ operation: 'reset', cluster: spec.name }), onStart: () => (this.#written = []), verify };
       }
       case 'back-up': {
-        const name = nameAt(new Date());
+        const name = formatBackupName(new Date());
         const verify = async () => {
           const created = (await listBackups(workspace)).filter((one) => one.name === name);
           expect(created).toHaveLength(1);
@@ -308,7 +308,7 @@ class Site {
           await expectServing();
         };
         return {
-          ...operate({ operation: 'restore', backup, ordered: nameAt(new Date()), cluster: spec.name }),
+          ...operate({ operation: 'restore', backup, ordered: formatBackupName(new Date()), cluster: spec.name }),
           onStart,
           verify,
           outdates: true,
@@ -322,16 +322,16 @@ class Site {
       case 'start':
         return { ...operate({ operation: kind }), verify: expectServing };
       case 'defrag':
-        return { ...operate({ operation: kind, ordered: nameAt(new Date()) }), verify: expectServing };
+        return { ...operate({ operation: kind, ordered: formatBackupName(new Date()) }), verify: expectServing };
       case 'renew': {
         const certificates = () =>
           this.#masters.flatMap(
-            (host) => (names.includes(host) && practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`)) || [],
+            (host) => (names.includes(host) && practice.onHost(host).readFile(`${layout.kubernetesPki}/apiserver.crt`)) || [],
           );
         const [before, isFirst] = [certificates(), (await readRenewal(workspace.dir)) === undefined];
         const verify = async () => {
           const members = (await this.#listServing()).map(
-            (host) => practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`) ?? '',
+            (host) => practice.onHost(host).readFile(`${layout.kubernetesPki}/apiserver.crt`) ?? '',
           );
           if (isFirst) expect(members.filter((pem) => before.includes(pem))).toEqual([]);
         };
@@ -341,7 +341,8 @@ class Site {
         return {
           kind,
           run: async () => (await operator.sync(spec), { outcome: 'success' }),
-          verify: async () => expect(await operator.sync(specIn(await workspace.readSpec()))).toMatchObject({ changed: false }),
+          verify: async () =>
+            expect(await operator.sync(parseSpecOrThrow(await workspace.readSpec()))).toMatchObject({ changed: false }),
         };
     }
   }
@@ -351,12 +352,12 @@ class Site {
     const serving = (await this.#listServing()).filter((host) => nodes.some(({ name }) => name === host));
     expect(serving).not.toEqual([]);
     for (const host of serving) {
-      const manifest = this.practice.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`) ?? '';
+      const manifest = this.practice.onHost(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`) ?? '';
       expect(manifest.includes('hardening/encryption.yaml'), `encryption on ${host}`).toBe(hardening === 'strict');
       expect(/service-node-port-range=([\d-]+)/.exec(manifest)?.[1] ?? '30000-32767', `node ports on ${host}`).toBe(
         network.nodePorts,
       );
-      expect((await shownOn(this.practice, host))?.nodes.map(({ name }) => name)).toEqual(
+      expect((await readClusterView(this.practice, host))?.nodes.map(({ name }) => name)).toEqual(
         expect.arrayContaining(nodes.map(({ name }) => name)),
       );
     }

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { mayDo } from '../../../shared/operations/requests.ts';
+import { isAllowedInState } from '../../../shared/operations/requests.ts';
 import type { StateKind } from '../../../shared/cluster/state.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { shownOn } from './cluster-view.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import { readClusterView } from './cluster-view.fixture.ts';
+import { type Practice, startPractice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -14,9 +14,9 @@ let practice: Practice;
 let spec: ClusterSpec;
 afterEach(() => practice.close());
 
-const onHost = (host: string) => practice.harm(host);
+const onHost = (host: string) => practice.onHost(host);
 const startHosts = async () => {
-  practice = await practise(3, 3, 1000, 'memory');
+  practice = await startPractice(3, 3, 1000, 'memory');
   spec = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 4) };
 };
 const deployCluster = async () => {
@@ -73,7 +73,7 @@ const applies: Partial<Record<StateKind, Partial<Record<Attempt, Permission>>>> 
 };
 
 function findPermission(state: StateKind, attempt: Attempt): Permission {
-  if (attempt === 'leave' || attempt === 'renew') return mayDo(state, attempt) ? 'yes' : 'no';
+  if (attempt === 'leave' || attempt === 'renew') return isAllowedInState(state, attempt) ? 'yes' : 'no';
   return applies[state]?.[attempt] ?? 'no';
 }
 
@@ -121,20 +121,20 @@ describe.each(Object.entries(setups) as [StateKind, () => Promise<void>][])(
   (kind, setUp) => {
     it('is detected from its hosts, and allows only the operations permitted in that state', async () => {
       await setUp();
-      if (kind !== 'absent') expect((await practice.stateNow(spec)).kind).toBe(kind);
+      if (kind !== 'absent') expect((await practice.readState(spec)).kind).toBe(kind);
       const actual: Record<string, unknown> = {};
       const expected: Record<string, unknown> = {};
       for (const [operation, attempt] of Object.entries(attempts) as [Attempt, () => Promise<readonly { code: string }[]>][]) {
         // what a spec adds to a missing cluster is part of its creation
         if (kind === 'absent' && operation !== 'create' && operation !== 'renew') continue;
         // after a success the state is different
-        if (kind !== 'absent' && (await practice.stateNow(spec)).kind !== kind) break;
+        if (kind !== 'absent' && (await practice.readState(spec)).kind !== kind) break;
         const permission = findPermission(kind, operation);
-        const before = await shownOn(practice, 'master-1').catch(() => undefined);
+        const before = await readClusterView(practice, 'master-1').catch(() => undefined);
         const codes = await collectCodes(attempt);
         actual[operation] = codes.length === 0 ? 'done' : codes;
         expected[operation] = expectedOutcome(operation, permission);
-        if (codes.length > 0) expect((await shownOn(practice, 'master-1').catch(() => undefined))?.uid).toBe(before?.uid);
+        if (codes.length > 0) expect((await readClusterView(practice, 'master-1').catch(() => undefined))?.uid).toBe(before?.uid);
       }
       expect(actual).toEqual(expected);
     });

@@ -5,13 +5,13 @@ import { sharedDirectories } from '../../../shared/operations/planner/owned-path
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
-import { Practice } from './practise.fixture.ts';
+import { Practice } from './practice.fixture.ts';
 
 /** Another operator, with a copy of the workspace as it is now. Closing the first one closes both. */
-export async function copyOf(practice: Practice): Promise<Practice> {
+export async function copyWorkspace(practice: Practice): Promise<Practice> {
   const dir = join(practice.folder, 'copy');
   await cp(practice.workspace.dir, dir, { recursive: true });
-  return new Practice(practice.folder, practice.hosts, await openWorkspace(dir), practice.over);
+  return new Practice(practice.folder, practice.hosts, await openWorkspace(dir), practice.transport);
 }
 
 /** Makes SSH fail to the hosts that are in this set at the time, while they go on running. */
@@ -24,7 +24,7 @@ export function blockSsh(practice: Practice, blocked: ReadonlySet<string>): void
 }
 
 /** The codes of the problems that an attempt was refused with; undefined if it was not. */
-export const refusalOf = (attempt: Promise<unknown>): Promise<string[] | undefined> =>
+export const collectProblemCodes = (attempt: Promise<unknown>): Promise<string[] | undefined> =>
   attempt.then(
     () => undefined,
     (error: unknown) =>

@@ -24,7 +24,7 @@ export function onAbort(signal: AbortSignal, callback: (reason: Error) => void):
 }
 
 /** Waits for a promise, or fails with the signal's reason, whichever comes first. */
-export function orAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+export function raceAbort<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     const stop = onAbort(signal, reject);
     void promise.then(resolve, reject).finally(stop);

@@ -165,6 +165,6 @@ describe('a bastion that takes the host from the login name', () => {
       'ssh.credential-refused',
       'ssh.login-refused',
     ]);
-    expect(bastion.tried).toHaveLength(1);
+    expect(bastion.loginAttempts).toHaveLength(1);
   });
 });

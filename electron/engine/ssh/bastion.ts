@@ -3,13 +3,13 @@ import type { ClientChannel } from 'ssh2';
 import type { Bastion } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { UnreachableReason } from '../../../shared/problems/ssh.ts';
-import { onAbort, orAborted } from './abort.ts';
-import { evidenceOf } from './evidence.ts';
+import { onAbort, raceAbort } from './abort.ts';
+import { extractEvidence } from './evidence.ts';
 import { OneTimeCodes } from './one-time-codes.ts';
 import type { Secrets } from './secrets.ts';
 import { readLoginMethod } from './ssh-authentication.ts';
 import type { Connection } from './ssh-connection.ts';
-import { logIn, patience, type LoginDeps } from './ssh-login.ts';
+import { logIn, defaultSshTimeouts, type LoginDeps } from './ssh-login.ts';
 import { connectTcp, unreachable, type Endpoint } from './tcp.ts';
 
 type BastionDeps = LoginDeps & { readonly secrets: Secrets };
@@ -40,13 +40,13 @@ export class Bastions {
     deps: BastionDeps,
     signal: AbortSignal,
   ): Promise<Socket | ClientChannel> {
-    const timeoutMs = deps.patience?.connect ?? patience.connect;
+    const timeoutMs = deps.patience?.connect ?? defaultSshTimeouts.connect;
     if (bastion === undefined) return connectTcp(to, timeoutMs, signal);
     return openForward(await this.#connect(bastion, deps, signal), to, timeoutMs, signal);
   }
 
   /** The one-time codes shared by all logins to a bastion that takes the host from the login name. */
-  codesOf(bastion: Bastion): OneTimeCodes {
+  oneTimeCodesFor(bastion: Bastion): OneTimeCodes {
     const codes = this.#codes.get(cacheKey(bastion)) ?? new OneTimeCodes(bastion.user);
     this.#codes.set(cacheKey(bastion), codes);
     return codes;
@@ -66,7 +66,7 @@ export class Bastions {
     const pending = this.#pending.get(key) ?? this.#startConnecting(key, bastion, deps);
     pending.waiters += 1;
     try {
-      return await orAborted(pending.connection, signal);
+      return await raceAbort(pending.connection, signal);
     } finally {
       pending.waiters -= 1;
       if (pending.waiters === 0) {
@@ -140,7 +140,7 @@ export function openForward(bastion: Connection, to: Endpoint, timeoutMs: number
 function forwardProblem(bastion: Connection, to: Endpoint, error: Error): ProblemError {
   const reason = 'reason' in error ? error.reason : undefined;
   if (typeof reason !== 'number') return bastion.lostError();
-  const evidence = [`${bastion.to.name}: ${evidenceOf(error.message).join(' ')}`];
+  const evidence = [`${bastion.to.name}: ${extractEvidence(error.message).join(' ')}`];
   if (reason === 2) return unreachable(to, parseFailureReason(error.message), evidence);
   const { address, port, name } = to;
   return new ProblemError(

@@ -3,11 +3,11 @@ import { readFile, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Become } from '../../../shared/spec/cluster-spec.ts';
-import { account, namingBastion, type NamingOptions, throughNaming } from '../../../test/fixtures/naming-bastion.ts';
+import { account, startJumpServer, type JumpServerOptions, jumpServerSettings } from '../../../test/fixtures/jump-server.ts';
 import { rootCommand } from './become.ts';
 import { openLocal } from './local.ts';
 import { connect, type ConnectDeps } from './ssh-connect.ts';
-import { collect, fakeServer, problemOf, program, rootScript, target, workspace } from './ssh-server.fixture.ts';
+import { collect, fakeServer, problemOf, writeScript, rootScript, target, workspace } from './ssh-server.fixture.ts';
 import type { FakeServerOptions } from './ssh-server.fixture.ts';
 
 const neverAborted = new AbortController().signal;
@@ -66,7 +66,7 @@ interface Setup {
   readonly secret?: string;
   readonly server?: FakeServerOptions;
   /** The host is behind a bastion that takes it from the login name. */
-  readonly naming?: Partial<NamingOptions>;
+  readonly naming?: Partial<JumpServerOptions>;
   readonly over?: Partial<ConnectDeps>;
 }
 
@@ -74,14 +74,14 @@ interface Setup {
 async function host({ become, mode = 'password', secret = 's3cret word', ...setup }: Setup) {
   const { folder, deps, dispose } = await workspace(setup.over, { login: 'lab', root: secret, bastion: account.password });
   cleanup.push(dispose);
-  await program(folder, 'sudo', sudo(folder, mode));
-  await program(folder, 'su', su(folder, mode));
+  await writeScript(folder, 'sudo', sudo(folder, mode));
+  await writeScript(folder, 'su', su(folder, mode));
   const server = await fakeServer({ env: { PATH: `${folder}:${process.env['PATH'] ?? ''}` }, ...setup.server });
   cleanup.push(server.close);
-  const hostAt = () => ({ host: '127.0.0.1', port: server.port, password: 'lab' });
-  const naming = setup.naming && (await namingBastion({ hostAt, ...setup.naming }));
+  const lookUpHost = () => ({ host: '127.0.0.1', port: server.port, password: 'lab' });
+  const naming = setup.naming && (await startJumpServer({ lookUpHost, ...setup.naming }));
   if (naming) cleanup.push(naming.close);
-  const bastion = naming && throughNaming(naming.port);
+  const bastion = naming && jumpServerSettings(naming.port);
   const attempts = () => readFile(join(folder, 'attempts'), 'utf8').catch(() => '');
   const login = async (name = 'm1') => {
     const transport = await connect(target(name, server.port, { become, bastion }), deps, neverAborted);
@@ -186,11 +186,11 @@ describe('becoming root with sudo', () => {
     await collect(await first.startRoot(rootScript('printf fine'), neverAborted));
     // this sudo blocks until three calls are running
     const three = `echo one >>${passwordless.folder}/asked; until [ "$(wc -l <${passwordless.folder}/asked)" = 3 ]; do sleep 0.02; done`;
-    await program(passwordless.folder, 'sudo', `${three}${sudo(passwordless.folder, 'nopasswd')}`);
+    await writeScript(passwordless.folder, 'sudo', `${three}${sudo(passwordless.folder, 'nopasswd')}`);
     const streams = [first, first, first].map((on) => on.startRoot(rootScript('printf fine'), neverAborted).then(collect));
     expect(String(await Promise.all(streams))).toBe('fine,fine,fine');
 
-    await program(passwordless.folder, 'sudo', sudo(passwordless.folder, 'password'));
+    await writeScript(passwordless.folder, 'sudo', sudo(passwordless.folder, 'password'));
     expect((await collect(await first.startRoot(rootScript('printf fine'), neverAborted))).toString()).toBe('fine');
     expect(await passwordless.attempts()).toBe('s3cret word\n');
   });
@@ -295,7 +295,7 @@ describe('behind a bastion that provides no terminal', () => {
   });
 
   it("shows the bastion's message for an unknown host", async () => {
-    const { login } = await host({ become: sudoWithSecret, naming: { hostAt: () => undefined } });
+    const { login } = await host({ become: sudoWithSecret, naming: { lookUpHost: () => undefined } });
     expect((await problemOf((await login()).startRoot(oneLine, neverAborted))).evidence).toEqual(['no asset 127.0.0.1']);
   });
 });
@@ -314,7 +314,7 @@ describe("becoming root on the operator's machine", () => {
   it('passes the password to sudo through its input', async () => {
     const { folder, deps, dispose } = await workspace({}, { root: 's3cret word' });
     cleanup.push(dispose);
-    await program(folder, 'sudo', sudo(folder, 'password'));
+    await writeScript(folder, 'sudo', sudo(folder, 'password'));
     const path = process.env['PATH'] ?? '';
     process.env['PATH'] = `${folder}:${path}`;
     const transport = openLocal('m1', sudoWithSecret, deps, ops);

@@ -1,9 +1,9 @@
 import type { Become } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { Attempt, CredentialGate, Outcome } from './credential-gate.ts';
-import { beginRoot, NeedsTerminal, TERMINAL_IS_RAW, type Entrance } from './root-entrance.ts';
+import { escalateToRoot, NeedsTerminal, TERMINAL_IS_RAW, type Escalation } from './privilege-escalation.ts';
 import { rootStream } from './root-stream.ts';
-import { oneLine, type Secrets } from './secrets.ts';
+import { readOneLineSecret, type Secrets } from './secrets.ts';
 import type { Shell } from './host-process.ts';
 import type { RootScript, RootStream } from './transport.ts';
 
@@ -54,19 +54,19 @@ export class RootShell {
 
   constructor(
     readonly shell: Shell,
-    readonly becoming: BecomeOptions,
+    readonly options: BecomeOptions,
   ) {
-    this.#terminal = becoming.become.kind === 'su';
+    this.#terminal = options.become.kind === 'su';
   }
 
   async start(script: RootScript, signal: AbortSignal): Promise<RootStream> {
-    const { become, secrets, user, gate } = this.becoming;
+    const { become, secrets, user, gate } = this.options;
     const { host } = this.shell;
     if (become.kind === 'none' || become.secret === undefined) return await this.#escalate(script, become, undefined, signal);
-    const password = await oneLine(become.secret, secrets, host);
+    const password = await readOneLineSecret(become.secret, secrets, host);
     const credential = { use: 'become', user, kind: become.kind, secret: become.secret } as const;
     let attempt = await gate.enter(credential, host, signal);
-    if (attempt.spare) {
+    if (attempt.tryWithout) {
       try {
         return await this.#escalate(script, { kind: 'sudo' }, undefined, signal);
       } catch (error) {
@@ -90,9 +90,9 @@ export class RootShell {
     try {
       signal.throwIfAborted();
       const process = await this.shell.start(rootCommand(become, script, terminal), terminal, signal);
-      const escalation: Entrance = {
+      const escalation: Escalation = {
         host,
-        user: this.becoming.user,
+        user: this.options.user,
         how: become.kind,
         secret: (become.kind === 'none' ? undefined : become.secret) ?? '',
         password,
@@ -100,10 +100,10 @@ export class RootShell {
         terminal,
         script,
       };
-      const { early, asked, stderr } = await beginRoot(process, escalation, this.becoming.timeoutMs, signal);
-      if (asked) outcome = 'accepted';
+      const { earlyOutput, prompted, stderr } = await escalateToRoot(process, escalation, this.options.timeoutMs, signal);
+      if (prompted) outcome = 'accepted';
       else if (become.kind === 'sudo') outcome = 'unasked';
-      return rootStream(host, process, early, stderr);
+      return rootStream(host, process, earlyOutput, stderr);
     } catch (error) {
       if (error instanceof NeedsTerminal && !terminal) {
         // requiretty: sudo has neither read a password nor counted an attempt.

@@ -1,6 +1,6 @@
 import type { Authentication, Become } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { orAborted } from './abort.ts';
+import { raceAbort } from './abort.ts';
 
 /** Identifies a credential: the same credential has the same `use`, `user`, `kind` and `secret`. */
 export interface Credential {
@@ -36,7 +36,7 @@ export interface Attempt {
   /** Whether this attempt had to wait for others. */
   readonly waited: boolean;
   /** Another host did not prompt for the credential, so try without it first: that never counts as a failed attempt. */
-  readonly spare: boolean;
+  readonly tryWithout: boolean;
   readonly settle: (outcome: Outcome) => void;
 }
 
@@ -57,18 +57,18 @@ export class CredentialGate {
   async enter(credential: Credential, host: string, signal: AbortSignal, isRequired = false): Promise<Attempt> {
     const { use, user, kind, secret } = credential;
     signal.throwIfAborted();
-    if (!locksAccounts[kind]) return { waited: false, spare: false, settle: () => undefined };
+    if (!locksAccounts[kind]) return { waited: false, tryWithout: false, settle: () => undefined };
     const refused = (refusedBy: string) =>
       new ProblemError(problem('ssh.credential-refused', { user, secret: secret || kind, refusedBy }, { host }));
     const allHosts = this.#limiterFor([use, user, kind, secret]);
     const thisHost = this.#limiterFor([use, user, kind, secret, host]);
     const first = await allHosts.enter(host, signal, refused, isRequired);
-    if (first.spare) return first;
+    if (first.tryWithout) return first;
     try {
       const second = await thisHost.enter(host, signal, refused, true);
       return {
         waited: first.waited || second.waited,
-        spare: false,
+        tryWithout: false,
         settle: (outcome) => {
           second.settle(outcome);
           first.settle(outcome);
@@ -98,11 +98,11 @@ class AttemptLimiter {
     for (;;) {
       signal.throwIfAborted();
       if (typeof this.#state === 'object') throw refused(this.#state.refusedBy);
-      const spare = this.#state === 'unasked' && !isRequired;
-      if (this.#state === 'open' || spare) return { waited, spare, settle: () => undefined };
-      if (this.#currentAttempt === undefined) return { waited, spare, settle: this.#begin(host) };
+      const tryWithout = this.#state === 'unasked' && !isRequired;
+      if (this.#state === 'open' || tryWithout) return { waited, tryWithout, settle: () => undefined };
+      if (this.#currentAttempt === undefined) return { waited, tryWithout, settle: this.#begin(host) };
       waited = true;
-      await orAborted(this.#currentAttempt, signal);
+      await raceAbort(this.#currentAttempt, signal);
     }
   }
 

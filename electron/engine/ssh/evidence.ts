@@ -5,16 +5,16 @@ const TAIL_BYTES = 64 * 1024;
 /** How many trailing characters are scanned for evidence. */
 const SCANNED_CHARS = 256 * 1024;
 
-/** Ends a truncated line. The cut may have split a secret (`maskCut`). */
-export const cutMark = '…';
-export const cutLine = (line: string, maxLength = 500): string =>
-  line.length <= maxLength ? line : `${line.slice(0, maxLength - cutMark.length)}${cutMark}`;
+/** Ends a truncated line. The cut may have split a secret (`maskTruncatedSecrets`). */
+export const truncationMarker = '…';
+export const truncateLine = (line: string, maxLength = 500): string =>
+  line.length <= maxLength ? line : `${line.slice(0, maxLength - truncationMarker.length)}${truncationMarker}`;
 
 /** The last lines of a host's output, for the evidence of a problem. */
-export const evidenceOf = (text: string, lines = 10): string[] =>
+export const extractEvidence = (text: string, lines = 10): string[] =>
   printable(text.slice(-SCANNED_CHARS))
     .split('\n')
-    .map((line) => cutLine(line.trim()))
+    .map((line) => truncateLine(line.trim()))
     .filter((line) => line !== '')
     .slice(-lines);
 

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { readIfThere, reasonOf } from '../util/durable-file.ts';
-import { changeKnownHosts, entriesIn, fingerprint, lineFor, linesOf } from './host-keys.ts';
-import { entriesFor, isHashed, isSoundKey, type KnownHost, plainNames, saltOf } from './known-hosts.ts';
+import { readIfExists, fsErrorReason } from '../util/durable-file.ts';
+import { changeKnownHosts, parseKnownHostLines, fingerprint, formatKnownHost, readKnownHostLines } from './host-keys.ts';
+import { findHostEntries, isHashed, isValidHostKey, type KnownHost, plainNames, chooseSalt } from './known-hosts.ts';
 
 /** The largest size of a known_hosts file in bytes; one with thousands of hosts has some MB. */
 const maxFileBytes = 16 * 1024 * 1024;
@@ -25,19 +25,19 @@ export interface Imported {
  * @throws {ProblemError} `workspace.unusable`
  */
 export async function importHostKeys(file: string, from: string): Promise<Imported> {
-  const text = await readFile(from, 'utf8').catch((error: unknown) => Promise.reject(unreadable(from, reasonOf(error))));
+  const text = await readFile(from, 'utf8').catch((error: unknown) => Promise.reject(unreadable(from, fsErrorReason(error))));
   if (text.length > maxFileBytes) throw unreadable(from, `${text.length} bytes`);
   const importedLines = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'));
   let result: Imported = { added: 0, known: 0, skipped: 0, conflicts: [] };
   await changeKnownHosts(file, (lines) => {
     let [known, skipped] = [0, 0];
     const conflicts = new Set<string>();
-    const existing = entriesIn(lines);
-    const salt = saltOf(existing);
+    const existing = parseKnownHostLines(lines);
+    const salt = chooseSalt(existing);
     const added = new Set<string>();
     const existingLines = new Set(existing.map(({ hosts, type, key }) => `${hosts} ${type} ${key}`));
     for (const line of importedLines) {
-      const [entry] = entriesIn([line]);
+      const [entry] = parseKnownHostLines([line]);
       const names = entry === undefined ? undefined : hostNames(entry);
       if (entry === undefined || names === undefined) {
         skipped++;
@@ -45,8 +45,8 @@ export async function importHostKeys(file: string, from: string): Promise<Import
       }
       for (const name of names) {
         const { type, key } = entry;
-        const newLine = isHashed(name) ? `${name} ${type} ${key}` : lineFor(name, type, key, salt);
-        const hostEntries = isHashed(name) ? [] : entriesFor(existing, name).filter((e) => e.marker === undefined);
+        const newLine = isHashed(name) ? `${name} ${type} ${key}` : formatKnownHost(name, type, key, salt);
+        const hostEntries = isHashed(name) ? [] : findHostEntries(existing, name).filter((e) => e.marker === undefined);
         if (existingLines.has(newLine) || added.has(newLine) || hostEntries.some((e) => e.type === type && e.key === key))
           known++;
         else if (hostEntries.some((e) => e.type === type)) conflicts.add(name);
@@ -61,13 +61,13 @@ export async function importHostKeys(file: string, from: string): Promise<Import
 
 /** The host names of an entry; undefined if it is not a plain entry for single hosts. */
 function hostNames(entry: KnownHost): readonly string[] | undefined {
-  if (entry.marker !== undefined || !isSoundKey(entry)) return undefined;
+  if (entry.marker !== undefined || !isValidHostKey(entry)) return undefined;
   return isHashed(entry.hosts) ? [entry.hosts] : plainNames(entry.hosts);
 }
 
 /** The workspace's host keys as lines of a known_hosts file. */
 export const exportHostKeys = async (file: string): Promise<readonly string[]> =>
-  entriesIn(await linesOf(file)).flatMap(({ marker, hosts, type, key }) =>
+  parseKnownHostLines(await readKnownHostLines(file)).flatMap(({ marker, hosts, type, key }) =>
     marker === undefined ? [`${hosts} ${type} ${key}`] : [],
   );
 
@@ -82,7 +82,7 @@ export async function exportHostKeysTo(file: string, to: string): Promise<number
     return added === 0 ? undefined : [...lines, ...missing];
   };
   // the operator's own file can be anywhere, so the workspace's ownership checks do not apply
-  await changeKnownHosts(to, add, readIfThere);
+  await changeKnownHosts(to, add, readIfExists);
   return added;
 }
 
@@ -96,8 +96,8 @@ export interface TrustedKey {
 
 /** All trusted keys. Hashed names are resolved if they are among `hosts` (`[address]:port`). */
 export async function listHostKeys(file: string, hosts: readonly string[]): Promise<readonly TrustedKey[]> {
-  const entries = entriesIn(await linesOf(file)).filter(({ marker }) => marker === undefined);
-  const names = new Map(hosts.flatMap((host) => entriesFor(entries, host).map((entry) => [entry, host] as const)));
+  const entries = parseKnownHostLines(await readKnownHostLines(file)).filter(({ marker }) => marker === undefined);
+  const names = new Map(hosts.flatMap((host) => findHostEntries(entries, host).map((entry) => [entry, host] as const)));
   return entries.map((entry) => ({
     host: names.get(entry) ?? (isHashed(entry.hosts) ? undefined : entry.hosts),
     type: entry.type,

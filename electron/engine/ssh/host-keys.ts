@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { writeDurably } from '../util/durable-file.ts';
 import { withLock } from '../util/lock-file.ts';
-import { readOwn } from '../util/own-file.ts';
-import { entriesFor, hashedName, type KnownHost, nameInFile, parseKnownHost, saltOf } from './known-hosts.ts';
+import { readOwnedFile } from '../util/owned-file.ts';
+import { findHostEntries, hashedName, type KnownHost, knownHostName, parseKnownHost, chooseSalt } from './known-hosts.ts';
 
 /** The result of checking a host key; `changed` has the fingerprint of the stored key. */
 export type HostKeyVerdict = 'known' | 'new' | { readonly changed: string };
@@ -14,7 +14,7 @@ export interface HostKeys {
   /** The types of the host's known keys, which are requested first. */
   readonly types: (hostId: string) => readonly string[];
   /** Runs `work` after earlier calls for the same host, so that parallel connections prompt for its key only once. */
-  readonly inTurn: <T>(hostId: string, work: () => Promise<T>) => Promise<T>;
+  readonly withHostLock: <T>(hostId: string, work: () => Promise<T>) => Promise<T>;
   /** Trusts a key from now on; resolves when it is on disk. The host name is stored hashed. */
   readonly pin: (hostId: string, type: string, keyBase64: string) => Promise<void>;
 }
@@ -29,7 +29,7 @@ export const fingerprint = (keyBase64: string): string =>
  * @throws {ProblemError} `workspace.unusable`
  */
 export async function openHostKeys(file: string): Promise<HostKeys> {
-  let entries = entriesIn(await linesOf(file));
+  let entries = parseKnownHostLines(await readKnownHostLines(file));
   /** Serialises writes; never rejects. */
   let writes: Promise<unknown> = Promise.resolve();
   /** The keys for the next write. */
@@ -38,16 +38,16 @@ export async function openHostKeys(file: string): Promise<HostKeys> {
   const queues = new Map<string, Promise<undefined>>();
   const findEntries = (hostId: string) => {
     let found = cache.get(hostId);
-    if (found === undefined) cache.set(hostId, (found = entriesFor(entries, hostId)));
+    if (found === undefined) cache.set(hostId, (found = findHostEntries(entries, hostId)));
     return found;
   };
 
   const writePending = () =>
     changeKnownHosts(file, (lines) => {
-      const salt = saltOf(entriesIn(lines));
-      const after = [...lines, ...pending.map((one) => lineFor(...one, salt))];
+      const salt = chooseSalt(parseKnownHostLines(lines));
+      const after = [...lines, ...pending.map((one) => formatKnownHost(...one, salt))];
       pending = [];
-      entries = entriesIn(after);
+      entries = parseKnownHostLines(after);
       cache.clear();
       return after;
     });
@@ -62,7 +62,7 @@ export async function openHostKeys(file: string): Promise<HostKeys> {
       const pinned = unmarked.find((e) => e.type === type) ?? unmarked[0];
       return pinned === undefined ? 'new' : { changed: fingerprint(pinned.key) };
     },
-    inTurn: (hostId, work) => {
+    withHostLock: (hostId, work) => {
       const result = (queues.get(hostId) ?? Promise.resolve()).then(work);
       queues.set(
         hostId,
@@ -92,7 +92,7 @@ export async function forgetHostKey(file: string, hostId: string): Promise<boole
   await changeKnownHosts(file, (lines) => {
     const remaining = lines.filter((line) => {
       const entry = parseKnownHost(line);
-      return entry === undefined || entry.marker !== undefined || entriesFor([entry], hostId).length === 0;
+      return entry === undefined || entry.marker !== undefined || findHostEntries([entry], hostId).length === 0;
     });
     found = remaining.length < lines.length;
     return found ? remaining : undefined;
@@ -101,17 +101,17 @@ export async function forgetHostKey(file: string, hostId: string): Promise<boole
 }
 
 /** A line in the form that Barque writes. */
-export const lineFor = (hostId: string, type: string, keyBase64: string, salt: Uint8Array): string =>
-  `${hashedName(nameInFile(hostId), salt)} ${type} ${keyBase64}`;
+export const formatKnownHost = (hostId: string, type: string, keyBase64: string, salt: Uint8Array): string =>
+  `${hashedName(knownHostName(hostId), salt)} ${type} ${keyBase64}`;
 
-export const entriesIn = (lines: readonly string[]): KnownHost[] =>
+export const parseKnownHostLines = (lines: readonly string[]): KnownHost[] =>
   lines.flatMap((line) => {
     const entry = parseKnownHost(line);
     return entry === undefined ? [] : [entry];
   });
 
 /** The lines of a known_hosts file; empty if it does not exist. In a workspace it is checked like its other files. */
-export const linesOf = async (file: string, read = readOwn): Promise<string[]> =>
+export const readKnownHostLines = async (file: string, read = readOwnedFile): Promise<string[]> =>
   ((await read(file)) ?? '').replace(/\n$/, '').split('\n').filter(isLine);
 const isLine = (line: string, at: number, all: readonly string[]) => all.length > 1 || line !== '';
 
@@ -119,9 +119,9 @@ const isLine = (line: string, at: number, all: readonly string[]) => all.length 
 export const changeKnownHosts = (
   file: string,
   change: (lines: string[]) => readonly string[] | undefined,
-  read = readOwn,
+  read = readOwnedFile,
 ): Promise<void> =>
   withLock(`${file}.lock`, 'known_hosts', async () => {
-    const after = change(await linesOf(file, read));
+    const after = change(await readKnownHostLines(file, read));
     if (after !== undefined) await writeDurably(file, after.map((line) => `${line}\n`).join(''), 0o600);
   });

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { exportHostKeys, exportHostKeysTo, importHostKeys, listHostKeys } from './exchange-host-keys.ts';
 import { fingerprint, openHostKeys } from './host-keys.ts';
-import { entriesFor, isSoundKey, parseKnownHost } from './known-hosts.ts';
+import { findHostEntries, isValidHostKey, parseKnownHost } from './known-hosts.ts';
 
 let folder: string;
 let file: string;
@@ -37,7 +37,7 @@ describe('patterns of known_hosts', () => {
     ['M1.Example', '[m1.example]:22', true],
     ['|1|x|y', '[10.0.0.1]:22', false],
   ])('pattern %s matches %s: %s', (hosts, host, expected) => {
-    expect(entriesFor([{ marker: undefined, hosts, type: 't', key: 'k' }], host).length === 1).toBe(expected);
+    expect(findHostEntries([{ marker: undefined, hosts, type: 't', key: 'k' }], host).length === 1).toBe(expected);
   });
 
   it('match like the equivalent regular expression, without exponential backtracking', () => {
@@ -45,9 +45,10 @@ describe('patterns of known_hosts', () => {
       fc.property(fc.string({ unit: fc.constantFrom('*', '?', 'a', '.'), maxLength: 60 }), fc.nat(60), (pattern, length) => {
         const name = 'a'.repeat(length);
         const expected = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('?', '.').replace(/\*+/g, '.*')}$`);
-        if ((pattern.match(/\*/g) ?? []).length > 3) entriesFor([{ marker: undefined, hosts: pattern, type: '', key: '' }], name);
+        if ((pattern.match(/\*/g) ?? []).length > 3)
+          findHostEntries([{ marker: undefined, hosts: pattern, type: '', key: '' }], name);
         else
-          expect(entriesFor([{ marker: undefined, hosts: pattern, type: '', key: '' }], name).length === 1).toBe(
+          expect(findHostEntries([{ marker: undefined, hosts: pattern, type: '', key: '' }], name).length === 1).toBe(
             expected.test(name),
           );
       }),
@@ -60,7 +61,7 @@ describe('a line of known_hosts', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('|', '1', '@', '#', ' ', '*', ',', 'A', '=', '\t') }), (line) => {
         const entry = parseKnownHost(line);
-        if (entry) entriesFor([entry], '[10.0.0.1]:22');
+        if (entry) findHostEntries([entry], '[10.0.0.1]:22');
       }),
     );
   });
@@ -71,7 +72,7 @@ describe('a line of known_hosts', () => {
     ['ssh-ed25519', 'AAAA', false],
     ['ssh-ed25519', 'not base64!', false],
   ])('of type %s with the key %s is valid: %s', (type, key, isValid) => {
-    expect(isSoundKey({ type, key })).toBe(isValid);
+    expect(isValidHostKey({ type, key })).toBe(isValid);
   });
 });
 

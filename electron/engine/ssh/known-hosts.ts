@@ -21,7 +21,7 @@ export function parseKnownHost(line: string): KnownHost | undefined {
 }
 
 /** The name of a host in known_hosts: on port 22 without brackets and port. `hostId` is `[address]:port`. */
-export const nameInFile = (hostId: string): string => hostId.replace(/^\[(.*)\]:22$/, '$1').toLowerCase();
+export const knownHostName = (hostId: string): string => hostId.replace(/^\[(.*)\]:22$/, '$1').toLowerCase();
 
 /** OpenSSH's hashed form of a name (HashKnownHosts): the file reveals no addresses, but a known name can be looked up. */
 export function hashedName(name: string, salt: Uint8Array): string {
@@ -38,7 +38,7 @@ export function plainNames(hosts: string): readonly string[] | undefined {
   const names = hosts
     .split(',')
     .filter((name) => name !== '')
-    .map(nameInFile);
+    .map(knownHostName);
   return hosts.startsWith('|') || names.some(isPattern) ? undefined : names;
 }
 
@@ -46,19 +46,19 @@ export function plainNames(hosts: string): readonly string[] | undefined {
  * The salt of the hashed names in this file, or a new one. With a single salt a host is found by computing one hash, however many
  * hosts there are.
  */
-export function saltOf(entries: readonly KnownHost[]): Buffer {
+export function chooseSalt(entries: readonly KnownHost[]): Buffer {
   const last = entries.findLast(({ hosts }) => isHashed(hosts));
   return last === undefined ? randomBytes(20) : Buffer.from(hashedNamePattern.exec(last.hosts)?.[1] ?? '', 'base64');
 }
 
 /** Finds the entries for a name. Computes one hash for each salt. */
-export function entriesFor(entries: readonly KnownHost[], hostId: string): KnownHost[] {
-  const name = nameInFile(hostId);
+export function findHostEntries(entries: readonly KnownHost[], hostId: string): KnownHost[] {
+  const name = knownHostName(hostId);
   const hashes = new Map<string, string>();
   return entries.filter(({ hosts }) => {
     const salt = hashedNamePattern.exec(hosts)?.[1];
     if (salt === undefined)
-      return !hosts.startsWith('|') && matchesPatterns(hosts.toLowerCase().split(',').map(nameInFile), name);
+      return !hosts.startsWith('|') && matchesPatterns(hosts.toLowerCase().split(',').map(knownHostName), name);
     let ownHash = hashes.get(salt);
     if (ownHash === undefined) hashes.set(salt, (ownHash = hashedName(name, Buffer.from(salt, 'base64'))));
     return ownHash === hosts;
@@ -94,7 +94,7 @@ function matches(pattern: string, name: string): boolean {
 /**
  * Whether a key is valid and of the type in its line: its bytes begin with the length and the name of the type (RFC 4253, 6.6).
  */
-export function isSoundKey({ type, key }: Pick<KnownHost, 'type' | 'key'>): boolean {
+export function isValidHostKey({ type, key }: Pick<KnownHost, 'type' | 'key'>): boolean {
   if (!/^[A-Za-z0-9@.-]{1,64}$/.test(type) || !/^[A-Za-z0-9+/]+={0,2}$/.test(key)) return false;
   const bytes = Buffer.from(key, 'base64');
   return (

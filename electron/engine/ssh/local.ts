@@ -6,7 +6,7 @@ import { RootShell } from './become.ts';
 import type { CredentialGate } from './credential-gate.ts';
 import type { Exit, HostProcess, Shell } from './host-process.ts';
 import type { Secrets } from './secrets.ts';
-import { patience, type SshTimeouts } from './ssh-login.ts';
+import { defaultSshTimeouts, type SshTimeouts } from './ssh-login.ts';
 import { connectTcp } from './tcp.ts';
 import type { Transport } from './transport.ts';
 
@@ -37,12 +37,12 @@ export function openLocal(
     become: localBecome(host, become, user),
     secrets: deps.secrets,
     gate: deps.gate,
-    timeoutMs: (deps.patience ?? patience).shell,
+    timeoutMs: (deps.patience ?? defaultSshTimeouts).shell,
   });
   return {
     host,
     startRoot: (script, signal) => root.start(script, signal),
-    dial: (to, signal) => connectTcp({ name: host, ...to }, (deps.patience ?? patience).connect, signal),
+    dial: (to, signal) => connectTcp({ name: host, ...to }, (deps.patience ?? defaultSshTimeouts).connect, signal),
     close: () => shell.close(),
     // There is no connection that could be lost.
     lost: new Promise(() => {}),

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { account, namingBastion, throughNaming } from '../../../test/fixtures/naming-bastion.ts';
+import { account, startJumpServer, jumpServerSettings } from '../../../test/fixtures/jump-server.ts';
 import { OneTimeCodes } from './one-time-codes.ts';
 import { connect } from './ssh-connect.ts';
 import { problemOf, target, workspace } from './ssh-server.fixture.ts';
@@ -19,16 +19,16 @@ test.each([
 ])('a one-time code %s', async (_, uses, expected) => {
   // the codes are 0, 1, 2 and so on, and `uses` says how often each is accepted
   const submitted: string[] = [];
-  const takes = (code: string) => (
+  const acceptsCode = (code: string) => (
     submitted.push(code),
     submitted.filter((one) => one === code).length <= (uses[Number(code)] ?? 0)
   );
-  const bastion = await namingBastion({ hostAt: () => undefined, takes });
+  const bastion = await startJumpServer({ lookUpHost: () => undefined, acceptsCode });
   let typed = 0;
   const { deps, dispose } = await workspace({ ask: () => Promise.resolve([String(typed++)]) }, { bastion: account.password });
   onTestFinished(() => bastion.close().then(dispose));
   const all = await Promise.allSettled(
-    hosts.map((host) => connect(target(host, 22, { bastion: throughNaming(bastion.port) }), deps, neverAborted)),
+    hosts.map((host) => connect(target(host, 22, { bastion: jumpServerSettings(bastion.port) }), deps, neverAborted)),
   );
   expect({ typed, ...bastion.audit() }).toEqual({ ...expected, locked: false });
   expect(all.filter((one) => one.status === 'rejected' && one.reason instanceof ProblemError)).toHaveLength(5 - expected.logins);

@@ -1,5 +1,5 @@
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { orAborted } from './abort.ts';
+import { raceAbort } from './abort.ts';
 import type { Ask } from './ssh-authentication.ts';
 
 /** How long typed answers are reused, in milliseconds. */
@@ -32,7 +32,7 @@ export class OneTimeCodes {
     const finished = new Promise<void>((resolve) => (done = resolve));
     this.#queue = previous.then(() => finished);
     try {
-      await orAborted(previous, signal);
+      await raceAbort(previous, signal);
       // an earlier login found the bastion unreachable: do not wait for the same timeout again
       if (this.#unreachable && this.#unreachable !== unreachable) throw new ProblemError({ ...this.#unreachable, host });
       if (this.#kind === 'no-codes') done();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { openLocal } from './local.ts';
 import { connect, type ConnectDeps } from './ssh-connect.ts';
-import { patience } from './ssh-login.ts';
+import { defaultSshTimeouts } from './ssh-login.ts';
 import { collect, fakeServer, problemOf, rootScript, target, workspace, type FakeServerOptions } from './ssh-server.fixture.ts';
 import type { Transport } from './transport.ts';
 
@@ -153,7 +153,7 @@ describe('a connection', () => {
   });
 
   it('that stops answering counts as lost', async () => {
-    const { transport, server } = await overSsh({}, { patience: { ...patience, keepAlive: 50 } });
+    const { transport, server } = await overSsh({}, { patience: { ...defaultSshTimeouts, keepAlive: 50 } });
     server.freeze();
     expect(await transport.lost).toMatchObject({ code: 'ssh.connection-lost', params: { reason: 'silent' } });
   });

@@ -5,7 +5,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { KeyFault } from '../../../shared/problems/ssh.ts';
 import type { Attempt, CredentialGate, Outcome } from './credential-gate.ts';
 import { printable } from '../../runtime/printable.ts';
-import { oneLine, type Secrets } from './secrets.ts';
+import { readOneLineSecret, type Secrets } from './secrets.ts';
 
 /** Shows a host's prompts to the user, such as for a one-time code; returns one answer for each prompt. */
 export type Ask = (question: AuthPrompt, signal: AbortSignal) => Promise<string[]>;
@@ -44,9 +44,9 @@ const windowsAgent = String.raw`\\.\pipe\openssh-ssh-agent`;
 export async function readLoginMethod(auth: Spec, secrets: Secrets, host: string): Promise<LoginMethod> {
   switch (auth.kind) {
     case 'password':
-      return { ...auth, password: await oneLine(auth.secret, secrets, host) };
+      return { ...auth, password: await readOneLineSecret(auth.secret, secrets, host) };
     case 'keyboard-interactive': {
-      const password = auth.secret === undefined ? undefined : await oneLine(auth.secret, secrets, host);
+      const password = auth.secret === undefined ? undefined : await readOneLineSecret(auth.secret, secrets, host);
       return { kind: auth.kind, secret: auth.secret ?? '', password };
     }
     case 'agent': {

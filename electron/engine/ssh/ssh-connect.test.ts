@@ -49,7 +49,7 @@ describe('logging in', () => {
     const { deps: d } = await deps();
     const transport = await connect(target('m1', host.port), d, neverAborted);
     expect(transport.host).toBe('m1');
-    expect(host.tried).toEqual(['password:lab']);
+    expect(host.loginAttempts).toEqual(['password:lab']);
     await transport.close();
   });
 
@@ -119,7 +119,7 @@ describe('logging in', () => {
       code: 'ssh.method-not-offered',
       params: { offered: ['publickey'] },
     });
-    expect(host.tried).toEqual([]);
+    expect(host.loginAttempts).toEqual([]);
   });
 
   it.each([
@@ -155,7 +155,7 @@ describe('a refused credential', () => {
     const hosts = await Promise.all([1, 2, 3, 4, 5].map(() => server({ login: byPassword('another') })));
     const { deps: d } = await deps();
     const problems = await Promise.all(hosts.map((h, i) => problemOf(connect(target(`m${i + 1}`, h.port), d, neverAborted))));
-    expect(hosts.flatMap((h) => h.tried)).toEqual(['password:lab']);
+    expect(hosts.flatMap((h) => h.loginAttempts)).toEqual(['password:lab']);
     const refused = problems.filter((p) => p.code === 'ssh.login-refused');
     expect(refused).toHaveLength(1);
     const others = problems.filter((p) => p.code === 'ssh.credential-refused');
@@ -251,7 +251,7 @@ describe('a refused credential', () => {
     });
     const { deps: d } = await deps();
     const first = connect(target('m1', slow.port), d, neverAborted);
-    while (slow.tried.length === 0) await new Promise((resolve) => setImmediate(resolve));
+    while (slow.loginAttempts.length === 0) await new Promise((resolve) => setImmediate(resolve));
     const second = connect(target('m2', disconnecting.port), d, neverAborted);
     await waiting;
     disconnecting.drop();
@@ -273,7 +273,7 @@ describe('host keys', () => {
     const refusal = await problemOf(connect(target('m1', host.port), created.deps, neverAborted));
     expect(refusal.code).toBe('ssh.host-key-refused');
     expect(shown[0]).toBe(`m1 ${String(refusal.params['fingerprint'])}`);
-    expect(host.tried).toEqual([]);
+    expect(host.loginAttempts).toEqual([]);
     await (await connect(target('m1', host.port), created.deps, neverAborted)).close();
     await (await connect(target('m1', host.port), created.deps, neverAborted)).close();
     expect(shown).toHaveLength(2);
@@ -288,7 +288,7 @@ describe('host keys', () => {
     expect(changed.code).toBe('ssh.host-key-changed');
     expect(changed.params['pinned']).toBe(fingerprint('AAAA'));
     expect(changed.params['found']).toMatch(/^SHA256:(?!$)/);
-    expect(host.tried).toEqual([]);
+    expect(host.loginAttempts).toEqual([]);
   });
 
   it('are requested by the stored type, if a host has several', async () => {
@@ -357,7 +357,7 @@ describe('a host that cannot be reached', () => {
       [
         stuck.port,
         async () => {
-          while (stuck.tried.length === 0) await new Promise((r) => setImmediate(r));
+          while (stuck.loginAttempts.length === 0) await new Promise((r) => setImmediate(r));
         },
       ],
     ] as const) {

@@ -3,7 +3,7 @@ import { type Bastions, openForward } from './bastion.ts';
 import { RootShell } from './become.ts';
 import { readLoginMethod } from './ssh-authentication.ts';
 import type { Connection } from './ssh-connection.ts';
-import { logIn, patience, type LoginDeps } from './ssh-login.ts';
+import { logIn, defaultSshTimeouts, type LoginDeps } from './ssh-login.ts';
 import { SshShell } from './ssh-shell.ts';
 import type { Secrets } from './secrets.ts';
 import type { Endpoint } from './tcp.ts';
@@ -38,7 +38,7 @@ async function logInByHostName(
   const open = () => deps.bastions.dial(bastion.via, to, deps, signal);
   const login = { host: name, use: 'bastion', user, account: bastion.user, method } as const;
   return await deps.bastions
-    .codesOf(bastion)
+    .oneTimeCodesFor(bastion)
     .logIn(name, deps.ask, (ask) => logIn(open, to, login, { ...deps, ask }, signal), signal);
 }
 
@@ -49,7 +49,7 @@ async function logInByHostName(
 export async function connect(target: Target, deps: ConnectDeps, signal: AbortSignal): Promise<Transport> {
   const { name, access } = target;
   const { user } = access;
-  const timeouts = deps.patience ?? patience;
+  const timeouts = deps.patience ?? defaultSshTimeouts;
   const { bastion } = access;
   const connection =
     bastion?.login === undefined

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Client, ClientChannel } from 'ssh2';
 import { problem, ProblemError, type Problem } from '../../../shared/problems/problem.ts';
-import { evidenceOf } from './evidence.ts';
+import { extractEvidence } from './evidence.ts';
 import type { Endpoint } from './tcp.ts';
 
 /** The connection is lost after this many keepalive intervals without data. */
@@ -35,7 +35,7 @@ export class Connection {
       if (++missed > MAX_MISSED_KEEPALIVES) this.#end('silent');
     }, keepAliveMs);
     socket.on('data', () => (missed = 0));
-    client.on('error', (error) => this.#end('closed', evidenceOf(error.message)));
+    client.on('error', (error) => this.#end('closed', extractEvidence(error.message)));
     client.on('end', () => this.#end('closed'));
     client.on('close', () => this.#end('closed'));
   }

@@ -6,7 +6,7 @@ import { onAbort } from './abort.ts';
 import { Authentication, type Ask, type Login, type PromptRequest } from './ssh-authentication.ts';
 import { Connection } from './ssh-connection.ts';
 import type { CredentialGate } from './credential-gate.ts';
-import { evidenceOf } from './evidence.ts';
+import { extractEvidence } from './evidence.ts';
 import { fingerprint, type HostKeys } from './host-keys.ts';
 import { unreachable, type Endpoint } from './tcp.ts';
 
@@ -21,7 +21,7 @@ export interface SshTimeouts {
   /** For starting a root shell. */
   readonly shell: number;
 }
-export const patience: SshTimeouts = { connect: 15_000, verdict: 60_000, keepAlive: 10_000, shell: 60_000 };
+export const defaultSshTimeouts: SshTimeouts = { connect: 15_000, verdict: 60_000, keepAlive: 10_000, shell: 60_000 };
 
 export interface LoginDeps {
   readonly hostKeys: HostKeys;
@@ -94,7 +94,7 @@ class LoginAttempt {
     readonly reject: (error: Error) => void,
   ) {
     this.#authentication = new Authentication(login, deps, signal);
-    this.#timeouts = deps.patience ?? patience;
+    this.#timeouts = deps.patience ?? defaultSshTimeouts;
     this.#stopListening = onAbort(signal, (reason) => this.#fail(reason));
   }
 
@@ -190,7 +190,7 @@ class LoginAttempt {
   }
 
   #trust(key: Buffer): Promise<void> {
-    return this.deps.hostKeys.inTurn(this.#hostId, () => this.#checkHostKey(key));
+    return this.deps.hostKeys.withHostLock(this.#hostId, () => this.#checkHostKey(key));
   }
 
   async #checkHostKey(key: Buffer): Promise<void> {
@@ -225,7 +225,7 @@ class LoginAttempt {
   #onError(error: Error & { level?: string }): void {
     if (this.#isWaiting) this.#disconnected = true;
     else if (this.#isRateLimited) this.#onClose();
-    else this.#fail(this.#classifyError(error), evidenceOf(error.message));
+    else this.#fail(this.#classifyError(error), extractEvidence(error.message));
   }
 
   #classifyError(error: Error & { level?: string }): ProblemError {
@@ -244,7 +244,7 @@ class LoginAttempt {
   #onClose(): void {
     this.#disconnected = true;
     if (this.#isWaiting) return;
-    if (this.#isRateLimited) this.#fail(unreachable(this.to, 'turned-away', evidenceOf(this.#greeting, 1)));
+    if (this.#isRateLimited) this.#fail(unreachable(this.to, 'turned-away', extractEvidence(this.#greeting, 1)));
     else this.#fail(this.#authentication.sent ? this.#cutOff() : unreachable(this.to, 'closed'));
   }
 

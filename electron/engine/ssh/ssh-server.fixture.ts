@@ -12,7 +12,7 @@ import { Bastions } from './bastion.ts';
 import { CredentialGate } from './credential-gate.ts';
 import { openHostKeys } from './host-keys.ts';
 import type { ConnectDeps, Target } from './ssh-connect.ts';
-import { patience } from './ssh-login.ts';
+import { defaultSshTimeouts } from './ssh-login.ts';
 import type { RootScript, RootStream } from './transport.ts';
 
 /** Creates a key pair. ssh2 sometimes writes one that it cannot read itself. */
@@ -25,7 +25,7 @@ export function newKeyPair(type: 'ed25519' | 'ecdsa' = 'ed25519', passphrase?: s
 export interface FakeServer {
   readonly port: number;
   /** Attempts to log in, as `method` or `method:password`, without `none`. */
-  readonly tried: string[];
+  readonly loginAttempts: string[];
   /** The number of connections so far. */
   readonly connections: () => number;
   /** Stops reading and answering. */
@@ -70,7 +70,7 @@ export const byPrompt =
 
 /** An SSH server on loopback that really runs commands with /bin/sh; on a "terminal" with script(1), which provides a pty. */
 export async function fakeServer(options: FakeServerOptions = {}): Promise<FakeServer> {
-  const tried: string[] = [];
+  const loginAttempts: string[] = [];
   const sockets = new Set<Socket>();
   let connections = 0;
   const login = options.login ?? byPassword('lab');
@@ -82,7 +82,8 @@ export async function fakeServer(options: FakeServerOptions = {}): Promise<FakeS
     connection.on('error', () => {});
     connection.on('close', () => children.forEach((child) => child.kill()));
     connection.on('authentication', (context) => {
-      if (context.method !== 'none') tried.push(context.method === 'password' ? `password:${context.password}` : context.method);
+      if (context.method !== 'none')
+        loginAttempts.push(context.method === 'password' ? `password:${context.password}` : context.method);
       login(context, connection);
     });
     connection.on('session', (accept, reject) => {
@@ -133,7 +134,7 @@ export async function fakeServer(options: FakeServerOptions = {}): Promise<FakeS
   const drop = () => sockets.forEach((socket) => socket.destroy());
   return {
     port: address.port,
-    tried,
+    loginAttempts,
     connections: () => connections,
     freeze: () => sockets.forEach((socket) => socket.pause()),
     drop,
@@ -201,7 +202,7 @@ export async function workspace(overrides: Partial<ConnectDeps> = {}, secrets: R
     bastions,
     ask: () => Promise.reject(new Error('nobody to ask')),
     onFirstContact: () => true,
-    patience: { ...patience, connect: 5_000 },
+    patience: { ...defaultSshTimeouts, connect: 5_000 },
     ...overrides,
   };
   const dispose = async () => {
@@ -221,6 +222,6 @@ export const target = (name: string, port: number, access: Partial<Access> = {})
 });
 
 /** Creates a shell script in `folder`, which is on the server's PATH. */
-export async function program(folder: string, name: string, text: string): Promise<void> {
+export async function writeScript(folder: string, name: string, text: string): Promise<void> {
   await writeFile(join(folder, name), `#!/bin/sh\n${text}`, { mode: 0o755 });
 }

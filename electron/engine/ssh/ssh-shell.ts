@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
 import type { ClientChannel } from 'ssh2';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { onAbort, orAborted } from './abort.ts';
-import { evidenceOf } from './evidence.ts';
+import { onAbort, raceAbort } from './abort.ts';
+import { extractEvidence } from './evidence.ts';
 import type { Exit, HostProcess, Shell } from './host-process.ts';
 import type { Connection } from './ssh-connection.ts';
 
@@ -41,7 +41,7 @@ export class SshShell implements Shell {
         const isAtLimit = error instanceof ProblemError && error.problems[0].code === 'ssh.no-more-sessions';
         if (!isAtLimit || this.#sessions >= this.#peakSessions || backoffMs > MAX_BACKOFF_MS) throw error;
         // sshd may still count a session that has just ended: it allowed this many before, so a slot will free up.
-        await orAborted(setTimeout(backoffMs), signal);
+        await raceAbort(setTimeout(backoffMs), signal);
       }
     }
   }
@@ -76,7 +76,7 @@ export class SshShell implements Shell {
 
   #refused(error: Error, terminal: boolean): ProblemError {
     if (!this.connection.open) return this.connection.lostError();
-    const where = { host: this.host, evidence: evidenceOf(error.message) };
+    const where = { host: this.host, evidence: extractEvidence(error.message) };
     // ssh2 has a reason only if the channel could not be opened: sshd's MaxSessions.
     if ('reason' in error) return new ProblemError(problem('ssh.no-more-sessions', { open: this.#sessions }, where));
     const request = terminal && /terminal/.test(error.message) ? 'terminal' : 'command';

@@ -1,11 +1,11 @@
-import { packagesFor } from '../../../shared/bundle/os-packages.ts';
-import { ofRegistries } from '../../../shared/catalog/downloads.ts';
+import { packagesForSystem } from '../../../shared/bundle/os-packages.ts';
+import { registryDownloadNames } from '../../../shared/catalog/downloads.ts';
 import type { BundleRequest } from '../../../shared/contract/bundle-builds.ts';
 import type { KnownHost } from '../../../shared/needs/requirements.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { systems as knownSystems } from '../../../shared/catalog/systems/all.ts';
-import { readRepository, type RepositorySource } from '../../../shared/catalog/systems/repository.ts';
-import { createdAt, downloadsAtOnce, downloadsFolder } from '../bundle/build/build-defaults.ts';
+import { parseRepositorySource, type RepositorySource } from '../../../shared/catalog/systems/repository.ts';
+import { createdAt, defaultParallelDownloads, downloadsFolder } from '../bundle/build/build-defaults.ts';
 import type { BuildOptions } from '../bundle/build/build.ts';
 import { validateRequest } from '../bundle/build/validate-request.ts';
 import { type Login, readCredentials } from '../bundle/fetch/credentials.ts';
@@ -35,9 +35,9 @@ export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv
   const environmentMirrors = (env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
   return {
     ...contents,
-    onDemand: registry ? ofRegistries : [],
+    onDemand: registry ? registryDownloadNames : [],
     packages: systems.flatMap(({ system: os, repositories, keys, isoSums }) => {
-      const names = packagesFor(packages, os);
+      const names = packagesForSystem(packages, os);
       const sources = repositories.length > 0 ? repositories.map(parseRepository) : (knownSystems[os]?.repositories ?? []);
       if (names.length === 0) return [];
       if (sources.length === 0) throw new ProblemError(problem('build.no-repository', { system: os }));
@@ -46,7 +46,7 @@ export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv
     mirrors: readMirrors([...mirrors, ...environmentMirrors]),
     logins: logins !== undefined && 'file' in logins ? await readCredentials(logins.file) : new Map(logins),
     cache: cache ?? downloadsFolder(env),
-    parallel: parallel ?? downloadsAtOnce,
+    parallel: parallel ?? defaultParallelDownloads,
     split,
     key: key === undefined ? undefined : await readPrivateKey(key),
     created: createdAt(env),
@@ -54,7 +54,7 @@ export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv
 }
 
 function parseRepository(text: string): RepositorySource {
-  const repository = readRepository(text);
+  const repository = parseRepositorySource(text);
   if (!repository) throw new ProblemError(problem('build.repository-unclear', { text }));
   return repository;
 }

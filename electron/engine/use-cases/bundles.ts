@@ -1,15 +1,15 @@
-import { digestsIn } from '../../../shared/bundle/blobs.ts';
+import { listBlobDigests } from '../../../shared/bundle/blobs.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { type Bundle, type VerifyProgress, withBundle } from '../bundle/bundle.ts';
 import { readPrivateKey } from '../bundle/signature/keys.ts';
 import { signBundle } from '../bundle/signature/sign-bundle.ts';
-import { signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf } from '../bundle/signature/trust.ts';
+import { signatureFindings, trustedKeys, trustedKeysFile, trustKeysFromFile } from '../bundle/signature/trust.ts';
 import { verifyWhole } from '../bundle/verify-contents.ts';
 
 // these engine functions are already complete use cases
 export { withBundle };
 export { joinDelta, writeDelta } from '../bundle/write/delta.ts';
-export { makeKeys } from '../bundle/signature/keys.ts';
+export { createSigningKeys } from '../bundle/signature/keys.ts';
 export { copyBundle } from '../bundle/write/copy.ts';
 
 /** Receives the completed and the total bytes. */
@@ -41,7 +41,7 @@ export const verifyBundle = (
 ): Promise<VerifiedBundle> =>
   withBundle(path, signal, async (bundle) => {
     const { programs } = await verifyWhole(bundle, { ...options, signal });
-    const sizes = digestsIn(bundle.manifest).map((digest) => bundle.size(digest));
+    const sizes = listBlobDigests(bundle.manifest).map((digest) => bundle.size(digest));
     return { ...toBundleInfo(bundle), blobs: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0), programs };
   });
 
@@ -50,7 +50,7 @@ export const signatureProblems = async (bundle: BundleInfo, practice = false): P
   (await signatureFindings(bundle, practice)).map(({ problem }) => problem);
 
 /** The keys that signed a bundle, and whether the operator trusts each. */
-export async function signersOf({ signers }: BundleInfo): Promise<{ key: string; trusted: boolean }[]> {
+export async function listSigners({ signers }: BundleInfo): Promise<{ key: string; trusted: boolean }[]> {
   const trusted = await trustedKeys();
   return signers.map((key) => ({ key, trusted: trusted.includes(key) }));
 }
@@ -63,5 +63,5 @@ export async function addSignature(path: string, keyFile: string, signal: AbortS
 
 /** Trusts the public keys in a file. Returns the new ones, and the file that lists all trusted keys. */
 export async function trustKeyFile(path: string): Promise<{ readonly added: readonly string[]; readonly file: string }> {
-  return { added: await trustKeysOf(path), file: trustedKeysFile() };
+  return { added: await trustKeysFromFile(path), file: trustedKeysFile() };
 }

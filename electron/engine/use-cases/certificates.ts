@@ -1,8 +1,8 @@
 import type { InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { inventoryOf } from '../cluster/certificates/inventory.ts';
+import { collectCertificateInventory } from '../cluster/certificates/inventory.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { savedCertificates } from '../cluster/material/cluster-material.ts';
+import { loadCertificates } from '../cluster/material/cluster-material.ts';
 import { readRenewal } from '../workspace/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
@@ -16,7 +16,7 @@ export interface CertificateList {
 
 /** The certificates in a workspace, by name. @throws {ProblemError} `certificates.none` before the first deployment */
 export async function issuedCertificates(workspace: Workspace): Promise<Readonly<Record<string, string>>> {
-  const issued = await savedCertificates(workspace);
+  const issued = await loadCertificates(workspace);
   if (Object.keys(issued).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   return issued;
 }
@@ -25,7 +25,7 @@ export async function issuedCertificates(workspace: Workspace): Promise<Readonly
 export async function listCertificates({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<CertificateList> {
   const issued = await issuedCertificates(workspace);
   return withFleet(spec, reach, signal, async (fleet) => {
-    const certificates = await inventoryOf(spec, issued, fleet, signal);
+    const certificates = await collectCertificateInventory(spec, issued, fleet, signal);
     const renewal = await readRenewal(workspace.dir);
     return { certificates, unreachable: fleet.unreachable, ...(renewal && { unfinished: renewal.begun }) };
   });

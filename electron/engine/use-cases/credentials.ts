@@ -2,10 +2,10 @@ import type { Finding } from '../../../shared/preflight/check.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import * as tokens from '../cluster/bootstrap-tokens.ts';
-import { userFindings, type UserKubeconfig, type UserRequest, writeUserKubeconfig } from '../cluster/user-kubeconfig.ts';
+import { checkUserRequest, type UserKubeconfig, type UserRequest, writeUserKubeconfig } from '../cluster/user-kubeconfig.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
-import { savedCertificates } from '../cluster/material/cluster-material.ts';
-import { describe } from '../secrets/pki/inspect.ts';
+import { loadCertificates } from '../cluster/material/cluster-material.ts';
+import { describeCertificate } from '../secrets/pki/inspect.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Cluster } from './workspaces.ts';
 
@@ -20,10 +20,10 @@ export const isTokenId = (text: string): boolean => tokens.tokenId.safeParse(tex
  */
 export async function createJoinCommand(access: ClusterAccess, minutes: number, signal: AbortSignal): Promise<string> {
   const { workspace, spec } = access;
-  const authority = (await savedCertificates(workspace))[pkiNames.kubernetesAuthority.certificate];
+  const authority = (await loadCertificates(workspace))[pkiNames.kubernetesAuthority.certificate];
   if (authority === undefined) throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));
   const token = await withMasters(access, signal, (fleet) => tokens.createToken(fleet, minutes, signal));
-  return tokens.joinCommand(spec, token, describe(authority).publicKeyPin);
+  return tokens.joinCommand(spec, token, describeCertificate(authority).publicKeyPin);
 }
 
 /** The bootstrap tokens, without their secret parts. @throws {ProblemError} `token.failed` */
@@ -47,7 +47,7 @@ export async function createKubeconfig(
   request: UserRequest,
   onWarnings: (warnings: readonly Finding[]) => void,
 ): Promise<UserKubeconfig> {
-  onWarnings(userFindings(request));
+  onWarnings(checkUserRequest(request));
   const { workspace, spec } = await open();
   return writeUserKubeconfig(workspace, spec, request, new Date());
 }

@@ -1,17 +1,17 @@
 import { join } from 'node:path';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import { type Draft, emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
-import { importText, importWorkbook, listTooLarge, refused } from '../../../shared/spec/import/nodes.ts';
+import { importText, importWorkbook, listTooLarge, rejectedImport } from '../../../shared/spec/import/nodes.ts';
 import type { Imported } from '../../../shared/spec/import/rows.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { readWorkbook } from '../reports/documents/read-workbook.ts';
-import { readWithin } from '../util/read-within.ts';
+import { readUpToLimit } from '../util/read-up-to-limit.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
-import { whenIdle } from '../secrets/file-vault.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { defaultIdleLock } from '../secrets/file-vault.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 
 /**
@@ -25,13 +25,13 @@ export async function currentDraft(workspace: Workspace): Promise<Draft> {
   const spec = await readValidSpec(workspace);
   if (spec === undefined) return emptyDraft(workspace.cluster.name);
   const request = await latestDeployRequest(workspace);
-  return { ...draftOf(spec), bundle: request?.bundle ?? '', accepted: [...(request?.accepted ?? [])] };
+  return { ...specToDraft(spec), bundle: request?.bundle ?? '', accepted: [...(request?.accepted ?? [])] };
 }
 
 /** The stored spec; undefined if there is none or it is invalid, since it could not be shown in fields. */
 async function readValidSpec(workspace: Workspace): Promise<ClusterSpec | undefined> {
   try {
-    return specIn(await workspace.readSpec());
+    return parseSpecOrThrow(await workspace.readSpec());
   } catch (error) {
     const isMissing = (code: string) => code === 'workspace.broken' || code.startsWith('spec.');
     if (error instanceof ProblemError && error.problems.every(({ code }) => isMissing(code))) return undefined;
@@ -41,7 +41,7 @@ async function readValidSpec(workspace: Workspace): Promise<ClusterSpec | undefi
 
 /** Reads a file with hosts, in any format that the UI imports. @throws {ProblemError} `import.*` */
 export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
-  const content = await readWithin(path, limits.fileBytes, signal).catch((error: unknown) => {
+  const content = await readUpToLimit(path, limits.fileBytes, signal).catch((error: unknown) => {
     signal.throwIfAborted();
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     throw new ProblemError(problem('import.unreadable', { at: path, reason }));
@@ -49,7 +49,7 @@ export async function readHostList(path: string, signal: AbortSignal): Promise<I
   if ('size' in content) throw new ProblemError(listTooLarge(content.size));
   const decoded = decodeFile(content);
   if ('isWorkbook' in decoded) return importWorkbook(await readWorkbook(content, signal));
-  return 'refused' in decoded ? refused(decoded.refused) : importText(decoded.text);
+  return 'refused' in decoded ? rejectedImport(decoded.refused) : importText(decoded.text);
 }
 
 /**
@@ -79,7 +79,7 @@ async function createAtFirstFree(candidates: Iterable<Candidate>, draft: Draft, 
   let lastError: unknown;
   for (const { folder, name } of candidates) {
     try {
-      return await createWorkspace(folder, name, { draft: { ...draft, name }, practice }, { idle: whenIdle });
+      return await createWorkspace(folder, name, { draft: { ...draft, name }, practice }, { idle: defaultIdleLock });
     } catch (error) {
       if (!(error instanceof ProblemError) || error.problems[0].code !== 'workspace.exists') throw error;
       lastError = error;

@@ -2,12 +2,12 @@ import { join } from 'node:path';
 import type { Language } from '../../../shared/model/language.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { deliveryDocument } from '../reports/documents/delivery.ts';
-import { readTemplate } from '../reports/documents/own-template.ts';
-import { workbookOf } from '../reports/documents/workbook.ts';
+import { readTemplate } from '../reports/documents/custom-template.ts';
+import { buildWorkbook } from '../reports/documents/workbook.ts';
 import { writeClassic } from '../reports/export/classic.ts';
 import { exportCluster, type ExportRequest } from '../reports/export/export.ts';
 import { gatherReport } from '../reports/export/report.ts';
-import { writeOut } from '../reports/export/write-out.ts';
+import { writeExportFile } from '../reports/export/write-export-file.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { saveOwner } from '../workspace/owner.ts';
 import { type Passphrase, passphraseText } from './vault.ts';
@@ -52,13 +52,13 @@ export async function exportDeliveryDocument(
 ): Promise<ExportedFile> {
   const customTemplate = template === undefined ? undefined : await readTemplate(template, signal);
   const document = deliveryDocument(await gatherReport(workspace, spec, health, signal), language, customTemplate);
-  const path = await writeOut(to, join(workspace.exports, `${spec.name}-delivery.docx`), document);
+  const path = await writeExportFile(to, join(workspace.exports, `${spec.name}-delivery.docx`), document);
   return { path, size: document.length };
 }
 
 /** Writes one table as an Excel workbook. */
-export async function exportSheet(sheet: Parameters<typeof workbookOf>[0][number], to: string): Promise<void> {
-  await writeDurably(to, await workbookOf([sheet]), 0o644);
+export async function exportSheet(sheet: Parameters<typeof buildWorkbook>[0][number], to: string): Promise<void> {
+  await writeDurably(to, await buildWorkbook([sheet]), 0o644);
 }
 
 /** Writes the manual Kubernetes 1.10 procedure for the nodes of a spec, and returns its directory. @throws {ProblemError} `export.unwritable` */

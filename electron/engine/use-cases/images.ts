@@ -1,8 +1,8 @@
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
 import { signatureFindings } from '../bundle/signature/trust.ts';
-import { externalRegistry } from '../cluster/registry/login.ts';
-import { type Pushed, pushImages } from '../cluster/registry/push.ts';
+import { readRegistryLogin } from '../cluster/registry/login.ts';
+import { type PushResult, pushImages } from '../cluster/registry/push.ts';
 import type { ExternalRegistry } from '../cluster/registry/client.ts';
 import { connectTcp } from '../ssh/tcp.ts';
 import { type ProgressListener, withBundle } from './bundles.ts';
@@ -27,8 +27,8 @@ export async function pushBundleImages(
   { spec, reach, conceal }: ClusterAccess,
   { bundle: path, allowUnsigned, select, onProgress }: PushRequest,
   signal: AbortSignal,
-): Promise<{ readonly registry: ExternalRegistry; readonly pushed: Pushed } | undefined> {
-  const external = await externalRegistry(spec, { secrets: reach.secrets, conceal });
+): Promise<{ readonly registry: ExternalRegistry; readonly pushed: PushResult } | undefined> {
+  const external = await readRegistryLogin(spec, { secrets: reach.secrets, conceal });
   if (external === undefined) return undefined;
   const { registry, password } = external;
   return withBundle(path, signal, async (bundle) => {

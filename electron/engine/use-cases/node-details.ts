@@ -1,18 +1,18 @@
 import {
   type NodeDetails,
-  nodeDetailsOf,
+  parseNodeDetails,
   nodeQueries,
   logLines,
   logQuery,
   type ServiceLog,
 } from '../../../shared/cluster/node-details.ts';
 import { identityOf } from '../../../shared/cluster/record.ts';
-import { networkOf } from '../../../shared/components/chosen.ts';
+import { resolveNetwork } from '../../../shared/components/chosen.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { printable } from '../../runtime/printable.ts';
 import { quickKubectl } from '../cluster/health/kubernetes.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { withVault } from '../hosts/reach.ts';
+import { withVault } from '../hosts/connection-context.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { ClusterAccess } from './session.ts';
@@ -37,7 +37,7 @@ function runOnHost(
       throwAll(fleet.unreachable);
       const node = fleet.nodes.get(host);
       const argvs = node ? commands(node.layout) : [];
-      const results = await node?.ask(
+      const results = await node?.request(
         argvs.map((argv) => run(timeoutSeconds, argv)),
         signal,
       );
@@ -73,9 +73,9 @@ export async function readNodeDetails(
   signal: AbortSignal,
 ): Promise<NodeDetails> {
   const hostname = identityOf(await readRecord(access.workspace.dir), node)?.hostname ?? node;
-  const queries = nodeQueries(hostname, [...new Set(['kube-system', ...networkOf(access.spec.network.plugin).namespaces])]);
+  const queries = nodeQueries(hostname, [...new Set(['kube-system', ...resolveNetwork(access.spec.network.plugin).namespaces])]);
   const results = await runOnHost(access, via, (layout) => queries.map((query) => quickKubectl(layout, ...query)), signal);
-  const details = nodeDetailsOf(results.map(({ output }) => output));
+  const details = parseNodeDetails(results.map(({ output }) => output));
   if (details === undefined) throw commandError(via, 'kubectl get', results);
   return details;
 }

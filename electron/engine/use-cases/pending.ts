@@ -1,16 +1,16 @@
 import { type PendingChange, pendingChanges, type PermanentSetting, permanentSettings } from '../../../shared/cluster/pending.ts';
 import { type ClusterRecord, recordSchema } from '../../../shared/cluster/record.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
-import { freeKey } from '../../../shared/spec/draft/follow.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
+import { allocateRowKey } from '../../../shared/spec/draft/rebase.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
-import { identity } from '../cluster/record.ts';
-import { conditionOf } from '../workspace/condition.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
+import { buildNodeIdentity } from '../cluster/record.ts';
+import { readClusterCondition } from '../workspace/condition.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
-import { wasFinished } from '../workspace/journal/was-finished.ts';
+import { wasDeployed } from '../workspace/journal/was-deployed.ts';
 import { readRecord } from '../workspace/record.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { currentDraft } from './drafts.ts';
 
@@ -21,10 +21,10 @@ export interface Pending {
 }
 
 /** The changes that applying the saved draft would make. Contacts no host. @throws {ProblemError} `workspace.*` */
-export async function pendingIn(workspace: Workspace): Promise<Pending> {
-  const parsed = specOf(await currentDraft(workspace));
+export async function listPendingChanges(workspace: Workspace): Promise<Pending> {
+  const parsed = draftToSpec(await currentDraft(workspace));
   if ('problems' in parsed) return { changes: [], isInvalid: true, permanent: [] };
-  if (!(await wasFinished(workspace))) return { changes: [], isInvalid: false, permanent: permanentSettings(parsed.spec) };
+  if (!(await wasDeployed(workspace))) return { changes: [], isInvalid: false, permanent: permanentSettings(parsed.spec) };
   return { changes: pendingChanges(parsed.spec, await readAppliedRecord(workspace)), isInvalid: false, permanent: [] };
 }
 
@@ -32,8 +32,8 @@ export async function pendingIn(workspace: Workspace): Promise<Pending> {
 async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
   const record = await readRecord(workspace.dir);
   if (record) return record;
-  const spec = specIn(await workspace.readSpec());
-  const nodes = spec.nodes.map((row) => identity(spec, row, row.hostname ?? row.name, true, { at: 0, hosts: [] }));
+  const spec = parseSpecOrThrow(await workspace.readSpec());
+  const nodes = spec.nodes.map((row) => buildNodeIdentity(spec, row, row.hostname ?? row.name, true, { at: 0, hosts: [] }));
   return { schema: recordSchema, stage: 'standing', founder: '', nodes, spec };
 }
 
@@ -44,20 +44,20 @@ async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
  */
 export async function discardPending(workspace: Workspace): Promise<Draft> {
   const [edited, record] = [await currentDraft(workspace), await readAppliedRecord(workspace)];
-  const stored = specIn(await workspace.readSpec());
+  const stored = parseSpecOrThrow(await workspace.readSpec());
   // the stored spec is that of the latest apply, which may have failed; the record's has defaults that nobody typed
   const isApplied = pendingChanges(stored, record).every(({ kind }) => kind === 'add-node');
   const nodes = stored.nodes.map((row) => record.spec.nodes.find(({ name }) => name === row.name) ?? row);
   const spec: ClusterSpec = isApplied ? stored : { ...record.spec, nodes };
-  const condition = await conditionOf(workspace);
+  const condition = await readClusterCondition(workspace);
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
-  const applied = draftOf(spec);
+  const applied = specToDraft(spec);
   const deployed = edited.kubernetes === applied.kubernetes ? undefined : await latestDeployRequest(workspace);
   // the names of a node's secrets are derived from its key
   const keys = new Set(edited.nodes.map(({ key }) => key));
   const rows = applied.nodes.map((row) => {
     const editedRow = edited.nodes.find(({ name }) => name === row.name);
-    if (editedRow === undefined) return { ...row, key: freeKey(keys) };
+    if (editedRow === undefined) return { ...row, key: allocateRowKey(keys) };
     if (replaced.includes(row.name)) return editedRow;
     const isSameHost = (editedRow.nodeAddress || editedRow.address) === (row.nodeAddress || row.address);
     const { key, address, port, nodeAddress, access } = editedRow;
@@ -72,6 +72,6 @@ export async function discardPending(workspace: Workspace): Promise<Draft> {
     bundle: deployed?.bundle ?? edited.bundle,
     accepted: edited.accepted,
   };
-  await workspace.keepDraft(draft);
+  await workspace.saveDraft(draft);
   return draft;
 }

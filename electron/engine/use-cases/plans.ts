@@ -1,9 +1,9 @@
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import type { Words } from '../../../shared/model/language.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import { isClusterRequest } from '../../../shared/operations/requests.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
-import { changesOf, type Deployment } from '../operations/deployment.ts';
-import { plannedSteps } from '../operations/planned-steps.ts';
+import { listChangingSteps, type Deployment } from '../operations/deployment.ts';
+import { describePlannedSteps } from '../operations/planned-steps.ts';
 import { type PlanListener, planOperation, type PlanOptions } from '../operations/runner.ts';
 import { takeLease } from '../workspace/lease.ts';
 
@@ -14,7 +14,7 @@ export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warning
   /** The steps that would change something. */
   readonly changes: readonly Step[];
   /** The operation's notes on its plan, such as the upgrade path. */
-  readonly notes: readonly Words[];
+  readonly notes: readonly LocalizedText[];
 }
 
 /** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
@@ -24,7 +24,14 @@ export async function planRun(options: PlanOptions, listener: PlanListener, sign
   try {
     return await planOperation(options, listener, signal, async ({ deployment, notes = [] }) => {
       const { plan, diffs, warnings } = deployment;
-      return { plan, diffs, warnings, notes, steps: await plannedSteps(deployment, signal), changes: changesOf(deployment) };
+      return {
+        plan,
+        diffs,
+        warnings,
+        notes,
+        steps: await describePlannedSteps(deployment, signal),
+        changes: listChangingSteps(deployment),
+      };
     });
   } finally {
     await lease?.release();

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import { type PracticeOptions, startPracticeHosts } from '../simulator/practice-hosts.ts';
 import { createWorkspace } from '../workspace/workspace.ts';
 import { type Session, startSession } from './session.ts';
@@ -23,7 +23,7 @@ export async function withPractice<T>(
     try {
       const { spec, specYaml: yaml, bundle, credentials } = hosts;
       await workspace.vault.set(credentials.secret, credentials.password);
-      await workspace.keepDraft({ ...draftOf(spec), bundle });
+      await workspace.saveDraft({ ...specToDraft(spec), bundle });
       const operator = {
         given: new Map<string, string>(),
         askSecret: undefined,

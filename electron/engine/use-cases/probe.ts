@@ -1,17 +1,17 @@
-import type { SeenHost } from '../../../shared/contract/hosts.ts';
-import { diagnose, remedyOf } from '../../../shared/needs/doctor.ts';
-import { inventoryOf, inventoryText } from '../../../shared/needs/inventory.ts';
-import { documentOf } from '../../../shared/spec/draft/document.ts';
+import type { StoredHostFacts } from '../../../shared/contract/hosts.ts';
+import { findBundleProblems, suggestBuildCommand } from '../../../shared/needs/doctor.ts';
+import { buildInventory, formatInventory } from '../../../shared/needs/inventory.ts';
+import { draftToDocument } from '../../../shared/spec/draft/document.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { hostsOf } from '../../../shared/spec/hosts.ts';
+import { parseSpecHosts } from '../../../shared/spec/hosts.ts';
 import { parseSpec } from '../../../shared/spec/parse.ts';
-import { commandLine } from '../../../shared/model/text/shell-words.ts';
+import { commandLine } from '../../../shared/model/text/shell-quoting.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { openFleet } from '../hosts/fleet.ts';
-import type { Reaching } from '../hosts/reach.ts';
-import { type HostSurveyed, survey, surveyEach } from '../cluster/survey/survey.ts';
+import type { ConnectionContext } from '../hosts/connection-context.ts';
+import { type SurveyProgressEvent, survey, surveyEach } from '../cluster/survey/survey.ts';
 import { saveSeenHosts } from '../workspace/seen-hosts.ts';
 import { inspectBundle } from './bundles.ts';
 import { currentDraft } from './drafts.ts';
@@ -31,8 +31,8 @@ export async function probeHosts(
 ): Promise<Inventory> {
   const fleet = await openFleet(spec, reach, signal);
   try {
-    const inventory = inventoryOf(spec, await survey(spec, fleet, signal));
-    if (to !== undefined) await writeDurably(to, inventoryText(inventory), 0o644);
+    const inventory = buildInventory(spec, await survey(spec, fleet, signal));
+    if (to !== undefined) await writeDurably(to, formatInventory(inventory), 0o644);
     return inventory;
   } finally {
     await fleet.close();
@@ -46,7 +46,10 @@ export async function diagnoseBundle(
   signal: AbortSignal,
 ): Promise<{ readonly problems: readonly Problem[]; readonly remedy: string }> {
   const { manifest } = await inspectBundle(path, signal);
-  return { problems: diagnose(manifest, spec, inventory.hosts), remedy: commandLine(remedyOf(manifest, inventory, spec)) };
+  return {
+    problems: findBundleProblems(manifest, spec, inventory.hosts),
+    remedy: commandLine(suggestBuildCommand(manifest, inventory, spec)),
+  };
 }
 
 export interface SurveyRequest {
@@ -58,18 +61,18 @@ export interface SurveyRequest {
 
 /** Probes each host as soon as it is connected. A host that fails does not stop the others. @throws {ProblemError} `spec.*` */
 export async function surveyHosts(
-  access: Reaching & { readonly workspace: Workspace },
+  access: ConnectionContext & { readonly workspace: Workspace },
   { spec, hosts }: SurveyRequest,
-  listener: (event: HostSurveyed) => void,
+  listener: (event: SurveyProgressEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const { workspace } = access;
   // JSON is valid YAML
-  const all = hostsOf(spec === '' ? JSON.stringify(documentOf(await currentDraft(workspace)).document) : spec);
+  const all = parseSpecHosts(spec === '' ? JSON.stringify(draftToDocument(await currentDraft(workspace)).document) : spec);
   const nodes = all.nodes.filter(({ name }) => hosts?.includes(name) ?? true);
   const addresses = new Map(nodes.map(({ name, address }) => [name, address]));
-  const probed: SeenHost[] = [];
-  const record = (event: HostSurveyed) => {
+  const probed: StoredHostFacts[] = [];
+  const record = (event: SurveyProgressEvent) => {
     if (event.type === 'facts') probed.push({ host: event.host, address: addresses.get(event.host) ?? '', facts: event.facts });
     listener(event);
   };

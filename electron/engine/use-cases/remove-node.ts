@@ -1,21 +1,21 @@
 import type { NewHost } from '../../../shared/contract/operations.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import type { Draft, NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { currentDraft } from './drafts.ts';
-import { requestsOf } from '../workspace/journal/run-request.ts';
+import { listPastRuns } from '../workspace/journal/run-request.ts';
 import { resolve } from 'node:path';
-import { stillToLeave } from '../../../shared/operations/remove-node/still-to-leave.ts';
+import { findPendingRemovals } from '../../../shared/operations/remove-node/pending-removals.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
-import type { Reaching } from '../hosts/reach.ts';
+import type { ConnectionContext } from '../hosts/connection-context.ts';
 import type { RunOptions } from '../operations/runner.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { readRecord } from '../workspace/record.ts';
-import { kubernetesIn, applyRequest } from './run-requests.ts';
+import { readBundleVersion, applyRequest } from './run-requests.ts';
 
 /**
  * Returns the applied spec and the draft, each with a node's host replaced. Nothing is stored.
@@ -26,13 +26,13 @@ export async function withNewHost(
   node: string,
   host: NewHost,
 ): Promise<{ readonly spec: string; readonly draft: Draft }> {
-  const applied = specIn(await presentSpec(workspace));
+  const applied = parseSpecOrThrow(await readCurrentSpec(workspace));
   const names = applied.nodes.map(({ name }) => name);
   if (!names.includes(node)) throw new ProblemError(problem('leave.unknown', { node, nodes: names }));
   // the NIC of the lost host says nothing about the new one
   const replaceHost = (row: NodeDraft): NodeDraft => (row.name === node ? { ...row, ...host, interface: '' } : row);
   const replaceInDraft = (draft: Draft): Draft => ({ ...draft, nodes: draft.nodes.map(replaceHost) });
-  const parsed = specOf(replaceInDraft(draftOf(applied)));
+  const parsed = draftToSpec(replaceInDraft(specToDraft(applied)));
   if ('problems' in parsed) throw new ProblemError(parsed.problems[0].problem);
   return { spec: parsed.text, draft: replaceInDraft(await currentDraft(workspace)) };
 }
@@ -40,7 +40,7 @@ export async function withNewHost(
 /** The nodes that earlier runs were to remove or replace. */
 async function listRemovedNodes(workspace: Workspace): Promise<string[]> {
   const names: string[] = [];
-  for await (const { order: request } of requestsOf(workspace)) if (request.operation === 'leave') names.push(...request.nodes);
+  for await (const { order: request } of listPastRuns(workspace)) if (request.operation === 'leave') names.push(...request.nodes);
   return names;
 }
 
@@ -53,12 +53,15 @@ export async function* replacementRuns(
   names: readonly string[],
   bundle: string,
   signal: AbortSignal,
-): AsyncGenerator<{ readonly request: AnyRequest; readonly reach: Reaching['reach']; readonly isLast: boolean }, undefined> {
-  const nodes = stillToLeave(names, spec, await readRecord(workspace.dir), await listRemovedNodes(workspace));
+): AsyncGenerator<
+  { readonly request: AnyRequest; readonly reach: ConnectionContext['reach']; readonly isLast: boolean },
+  undefined
+> {
+  const nodes = findPendingRemovals(names, spec, await readRecord(workspace.dir), await listRemovedNodes(workspace));
   const apply = await applyRequest(workspace, bundle);
   if (nodes.length > 0) {
     // a bundle that cannot be read is reported while the lost node can still come back
-    await kubernetesIn(bundle, signal);
+    await readBundleVersion(bundle, signal);
     const successor = { bundle: resolve(bundle), accepted: apply.accepted, allowUnsigned };
     yield { request: { operation: 'leave', nodes, gone: 'replaced', successor }, reach, isLast: false };
   }

@@ -1,9 +1,9 @@
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
-import { controlPlaneVersionsIn } from '../../../shared/cluster/control-plane-versions.ts';
+import { parseControlPlaneVersions } from '../../../shared/cluster/control-plane-versions.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { siteOf } from '../../../shared/cluster/site.ts';
+import { assembleSite } from '../../../shared/cluster/site.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { type Backup, kubernetesOf } from '../../../shared/cluster/backups/backup.ts';
+import { type Backup, inferBackupVersion } from '../../../shared/cluster/backups/backup.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { versionsQuery } from '../../../shared/operations/restore/guards.ts';
 import type { RestoreRequest } from '../../../shared/operations/restore/request.ts';
@@ -17,20 +17,20 @@ import { signatureFindings, unsignedAllowed } from '../bundle/signature/trust.ts
 import { verifyWhole } from '../bundle/verify-contents.ts';
 import { observeCluster } from '../cluster/observe.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
-import { withVault } from '../hosts/reach.ts';
+import { withVault } from '../hosts/connection-context.ts';
 import { run } from '../node/verbs.ts';
-import { reachableSpec } from '../operations/existing-cluster.ts';
+import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
 import type { PlanOptions } from '../operations/runner.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
-import { latestRequest, requestsOf } from '../workspace/journal/run-request.ts';
+import { latestRequest, listPastRuns } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';
 import { endpointHostsSetting, listedEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 type Options = Omit<PlanOptions, 'request'>;
 
 /** The runs of a rollback, in order. Start each only after the previous one has succeeded. */
-export interface WayBack {
+export interface RollbackPlan {
   readonly runs: readonly Pick<PlanOptions, 'request' | 'spec' | 'yaml'>[];
   /** Notices to show before the first run. */
   readonly notices: readonly Problem[];
@@ -43,7 +43,12 @@ export interface WayBack {
  * @param path the earlier bundle
  * @throws {ProblemError} `restore.*`, `bundle.*`, `check.*`, `ssh.*`; nothing has been changed then
  */
-export async function wayBack(options: Options, restore: RestoreRequest, path: string, signal: AbortSignal): Promise<WayBack> {
+export async function planRollback(
+  options: Options,
+  restore: RestoreRequest,
+  path: string,
+  signal: AbortSignal,
+): Promise<RollbackPlan> {
   const { workspace, reach, who, allowUnsigned = false } = options;
   const backups = await listBackups(workspace);
   const from = backups.find(({ name }) => name === restore.backup);
@@ -56,14 +61,14 @@ export async function wayBack(options: Options, restore: RestoreRequest, path: s
   const bundle = await openBundle(path, signal);
   try {
     const { kubernetes: version } = bundle.manifest;
-    const backupVersion = kubernetesOf(from, backups);
+    const backupVersion = inferBackupVersion(from, backups);
     if (minorOf(backupVersion) !== minorOf(version))
       throw new ProblemError(problem('restore.other-bundle', { backup: backupVersion, bundle: version }));
-    const currentSpec = await reachableSpec(workspace, options.spec);
+    const currentSpec = await loadSpecWithAccess(workspace, options.spec);
     const spec = buildEarlierSpec(from, currentSpec, version);
     const earlier = { spec, yaml: yaml(spec) };
     const accepted: Acceptance[] = [];
-    for await (const { order: request } of requestsOf(workspace))
+    for await (const { order: request } of listPastRuns(workspace))
       if (needsBundle(request)) accepted.push(...acceptedFor(bundle.digest, request.accepted));
     // masters that an interrupted reset has already cleaned report no version
     const latest = await latestRequest(workspace);
@@ -75,7 +80,7 @@ export async function wayBack(options: Options, restore: RestoreRequest, path: s
 
     const allowed = [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])];
     return await withVault(workspace, options, () =>
-      withFleet(currentSpec, reach, signal, async (fleet): Promise<WayBack> => {
+      withFleet(currentSpec, reach, signal, async (fleet): Promise<RollbackPlan> => {
         const runningVersions = await readVersions(record, fleet, signal);
         if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };
@@ -108,8 +113,8 @@ function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, ve
 /** The recorded version, and that of each pod of the control plane: in an unfinished upgrade they differ. */
 async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
-  const results = await Promise.all(masters.map((master) => master.ask([run(15, versionsQuery(master.layout))], signal)));
-  return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => controlPlaneVersionsIn(output))];
+  const results = await Promise.all(masters.map((master) => master.request([run(15, versionsQuery(master.layout))], signal)));
+  return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => parseControlPlaneVersions(output))];
 }
 
 async function checkBeforeReset(
@@ -121,7 +126,7 @@ async function checkBeforeReset(
   const { uid, practice = false } = workspace.cluster;
   throwAll(fleet.unreachable);
   const { facts } = await observeCluster(spec, fleet, signal);
-  throwAll(bundleCheck.run(siteOf(spec, uid, facts, bundle.manifest)).map((finding) => finding.problem));
+  throwAll(bundleCheck.run(assembleSite(spec, uid, facts, bundle.manifest)).map((finding) => finding.problem));
   throwAll(unacceptedBlockers(await signatureFindings(bundle, practice), allowed).map((blocker) => blocker.problem));
   await verifyWhole(bundle, { signal });
   await snapshotBlobs(workspace, [from]).verify([from.snapshot.digest], { signal });

@@ -1,7 +1,7 @@
 import { pendingChanges } from '../../../shared/cluster/pending.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { conditionOf } from '../workspace/condition.ts';
+import { readClusterCondition } from '../workspace/condition.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -16,6 +16,6 @@ export async function withPurpose(workspace: Workspace, spec: ClusterSpec, reque
   const changes = pendingChanges(spec, record);
   const nodes = changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []));
   if (nodes.length === 0) return { ...request, purpose: changes.length > 0 ? 'change' : undefined, nodes: undefined };
-  const isReplacement = (await conditionOf(workspace))?.kind === 'replacement-unfinished';
+  const isReplacement = (await readClusterCondition(workspace))?.kind === 'replacement-unfinished';
   return { ...request, purpose: isReplacement ? 'replace' : 'add-nodes', nodes };
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { makeDirectory, writeDurably } from '../util/durable-file.ts';
-import { runState } from '../workspace/journal/run-state.ts';
+import { readRunState } from '../workspace/journal/run-state.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { runReports } from '../../../shared/reports/run-reports.ts';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
@@ -10,7 +10,7 @@ import type { RunOperation } from '../../../shared/operations/requests.ts';
  * @throws {ProblemError} `workspace.unusable`
  */
 export async function saveRunReport(workspace: Workspace, operation: RunOperation, run: string): Promise<string | undefined> {
-  const state = await runState(workspace, run, AbortSignal.timeout(60_000));
+  const state = await readRunState(workspace, run, AbortSignal.timeout(60_000));
   const report = runReports[operation];
   if (!report?.covers(state)) return undefined;
   const directory = join(workspace.exports, `${operation}-${run}`);

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
-import type { Words } from '../../../shared/model/language.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { operationOf, type RequestOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { currentUser } from '../hosts/reach.ts';
+import { currentUser } from '../hosts/connection-context.ts';
 import { latestDeployRequest, latestRequest } from '../workspace/journal/run-request.ts';
-import { decideSkips, withSkips } from '../workspace/journal/skips.ts';
+import { decideSkips, mergeSkips } from '../workspace/journal/skips.ts';
 import type { RunOptions } from '../operations/runner.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** The path of the bundle for a cluster: the one in the draft, or the one of its latest deployment. */
@@ -19,7 +19,7 @@ export async function findBundle(workspace: Workspace): Promise<string | undefin
 }
 
 /** The version of Kubernetes in a bundle. @throws {ProblemError} `bundle.*` */
-export async function kubernetesIn(path: string, signal: AbortSignal): Promise<string> {
+export async function readBundleVersion(path: string, signal: AbortSignal): Promise<string> {
   const bundle = await openBundle(path, signal);
   await bundle.close();
   return bundle.manifest.kubernetes;
@@ -60,7 +60,7 @@ export interface ResumeOptions {
   /** Replaces the run's bundle. */
   readonly bundle?: string | undefined;
   /** Asks for the cluster's name, if the run needs it again. */
-  readonly askName: (prompt: Words) => Promise<string>;
+  readonly askName: (prompt: LocalizedText) => Promise<string>;
 }
 
 /**
@@ -74,8 +74,8 @@ export async function resumeRequest(
 ): Promise<Pick<RunOptions, 'request' | 'spec' | 'yaml'> & { readonly skipped: Skip[] }> {
   let request = await latestRequest(workspace);
   if (request === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
-  const skipped = withSkips(request.skipped, await decideSkips(workspace, skip, currentUser(), Date.now(), signal));
-  const spec = specIn(request.spec);
+  const skipped = mergeSkips(request.skipped, await decideSkips(workspace, skip, currentUser(), Date.now(), signal));
+  const spec = parseSpecOrThrow(request.spec);
   const { confirmByName } = operationOf(request);
   if (confirmByName && 'cluster' in request && request.cluster === '') {
     const { name } = spec;

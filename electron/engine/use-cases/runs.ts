@@ -1,21 +1,21 @@
 import type { Language } from '../../../shared/model/language.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, RunEvent } from '../../../shared/operations/run/event.ts';
-import type { Reaching } from '../hosts/reach.ts';
-import { type ReconnectPolicy, persistence } from '../hosts/reconnect.ts';
+import type { ConnectionContext } from '../hosts/connection-context.ts';
+import { type ReconnectPolicy, defaultReconnectPolicy } from '../hosts/reconnect.ts';
 import { openJournal } from '../workspace/journal/journal.ts';
-import { announceRun } from '../reports/notify/after-run.ts';
+import { notifyRunResult } from '../reports/notify/after-run.ts';
 import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { withPurpose } from './run-purpose.ts';
 
-export { maySkip } from '../workspace/journal/skips.ts';
+export { listSkippableSteps } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
 
-export interface StartOptions extends Omit<RunOptions, keyof Reaching | 'run' | 'persistence'> {
+export interface StartOptions extends Omit<RunOptions, keyof ConnectionContext | 'run' | 'persistence'> {
   /** Provides the means to connect. Called within the run, so that its failure is the run's. */
-  readonly reaching: () => Promise<Reaching>;
+  readonly reaching: () => Promise<ConnectionContext>;
   /** The language of the webhook's message. */
   readonly language: Language | undefined;
   /** Whether a run that is refused gets a journal with the reason, for a caller that does not wait for its end. */
@@ -29,11 +29,11 @@ export interface StartedRun {
   /** Settles when the lease is released. @throws {ProblemError} whatever prevented the first step */
   readonly ended: Promise<RunEnd | 'declined'>;
   /** Resolves when the webhook has been notified of the result, with the problems if that failed. */
-  readonly announced: Promise<readonly Problem[]>;
+  readonly notified: Promise<readonly Problem[]>;
 }
 
 /** Practice mode gives up on a lost host sooner. */
-const practiceReconnectPolicy: ReconnectPolicy = { ...persistence, within: 20_000, longestPause: 2_000 };
+const practiceReconnectPolicy: ReconnectPolicy = { ...defaultReconnectPolicy, within: 20_000, longestPause: 2_000 };
 
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
@@ -46,11 +46,11 @@ export async function startRun(options: StartOptions, listener: RunListener, sig
   const releaseVault = workspace.vault.hold();
   const executed = execute({ ...options, request }, run, listener, signal);
   const announce = () => {
-    const announced = announceRun(workspace, run, options.language);
+    const announced = notifyRunResult(workspace, run, options.language);
     releaseVault();
     return announced;
   };
-  return { run, request, announced: executed.then(announce, announce), ended: executed.finally(() => lease.release()) };
+  return { run, request, notified: executed.then(announce, announce), ended: executed.finally(() => lease.release()) };
 }
 
 async function execute(

@@ -1,7 +1,7 @@
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { Scan } from '../../../shared/cluster/scan/scan.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { reachableSpec } from '../operations/existing-cluster.ts';
+import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
 import { scanCluster } from '../cluster/scan/scan-cluster.ts';
 import { saveScan } from '../workspace/scan.ts';
 import type { ClusterAccess } from './session.ts';
@@ -14,7 +14,7 @@ export async function scanNodes(
   { workspace, spec: current, reach }: ClusterAccess,
   signal: AbortSignal,
 ): Promise<{ readonly scan: Scan; readonly unreachable: readonly Problem[] }> {
-  const spec = await reachableSpec(workspace, current);
+  const spec = await loadSpecWithAccess(workspace, current);
   return withFleet(spec, reach, signal, async (fleet) => {
     const scan = await scanCluster(spec, fleet, signal);
     if (scan.items.length > 0) await saveScan(workspace.dir, scan);

@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { openReach, type Operator, type Reaching } from '../hosts/reach.ts';
+import { openConnectionContext, type Operator, type ConnectionContext } from '../hosts/connection-context.ts';
 import type { DeployRequest } from '../workspace/journal/request-schema.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
-import { cutLine } from '../ssh/evidence.ts';
+import { truncateLine } from '../ssh/evidence.ts';
 import { readSecrets } from '../secrets/secrets-file.ts';
-import { takeCopy } from '../secrets/take-copy.ts';
+import { copyVault } from '../secrets/copy-vault.ts';
 import { openVault, type VaultAccess } from './vault.ts';
-import { type Cluster, clusterAt, type ClusterLocation, type Workspace } from './workspaces.ts';
+import { type Cluster, openClusterAt, type ClusterLocation, type Workspace } from './workspaces.ts';
 
 /** A cluster, and the means to connect to its hosts. Every use case that contacts hosts takes one. */
-export interface ClusterAccess extends Cluster, Reaching {}
+export interface ClusterAccess extends Cluster, ConnectionContext {}
 
 /** Cluster access, plus what a run needs. */
 export interface Session extends ClusterAccess {
@@ -21,7 +21,7 @@ export interface Session extends ClusterAccess {
 /** Starts a session for an open workspace. No host is contacted yet. */
 export async function startSession(cluster: Cluster, operator: Operator, signal: AbortSignal): Promise<Session> {
   const deployed = await latestDeployRequest(cluster.workspace);
-  return { ...(await openReach(cluster.workspace, operator, signal)), ...cluster, deployed };
+  return { ...(await openConnectionContext(cluster.workspace, operator, signal)), ...cluster, deployed };
 }
 
 export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {
@@ -50,14 +50,14 @@ export interface LoginQuestion {
  * @throws {ProblemError} `spec.*`, `workspace.*`, `vault.*`, `secrets.*`
  */
 export async function openSession(options: SessionOptions, signal: AbortSignal): Promise<Session> {
-  const cluster = await clusterAt(options.location, options.create);
+  const cluster = await openClusterAt(options.location, options.create);
   return startSession(cluster, await prepareOperator(cluster.workspace, options, signal), signal);
 }
 
 /** Opens the vault and reads the given secrets. @throws {ProblemError} `vault.*`, `secrets.*` */
 export async function prepareOperator(workspace: Workspace, options: SessionOptions, signal: AbortSignal): Promise<Operator> {
   const { vaultCopy, secretsFile, askLogin, askSecret, local, timeoutFactor } = options;
-  if (vaultCopy !== undefined) await takeCopy(vaultCopy, join(workspace.dir, 'vault.json'));
+  if (vaultCopy !== undefined) await copyVault(vaultCopy, join(workspace.dir, 'vault.json'));
   await openVault(workspace, options.vault, signal);
   return {
     given: secretsFile === undefined ? new Map() : await readSecrets(secretsFile, signal),
@@ -67,10 +67,10 @@ export async function prepareOperator(workspace: Workspace, options: SessionOpti
     onFirstContact: serialize(options.onFirstContact),
     ask: serialize(async ({ host, instruction, prompts }, abort) => {
       if (askLogin === undefined)
-        throw new ProblemError(problem('secrets.missing', { name: cutLine(prompts[0]?.text ?? '', 60) }, { host }));
+        throw new ProblemError(problem('secrets.missing', { name: truncateLine(prompts[0]?.text ?? '', 60) }, { host }));
       const answers: string[] = [];
       for (const { text, echo } of prompts) {
-        const line = cutLine(`${instruction} ${text}`.replace(/\s+/g, ' ').trim(), 200);
+        const line = truncateLine(`${instruction} ${text}`.replace(/\s+/g, ' ').trim(), 200);
         answers.push(await askLogin({ host, text: line, echo }, abort));
       }
       return answers;

@@ -1,10 +1,10 @@
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type ConnectOptions, withFleet } from '../hosts/fleet.ts';
-import { openReach } from '../hosts/reach.ts';
+import { openConnectionContext } from '../hosts/connection-context.ts';
 import { type SupportRequest, type SupportBundle, writeSupportBundle } from '../reports/support/support-bundle.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import { prepareOperator, type SessionOptions } from './session.ts';
-import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';
+import { openClusterAt, type Workspace, openWorkspaceAt } from './workspaces.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The source of a support bundle. Before the first deployment, a workspace may have no spec. */
@@ -15,14 +15,16 @@ export interface SupportTarget {
 }
 
 /** The spec in a text; undefined if the text cannot be read. @throws {ProblemError} `spec.*` */
-export const optionalSpec = (text: Promise<string>): Promise<ClusterSpec | undefined> => text.then(specIn, () => undefined);
+export const optionalSpec = (text: Promise<string>): Promise<ClusterSpec | undefined> =>
+  text.then(parseSpecOrThrow, () => undefined);
 
 /** Like `openSession`, but accepts a workspace without a spec. */
 export async function openSupportTarget(options: SessionOptions, signal: AbortSignal): Promise<SupportTarget> {
   const { location } = options;
-  const workspace = await workspaceAt(location);
-  const spec = location.file === undefined ? await optionalSpec(workspace.readSpec()) : (await clusterAt(location, false)).spec;
-  const { reach } = await openReach(workspace, await prepareOperator(workspace, options, signal), signal);
+  const workspace = await openWorkspaceAt(location);
+  const spec =
+    location.file === undefined ? await optionalSpec(workspace.readSpec()) : (await openClusterAt(location, false)).spec;
+  const { reach } = await openConnectionContext(workspace, await prepareOperator(workspace, options, signal), signal);
   return { workspace, spec, reach };
 }
 

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import type { ErasureRecord } from '../../../shared/model/key-records.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { currentUser } from '../hosts/reach.ts';
-import { forgetKeys } from '../workspace/key-custody/forget.ts';
-import { type HandedOver, handOverVault } from '../workspace/key-custody/hand-over.ts';
+import { currentUser } from '../hosts/connection-context.ts';
+import { eraseClusterKeys } from '../workspace/key-custody/erase-keys.ts';
+import { type HandoverResult, handOverVault } from '../workspace/key-custody/handover.ts';
 import { type KeyRecords, readKeyRecords } from '../workspace/key-custody/records.ts';
 import { readPassphrase } from '../secrets/secrets-file.ts';
 import { isClusterSecret, type VaultState } from '../secrets/vault.ts';
-import { refuseHeld } from '../workspace/lease.ts';
-import { isBegun } from '../workspace/record.ts';
+import { refuseIfLocked } from '../workspace/lease.ts';
+import { hasDeploymentStarted } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** A passphrase itself, the file or `fd:N` that has it, or a prompt. It is read only when it is needed. */
@@ -44,7 +44,7 @@ export async function openVault(workspace: Workspace, access: VaultAccess, signa
   if (state === 'locked') return passphrase === undefined ? unlockByPrompt(workspace, access) : vault.unlock(passphrase);
   const isNew = (await vault.names()).length === 0;
   // the workspace was only partly copied or synced: a new vault would replace the one with the cluster's keys
-  const isLost = isNew && (await isBegun(dir)) && (await readKeyRecords(dir)).erased === undefined;
+  const isLost = isNew && (await hasDeploymentStarted(dir)) && (await readKeyRecords(dir)).erased === undefined;
   const chosen = passphrase ?? (isNew && !isLost ? await access.askNewPassphrase?.(cluster.name) : undefined);
   if (isLost && chosen !== undefined)
     throw new ProblemError(problem('workspace.broken', { path: join(dir, 'vault.json'), reason: 'missing' }));
@@ -93,7 +93,7 @@ export async function protectVault(
   signal: AbortSignal,
 ): Promise<void> {
   // a run of another process would lose the vault
-  await refuseHeld(dir, 'others');
+  await refuseIfLocked(dir, 'others');
   const current = request.current === undefined ? undefined : await passphraseText(request.current, signal);
   // a wrong passphrase is refused before a new one is asked for
   if (current !== undefined && typeof request.passphrase !== 'string') await vault.unlock(current);
@@ -105,13 +105,13 @@ export async function handOverKeys(
   workspace: Workspace,
   { to, passphrase }: { readonly to: string; readonly passphrase: Passphrase },
   signal: AbortSignal,
-): Promise<HandedOver> {
+): Promise<HandoverResult> {
   return handOverVault(workspace, { to, passphrase: await passphraseText(passphrase, signal), by: currentUser() }, signal);
 }
 
 /** Erases the keys and passwords on this machine. @param confirmed the cluster's name, as typed @throws {ProblemError} `vault.not-confirmed` */
 export const eraseKeys = (workspace: Workspace, confirmed: string): Promise<ErasureRecord> =>
-  forgetKeys(workspace, { confirmed: confirmed.trim(), by: currentUser() });
+  eraseClusterKeys(workspace, { confirmed: confirmed.trim(), by: currentUser() });
 
 /** The names of the operator's secrets, without the cluster's own keys. */
 export const secretNames = async ({ vault }: Workspace): Promise<string[]> =>

@@ -3,11 +3,11 @@ import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type SpecOrigin, specYaml } from '../../../shared/spec/parse.ts';
-import { readWithin } from '../util/read-within.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
-import { admitSpec, specIn } from '../workspace/spec-text.ts';
+import { readUpToLimit } from '../util/read-up-to-limit.ts';
+import { readCurrentSpec } from '../workspace/current-spec.ts';
+import { admitSpec, parseSpecOrThrow } from '../workspace/spec-text.ts';
 import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../workspace/workspace.ts';
-import { withLines } from '../../../shared/spec/lines.ts';
+import { withLineNumbers } from '../../../shared/spec/lines.ts';
 
 export type { Workspace };
 
@@ -25,7 +25,7 @@ export interface Cluster {
 
 /** Reads a spec file. @throws {ProblemError} `spec.*` */
 export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promise<Pick<Cluster, 'spec' | 'yaml'>> {
-  const content = await readWithin(file, limits.fileBytes).catch((error: unknown) => {
+  const content = await readUpToLimit(file, limits.fileBytes).catch((error: unknown) => {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     throw new ProblemError(problem('spec.unreadable', { path: file, reason }));
   });
@@ -35,15 +35,15 @@ export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promis
   const decoded = decodeFile(content);
   const yaml = 'text' in decoded ? decoded.text : content.toString('utf8');
   try {
-    return { spec: specIn(yaml, origin), yaml: specYaml(yaml) };
+    return { spec: parseSpecOrThrow(yaml, origin), yaml: specYaml(yaml) };
   } catch (error) {
-    if (error instanceof ProblemError) throwAll(withLines(yaml, error.problems));
+    if (error instanceof ProblemError) throwAll(withLineNumbers(yaml, error.problems));
     throw error;
   }
 }
 
 /** The spec in the file if there is one, or else that of the workspace. @throws {ProblemError} `spec.*`, `workspace.*` */
-export async function specAt({ file, dir }: ClusterLocation): Promise<ClusterSpec> {
+export async function loadSpecAt({ file, dir }: ClusterLocation): Promise<ClusterSpec> {
   return file === undefined ? (await storedCluster(await openWorkspace(dir))).spec : (await readSpec(file)).spec;
 }
 
@@ -52,10 +52,10 @@ export async function specAt({ file, dir }: ClusterLocation): Promise<ClusterSpe
  * @param create whether a spec file without a workspace gets one
  * @throws {ProblemError} `spec.*`, `workspace.*`
  */
-export async function workspaceAt(location: ClusterLocation, create = false): Promise<Workspace> {
+export async function openWorkspaceAt(location: ClusterLocation, create = false): Promise<Workspace> {
   const { file, dir } = location;
   if (file === undefined) return openWorkspace(dir);
-  if (create) return (await clusterAt(location, true)).workspace;
+  if (create) return (await openClusterAt(location, true)).workspace;
   return openWorkspace(dir ?? defaultWorkspace(file, (await readSpec(file, 'stored')).spec.name));
 }
 
@@ -64,7 +64,7 @@ export async function workspaceAt(location: ClusterLocation, create = false): Pr
  * @param create whether a spec file without a workspace gets one
  * @throws {ProblemError} `spec.*`, `workspace.*`
  */
-export async function clusterAt({ file, dir }: ClusterLocation, create: boolean): Promise<Cluster> {
+export async function openClusterAt({ file, dir }: ClusterLocation, create: boolean): Promise<Cluster> {
   if (file === undefined) return storedCluster(await openWorkspace(dir));
   // parse it as a stored spec, because an earlier release may have applied this file
   const { spec, yaml } = await readSpec(file, 'stored');
@@ -83,11 +83,11 @@ export async function clusterAt({ file, dir }: ClusterLocation, create: boolean)
 /** A workspace with the spec of its latest apply. @throws {ProblemError} `workspace.broken`, `spec.*` */
 export async function storedCluster(workspace: Workspace): Promise<Cluster> {
   const yaml = await workspace.readSpec();
-  return { workspace, spec: specIn(yaml), yaml };
+  return { workspace, spec: parseSpecOrThrow(yaml), yaml };
 }
 
 /** Like `storedCluster`, but with the addresses and logins that were since entered in the UI. */
-export async function presentCluster(workspace: Workspace): Promise<Cluster> {
-  const yaml = await presentSpec(workspace);
-  return { workspace, spec: specIn(yaml), yaml };
+export async function currentCluster(workspace: Workspace): Promise<Cluster> {
+  const yaml = await readCurrentSpec(workspace);
+  return { workspace, spec: parseSpecOrThrow(yaml), yaml };
 }

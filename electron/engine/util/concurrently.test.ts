@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { concurrently, slots } from './concurrently.ts';
+import { concurrently, createSemaphore } from './concurrently.ts';
 
 const refused = (host: string) => new ProblemError(problem('check.cpus', { found: 1, expected: 2 }, { host }));
 /** Lets all promises that are ready continue. */
@@ -69,7 +69,7 @@ describe('concurrently', () => {
 });
 
 test('a semaphore wakes waiters in FIFO order, and ignores a second release', async () => {
-  const acquire = slots(1);
+  const acquire = createSemaphore(1);
   const release = await acquire();
   const served: string[] = [];
   for (const name of ['a', 'b']) void acquire().then(() => served.push(name));

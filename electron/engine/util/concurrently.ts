@@ -29,7 +29,7 @@ export async function concurrently<T, R>(items: readonly T[], limit: number, wor
 }
 
 /** A counting semaphore. The returned function waits for a free slot and resolves to an idempotent release function. */
-export function slots(count: number): () => Promise<() => void> {
+export function createSemaphore(count: number): () => Promise<() => void> {
   const waiting: (() => void)[] = [];
   let available = count;
   return async () => {

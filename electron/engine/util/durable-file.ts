@@ -3,7 +3,7 @@ import { mkdir, open, readFile, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { knownOf } from '../../../shared/model/file-versions.ts';
+import { supportedSchemaIfNewer } from '../../../shared/model/file-versions.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /**
@@ -12,7 +12,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
  * @throws {ProblemError} `workspace.unusable`
  */
 export async function writeDurably(path: string, data: string | Uint8Array, mode: number): Promise<void> {
-  await replaceFile(path, data, mode).catch((error: unknown) => Promise.reject(unusable(path, error)));
+  await replaceFile(path, data, mode).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
 }
 
 /** Like `writeDurably`, but with the file system's own errors: for files outside of a workspace. */
@@ -28,7 +28,7 @@ export async function replaceFile(path: string, data: string | Uint8Array, mode:
     } finally {
       await file.close();
     }
-    await renamed(tempPath, path);
+    await renameWithRetry(tempPath, path);
     await syncDirectory(dirname(path));
   } catch (error) {
     await rm(tempPath, { force: true }).catch(() => undefined);
@@ -43,13 +43,13 @@ const maxBackoffMs = 2000;
  * Renames a file or directory. Retries on Windows, where it fails while a virus scanner or a reader has the file open.
  * @throws the file system's errors
  */
-export async function renamed(from: string, to: string): Promise<void> {
+export async function renameWithRetry(from: string, to: string): Promise<void> {
   for (let backoffMs = 10; ; backoffMs *= 2) {
     try {
       await rename(from, to);
       return;
     } catch (error) {
-      const isTransient = process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(codeOf(error) ?? '');
+      const isTransient = process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(errnoCode(error) ?? '');
       if (!isTransient || backoffMs > maxBackoffMs) throw error;
       await sleep(backoffMs);
     }
@@ -73,23 +73,23 @@ export async function makeDirectory(path: string): Promise<void> {
     await mkdir(path, { recursive: true, mode: 0o700 });
     await syncDirectory(dirname(path));
   } catch (error) {
-    throw unusable(path, error);
+    throw unusablePathError(path, error);
   }
 }
 
 /** The text of a file, or undefined if it does not exist. @throws {ProblemError} `workspace.unusable` */
-export async function readIfThere(path: string): Promise<string | undefined> {
+export async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {
-    if (codeOf(error) === 'ENOENT') return undefined;
-    throw unusable(path, error);
+    if (errnoCode(error) === 'ENOENT') return undefined;
+    throw unusablePathError(path, error);
   }
 }
 
-/** `readIfThere` and `parseJson` together. */
+/** `readIfExists` and `parseJson` together. */
 export async function readJson<T>(path: string, schema: z.ZodType<T>): Promise<T | undefined> {
-  const text = await readIfThere(path);
+  const text = await readIfExists(path);
   return text === undefined ? undefined : parseJson(path, text, schema);
 }
 
@@ -108,7 +108,7 @@ export function parseJson<T>(path: string, text: string, schema: z.ZodType<T>): 
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   const found = withSchema.safeParse(value).data?.schema;
-  const known = found === undefined ? undefined : knownOf(found);
+  const known = found === undefined ? undefined : supportedSchemaIfNewer(found);
   if (found !== undefined && known !== undefined)
     throw new ProblemError(problem('workspace.newer', { path, schema: found, known }));
   throw broken(
@@ -117,12 +117,13 @@ export function parseJson<T>(path: string, text: string, schema: z.ZodType<T>): 
 }
 
 /** The operating system's error code (`ENOSPC`), if it is one of its errors. */
-export const codeOf = (error: unknown): string | undefined =>
+export const errnoCode = (error: unknown): string | undefined =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
 
 /** Turns a file system error into a problem; problems stay unchanged. */
-export const unusable = (path: string, error: unknown): ProblemError =>
-  error instanceof ProblemError ? error : new ProblemError(problem('workspace.unusable', { path, reason: reasonOf(error) }));
+export const unusablePathError = (path: string, error: unknown): ProblemError =>
+  error instanceof ProblemError ? error : new ProblemError(problem('workspace.unusable', { path, reason: fsErrorReason(error) }));
 
 /** Why a file operation failed. Omits the path, which problems carry as a separate parameter. */
-export const reasonOf = (error: unknown): string => codeOf(error) ?? (error instanceof Error ? error.message : String(error));
+export const fsErrorReason = (error: unknown): string =>
+  errnoCode(error) ?? (error instanceof Error ? error.message : String(error));

@@ -1,8 +1,8 @@
 import { constants } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { codeOf, syncDirectory, unusable } from './durable-file.ts';
-import { openPlain } from './own-file.ts';
+import { errnoCode, syncDirectory, unusablePathError } from './durable-file.ts';
+import { openRegularFile } from './owned-file.ts';
 
 /**
  * Overwrites a file with zeros, syncs it, and removes it. SSDs and snapshots may still keep the old blocks. A missing file counts
@@ -11,7 +11,7 @@ import { openPlain } from './own-file.ts';
  */
 export async function eraseFile(path: string): Promise<void> {
   try {
-    const file = await openPlain(path, constants.O_RDWR);
+    const file = await openRegularFile(path, constants.O_RDWR);
     if (file === undefined) return;
     try {
       const { size } = await file.stat();
@@ -25,6 +25,6 @@ export async function eraseFile(path: string): Promise<void> {
     await rm(path);
     await syncDirectory(dirname(path));
   } catch (error) {
-    if (codeOf(error) !== 'ENOENT') throw unusable(path, error);
+    if (errnoCode(error) !== 'ENOENT') throw unusablePathError(path, error);
   }
 }

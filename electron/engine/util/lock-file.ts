@@ -5,9 +5,9 @@ import { userInfo } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { codeOf, renamed, unusable } from './durable-file.ts';
-import { readOwnJson } from './own-file.ts';
-import { isGone, processIdentity, thisProcess } from './process-identity.ts';
+import { errnoCode, renameWithRetry, unusablePathError } from './durable-file.ts';
+import { readOwnedJson } from './owned-file.ts';
+import { hasProcessExited, processIdentity, currentProcessIdentity } from './process-identity.ts';
 
 /** The holder of a lock, as written in the lock file. */
 export const lockHolder = z.strictObject({
@@ -30,7 +30,7 @@ export interface Lock {
   releaseNow(): void;
 }
 
-export type Attempt = { readonly lock: Lock } | { readonly heldBy: LockHolder };
+export type LockAttempt = { readonly lock: Lock } | { readonly heldBy: LockHolder };
 
 /**
  * Tries once to take a lock, which is a file; does not wait for its holder. A lock is taken over if the holder's process no
@@ -40,8 +40,8 @@ export type Attempt = { readonly lock: Lock } | { readonly heldBy: LockHolder };
  * replaces the file, if the dead holder is still in it.
  * @throws {ProblemError} `workspace.unusable`, `workspace.link`
  */
-export async function tryLock(path: string, purpose: string): Promise<Attempt> {
-  const self = await thisProcess();
+export async function tryLock(path: string, purpose: string): Promise<LockAttempt> {
+  const self = await currentProcessIdentity();
   const holder: LockHolder = { id: randomUUID(), process: self, user: userName(), since: new Date().toISOString(), purpose };
   const tempPath = `${path}.${holder.id}.tmp`;
   try {
@@ -50,19 +50,19 @@ export async function tryLock(path: string, purpose: string): Promise<Attempt> {
       if (await createExclusively(tempPath, path)) return { lock: new FileLock(path, holder) };
       const current = await readHolder(path);
       if (current === undefined) continue;
-      if (!(await isGone(current.process, self))) return { heldBy: current };
+      if (!(await hasProcessExited(current.process, self))) return { heldBy: current };
       const guard = await tryLock(`${path}.${current.id}`, purpose);
       if ('heldBy' in guard) return guard;
       try {
         if ((await readHolder(path))?.id !== current.id) continue;
-        await renamed(tempPath, path);
+        await renameWithRetry(tempPath, path);
         return { lock: new FileLock(path, holder) };
       } finally {
         await guard.lock.release();
       }
     }
   } catch (error) {
-    throw unusable(path, error);
+    throw unusablePathError(path, error);
   } finally {
     await rm(tempPath, { force: true });
   }
@@ -72,9 +72,9 @@ export async function tryLock(path: string, purpose: string): Promise<Attempt> {
  * The running process that holds a lock; undefined if there is none.
  * @throws {ProblemError} `workspace.broken`, `workspace.link`
  */
-export async function heldBy(path: string): Promise<LockHolder | undefined> {
+export async function findLockHolder(path: string): Promise<LockHolder | undefined> {
   const current = await readHolder(path);
-  return current === undefined || (await isGone(current.process, await thisProcess())) ? undefined : current;
+  return current === undefined || (await hasProcessExited(current.process, await currentProcessIdentity())) ? undefined : current;
 }
 
 /** How long a writer waits for another process's write, in ms. A write takes some ms, and dead writers are detected. */
@@ -144,14 +144,14 @@ async function createExclusively(tempPath: string, path: string): Promise<boolea
     await link(tempPath, path);
     return true;
   } catch (error) {
-    if (codeOf(error) === 'EEXIST') return false;
-    if (!noHardLinkErrors.has(codeOf(error) ?? '')) throw error;
+    if (errnoCode(error) === 'EEXIST') return false;
+    if (!noHardLinkErrors.has(errnoCode(error) ?? '')) throw error;
   }
   try {
     await copyFile(tempPath, path, constants.COPYFILE_EXCL);
     return true;
   } catch (error) {
-    if (codeOf(error) === 'EEXIST') return false;
+    if (errnoCode(error) === 'EEXIST') return false;
     throw error;
   }
 }
@@ -169,4 +169,4 @@ function userName(): string {
 }
 
 /** Undefined if there is no lock. A dangling link counts as no lock, because it could never become one. */
-const readHolder = (path: string): Promise<LockHolder | undefined> => readOwnJson(path, lockHolder);
+const readHolder = (path: string): Promise<LockHolder | undefined> => readOwnedJson(path, lockHolder);

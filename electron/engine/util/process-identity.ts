@@ -25,7 +25,7 @@ export const processIdentity = z.strictObject({
 export type ProcessIdentity = z.infer<typeof processIdentity>;
 
 /** The identity of this process. */
-export async function thisProcess(): Promise<ProcessIdentity> {
+export async function currentProcessIdentity(): Promise<ProcessIdentity> {
   const [status, machineId, boot, pidSpace] = await Promise.all([
     inspectProcess(process.pid),
     process.platform === 'darwin' ? hardwareId() : readFirstLine('/etc/machine-id'),
@@ -44,7 +44,7 @@ export async function thisProcess(): Promise<ProcessIdentity> {
 }
 
 /** Whether a process certainly does not run any more; false if that cannot be known here, for example on another machine. */
-export async function isGone(other: ProcessIdentity, self: ProcessIdentity): Promise<boolean> {
+export async function hasProcessExited(other: ProcessIdentity, self: ProcessIdentity): Promise<boolean> {
   // macOS takes its host name from the network that it is in
   const isMac = process.platform === 'darwin';
   const haveIds = self.machineId !== undefined && other.machineId !== undefined;

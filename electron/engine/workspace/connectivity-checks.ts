@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { type SavedConnectivityCheck, savedConnectivityChecks } from '../../../shared/preflight/connectivity/check.ts';
 import { writeDurably } from '../util/durable-file.ts';
-import { readOwnJson } from '../util/own-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 
 const fileOf = (dir: string) => join(dir, 'connections.json');
 
 /** The results of the connectivity checks before nodes were added, oldest first. @throws {ProblemError} `workspace.*` */
 export const readConnectivityChecks = async (dir: string): Promise<SavedConnectivityCheck[]> =>
-  (await readOwnJson(fileOf(dir), savedConnectivityChecks)) ?? [];
+  (await readOwnedJson(fileOf(dir), savedConnectivityChecks)) ?? [];
 
 /** Appends a result. If all its nodes are new, earlier results belong to another cluster and are dropped. */
 export async function saveConnectivityCheck(dir: string, check: SavedConnectivityCheck): Promise<void> {

@@ -1,12 +1,12 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { knownOf } from '../../../shared/model/file-versions.ts';
+import { supportedSchemaIfNewer } from '../../../shared/model/file-versions.ts';
 
 test('a stored file counts as too new only if its schema version is above the latest known one', () => {
-  expect(knownOf('barque-run/v5')).toBe('barque-run/v4');
+  expect(supportedSchemaIfNewer('barque-run/v5')).toBe('barque-run/v4');
   for (const schema of ['barque-run/v2', 'barque-run/v1', 'barque-other/v9', 'barque-run', 'constructor/v9', '']) {
-    expect(knownOf(schema)).toBeUndefined();
+    expect(supportedSchemaIfNewer(schema)).toBeUndefined();
   }
 });
 
@@ -30,8 +30,8 @@ test('the table of file versions covers every schema version in the source code'
   );
   expect(schemas.size).toBeGreaterThan(10);
   for (const schema of schemas) {
-    expect(knownOf(schema), schema).toBeUndefined();
+    expect(supportedSchemaIfNewer(schema), schema).toBeUndefined();
     // the next version after the one in the source code is reported as newer, so the table is up to date
-    expect(knownOf(schema.replace(/\d+$/, '999')), schema).toBeDefined();
+    expect(supportedSchemaIfNewer(schema.replace(/\d+$/, '999')), schema).toBeDefined();
   }
 });

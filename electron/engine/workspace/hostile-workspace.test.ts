@@ -4,32 +4,32 @@ import { dirname, join, relative } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hostileCases } from '../../../test/fixtures/cases.ts';
-import { memberOf, recordFor } from '../../../test/fixtures/cluster.ts';
-import { clusterUid, factsOf, specOf } from '../../../test/fixtures/site.ts';
+import { buildEtcdMember, buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { clusterUid, buildHostFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
-import { nameAt } from '../../../shared/cluster/backups/backup.ts';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { saveBackupMetadata, listBackups } from './backups/backups.ts';
-import { contentsOf } from '../reports/export/contents.ts';
+import { collectExportFiles } from '../reports/export/contents.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
-import { makeOwnDirectory } from '../util/own-file.ts';
+import { makeOwnedDirectory } from '../util/owned-file.ts';
 import { openJournal } from './journal/journal.ts';
 import { saveRunRequest, latestRequest } from './journal/run-request.ts';
-import { forgetKeys } from './key-custody/forget.ts';
-import { handOverVault } from './key-custody/hand-over.ts';
-import { savedCertificates } from '../cluster/material/cluster-material.ts';
+import { eraseClusterKeys } from './key-custody/erase-keys.ts';
+import { handOverVault } from './key-custody/handover.ts';
+import { loadCertificates } from '../cluster/material/cluster-material.ts';
 import { readRenewal } from './renewal-record.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { saveRecord, readRecord } from './record.ts';
 import { saveSeenHosts, readSeenHosts } from './seen-hosts.ts';
-import { specIn } from './spec-text.ts';
+import { parseSpecOrThrow } from './spec-text.ts';
 import { createWorkspace, openWorkspace } from './workspace.ts';
 
 const cost = { N: 16, r: 1, p: 1 };
 const { signal } = new AbortController();
-const spec = specOf({ masters: 1 });
+const spec = buildTestSpec({ masters: 1 });
 const by = 'ops@bastion';
 
 let root = '';
@@ -43,23 +43,23 @@ beforeAll(async () => {
   const text = yaml({ ...spec });
   const created = await createWorkspace(dir, 'demo', { spec: text, draft: emptyDraft('demo') }, { cost });
   await created.vault.set('pki.kubernetes-ca.key', 'key of demo');
-  await saveRecord(dir, recordFor(spec));
-  await saveSeenHosts(dir, [{ host: 'm1', address: 'demo', facts: factsOf('m1', '10.0.0.11') }], new Set(['m1']));
+  await saveRecord(dir, buildTestRecord(spec));
+  await saveSeenHosts(dir, [{ host: 'm1', address: 'demo', facts: buildHostFacts('m1', '10.0.0.11') }], new Set(['m1']));
   const run = await created.newRun();
   await saveRunRequest(created, run, { operation: 'deploy', by, spec: text, bundle: '/demo', accepted: [], skipped: [] });
   const journal = await openJournal(created.journalOf(run), (line) => line);
   journal.append({ at: 1, type: 'run-started', run, cluster: 'demo', steps: [] });
   journal.append({ at: 2, type: 'run-finished', outcome: 'success', problems: [] });
   await journal.close();
-  const name = nameAt(new Date(0));
-  await makeOwnDirectory(dir, join(dir, 'backups', name));
-  const { version, revision } = memberOf('m1', ['m1']);
+  const name = formatBackupName(new Date(0));
+  await makeOwnedDirectory(dir, join(dir, 'backups', name));
+  const { version, revision } = buildEtcdMember('m1', ['m1']);
   await saveBackupMetadata(created, {
     ...{ schema: 'barque-backup/v1', name, cluster: clusterUid, host: 'demo', etcd: { version, revision } },
-    ...{ snapshot: { digest: `sha256:${'0'.repeat(64)}`, size: 1 }, record: recordFor(spec) },
+    ...{ snapshot: { digest: `sha256:${'0'.repeat(64)}`, size: 1 }, record: buildTestRecord(spec) },
   });
   await (await openHostKeys(created.knownHosts)).pin('[10.0.0.11]:22', 'ssh-ed25519', 'AAAA');
-  await makeOwnDirectory(dir, join(dir, 'exports', 'hosts', 'm1', 'etc'));
+  await makeOwnedDirectory(dir, join(dir, 'exports', 'hosts', 'm1', 'etc'));
   for (const path of ['exports/hosts/m1/etc/hosts', 'exports/admin.conf', 'pki/join.m1.crt'])
     writeFileSync(join(dir, path), 'client-key-data of demo', { mode: 0o600 });
   for (const entry of readdirSync(dir, { recursive: true, withFileTypes: true })) {
@@ -77,7 +77,7 @@ async function readAll(): Promise<PromiseSettledResult<unknown>[]> {
   if (first.status === 'rejected') return opened;
   const workspace = first.value;
   return await Promise.allSettled([
-    workspace.readSpec().then(specIn),
+    workspace.readSpec().then(parseSpecOrThrow),
     workspace.readDraft(),
     workspace.vault.names(),
     readRecord(dir),
@@ -85,11 +85,14 @@ async function readAll(): Promise<PromiseSettledResult<unknown>[]> {
     readRenewal(dir),
     latestRequest(workspace),
     listBackups(workspace),
-    savedCertificates(workspace),
+    loadCertificates(workspace),
     openHostKeys(workspace.knownHosts).then((keys) => keys.types('[10.0.0.11]:22')),
     gatherReport(workspace, spec, healthy, signal).then(async (report) => {
       const material = { spec, report, certificates: {}, secrets: undefined, passphrase: undefined };
-      return (await contentsOf(workspace, material)).map(({ path, content }) => [path, Buffer.from(content).toString('latin1')]);
+      return (await collectExportFiles(workspace, material)).map(({ path, content }) => [
+        path,
+        Buffer.from(content).toString('latin1'),
+      ]);
     }),
   ]);
 }
@@ -219,7 +222,7 @@ describe('an untrusted workspace with corrupt files or symlinks', () => {
           const options = { to: copy, passphrase: 'their words', by };
           const done = await Promise.allSettled([handOverVault(opened.value, options, signal, { cost })]);
           done.push(
-            ...(await Promise.allSettled([forgetKeys(opened.value, { confirmed: 'demo', by })])).map((one) => one as never),
+            ...(await Promise.allSettled([eraseClusterKeys(opened.value, { confirmed: 'demo', by })])).map((one) => one as never),
           );
           for (const result of done) if (result.status === 'rejected') expect(result.reason).toBeInstanceOf(ProblemError);
           expect(outside()).toEqual(before);

@@ -2,10 +2,10 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { backedUpIn, type ClusterStatus, supportOf } from '../../../shared/cluster/status.ts';
+import { latestBackupTime, type ClusterStatus, findUpstreamSupport } from '../../../shared/cluster/status.ts';
 import { type ClusterSummary, type LastCheck, lastCheck } from '../../../shared/contract/clusters.ts';
 import { writeDurably } from '../util/durable-file.ts';
-import { readOwnJson } from '../util/own-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 import type { Workspace } from './workspace.ts';
 
 const schema = 'barque-health/v1';
@@ -17,7 +17,7 @@ const rewriteAfterMs = 5 * 60_000;
 
 /** The file is only a cache, so a damaged one is ignored. */
 const read = async (workspace: Workspace): Promise<LastCheck | undefined> =>
-  (await readOwnJson(fileOf(workspace), stored).catch(() => undefined))?.check;
+  (await readOwnedJson(fileOf(workspace), stored).catch(() => undefined))?.check;
 
 /** Whether a run has done anything since the time `at`. A run that was killed has no end, so its journal's time is used. */
 async function hasRunSince(workspace: Workspace, at: number): Promise<boolean> {
@@ -51,8 +51,8 @@ export async function saveLastCheck(workspace: Workspace, status: ClusterStatus)
 export function checkSummary(status: ClusterStatus): LastCheck | undefined {
   const { at, health, hosts, nodes, expires, scheduled } = status;
   if (health === undefined) return undefined;
-  const version = supportOf(status)?.version;
-  const backedUp = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const version = findUpstreamSupport(status)?.version;
+  const backedUp = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
   return {
     at,
     verdict: health.verdict,

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { takeLease } from './lease.ts';
 import { lockHolder, tryLock } from '../util/lock-file.ts';
-import { isGone, thisProcess } from '../util/process-identity.ts';
+import { hasProcessExited, currentProcessIdentity } from '../util/process-identity.ts';
 
 let dir: string;
 const children: ChildProcess[] = [];
@@ -124,13 +124,13 @@ describe('the lease of a workspace', () => {
 
 describe('whether a process is gone', () => {
   it('is determined from its start time, the boot and the machine, and never assumed', async () => {
-    const self = await thisProcess();
-    expect(await isGone(self, self)).toBe(false);
-    expect(await isGone({ ...self, started: `${self.started ?? ''}1` }, self)).toBe(true);
-    expect(await isGone({ ...self, machine: 'another', pid: 5_000_000 }, self)).toBe(false);
-    expect(await isGone({ ...self, machineId: 'clone', pid: 5_000_000 }, self)).toBe(false);
-    expect(await isGone({ ...self, pidSpace: 'pid:[1]', pid: 5_000_000 }, self)).toBe(false);
-    expect(await isGone({ ...self, pid: 5_000_000 }, self)).toBe(true);
-    expect(await isGone({ ...self, boot: 'before the restart' }, self)).toBe(true);
+    const self = await currentProcessIdentity();
+    expect(await hasProcessExited(self, self)).toBe(false);
+    expect(await hasProcessExited({ ...self, started: `${self.started ?? ''}1` }, self)).toBe(true);
+    expect(await hasProcessExited({ ...self, machine: 'another', pid: 5_000_000 }, self)).toBe(false);
+    expect(await hasProcessExited({ ...self, machineId: 'clone', pid: 5_000_000 }, self)).toBe(false);
+    expect(await hasProcessExited({ ...self, pidSpace: 'pid:[1]', pid: 5_000_000 }, self)).toBe(false);
+    expect(await hasProcessExited({ ...self, pid: 5_000_000 }, self)).toBe(true);
+    expect(await hasProcessExited({ ...self, boot: 'before the restart' }, self)).toBe(true);
   });
 });

@@ -1,7 +1,7 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { heldBy, type LockHolder, tryLock } from '../util/lock-file.ts';
+import { findLockHolder, type LockHolder, tryLock } from '../util/lock-file.ts';
 
 /** The exclusive right to work with a workspace, held by one process at a time. */
 export interface Lease {
@@ -39,7 +39,7 @@ const heldError = (path: string, { process: { pid, machine }, user, since, purpo
 
 /** Whether any process is executing this run. A damaged lease counts as none. */
 export async function isInProgress(dir: string, run: string): Promise<boolean> {
-  const holder = await heldBy(join(dir, 'lease.json')).catch(() => undefined);
+  const holder = await findLockHolder(join(dir, 'lease.json')).catch(() => undefined);
   // whether a process on another machine still works cannot be known here
   return holder?.purpose === run && holder.process.machine === hostname();
 }
@@ -48,9 +48,9 @@ export async function isInProgress(dir: string, run: string): Promise<boolean> {
  * @param by `others`: work of this process does not count, since it shares its vault
  * @throws {ProblemError} `workspace.held` if a process works with the workspace
  */
-export async function refuseHeld(dir: string, by: 'anybody' | 'others' = 'anybody'): Promise<void> {
+export async function refuseIfLocked(dir: string, by: 'anybody' | 'others' = 'anybody'): Promise<void> {
   const path = join(dir, 'lease.json');
-  const holder = await heldBy(path);
+  const holder = await findLockHolder(path);
   if (holder === undefined) return;
   const isOurs = holder.process.pid === process.pid && holder.process.machine === hostname();
   if (by === 'anybody' || !isOurs) throw heldError(path, holder);

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Project } from '../../../shared/contract/hand-over.ts';
+import type { Project } from '../../../shared/contract/handover.ts';
 import { writeDurably } from '../util/durable-file.ts';
-import { readOwnJson } from '../util/own-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 
 const schema = 'barque-project/v1';
 const projectFile = z.strictObject({ schema: z.literal(schema), customer: z.string(), project: z.string() });
@@ -10,7 +10,7 @@ const fileOf = (dir: string): string => join(dir, 'project.json');
 
 /** @throws {ProblemError} `workspace.*` */
 export async function readProject(dir: string): Promise<Project> {
-  const { customer = '', project = '' } = (await readOwnJson(fileOf(dir), projectFile)) ?? {};
+  const { customer = '', project = '' } = (await readOwnedJson(fileOf(dir), projectFile)) ?? {};
   return { customer, project };
 }
 

@@ -1,8 +1,8 @@
 import { rename, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type ClusterRecord, clusterRecord, recordSchema } from '../../../shared/cluster/record.ts';
-import { codeOf, unusable, writeDurably } from '../util/durable-file.ts';
-import { readOwnJson } from '../util/own-file.ts';
+import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 import type { Workspace } from './workspace.ts';
 
 const fileOf = (dir: string) => join(dir, 'cluster-record.json');
@@ -10,7 +10,7 @@ const fileOf = (dir: string) => join(dir, 'cluster-record.json');
 const legacyFile = (dir: string) => join(dir, 'applied.json');
 
 /** The workspace's record of its cluster; undefined before the first apply, and for clusters of earlier versions. */
-export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnJson(fileOf(dir), clusterRecord);
+export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnedJson(fileOf(dir), clusterRecord);
 
 export const recordText = (record: ClusterRecord): string =>
   `${JSON.stringify({ ...record, schema: recordSchema }, undefined, 2)}\n`;
@@ -21,7 +21,7 @@ export const saveRecord = (dir: string, record: ClusterRecord): Promise<void> =>
 const previousRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
 
 /** Stores the current record beside a run that will change it. */
-export async function saveFormerRecord(workspace: Workspace, run: string): Promise<void> {
+export async function savePreviousRecord(workspace: Workspace, run: string): Promise<void> {
   const current = await readRecord(workspace.dir);
   if (current) await writeDurably(previousRecordFile(workspace, run), `${JSON.stringify(current)}\n`, 0o600);
 }
@@ -31,9 +31,9 @@ export const hasChangedHosts = (workspace: Workspace, run: string): Promise<bool
   exists(previousRecordFile(workspace, run));
 
 /** The record as it was at `time`, which has the format of a run's id. It is the copy that the first later run saved. */
-export async function recordAt(workspace: Workspace, time: string): Promise<ClusterRecord | undefined> {
+export async function readRecordAt(workspace: Workspace, time: string): Promise<ClusterRecord | undefined> {
   for (const run of await workspace.runs()) {
-    const found = run > time ? await readOwnJson(previousRecordFile(workspace, run), clusterRecord) : undefined;
+    const found = run > time ? await readOwnedJson(previousRecordFile(workspace, run), clusterRecord) : undefined;
     if (found) return found;
   }
   return readRecord(workspace.dir);
@@ -60,14 +60,14 @@ const retiredFile = (workspace: Workspace, run: string) => join(dirname(workspac
 /** Moves the record of a cluster that was reset into the directory of that run. */
 export const retireRecord = (workspace: Workspace, run: string): Promise<void> => {
   const file = fileOf(workspace.dir);
-  return rename(file, retiredFile(workspace, run)).catch((error: unknown) => Promise.reject(unusable(file, error)));
+  return rename(file, retiredFile(workspace, run)).catch((error: unknown) => Promise.reject(unusablePathError(file, error)));
 };
 
 /** The record of the cluster that was reset last; undefined if there is none, or if a new one was deployed since. */
-export async function endedRecord(workspace: Workspace): Promise<ClusterRecord | undefined> {
-  if (await isBegun(workspace.dir)) return undefined;
+export async function readResetRecord(workspace: Workspace): Promise<ClusterRecord | undefined> {
+  if (await hasDeploymentStarted(workspace.dir)) return undefined;
   for (const run of (await workspace.runs()).toReversed())
-    if (await hasEndedCluster(workspace, run)) return readOwnJson(retiredFile(workspace, run), clusterRecord);
+    if (await hasEndedCluster(workspace, run)) return readOwnedJson(retiredFile(workspace, run), clusterRecord);
   return undefined;
 }
 
@@ -75,13 +75,14 @@ export async function endedRecord(workspace: Workspace): Promise<ClusterRecord |
 export const hasEndedCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(retiredFile(workspace, run));
 
 /** Whether this workspace was used by an earlier Barque, which stored no record. */
-export const isFromEarlier = (dir: string): Promise<boolean> => exists(legacyFile(dir));
+export const isLegacyWorkspace = (dir: string): Promise<boolean> => exists(legacyFile(dir));
 
 /** Whether anything was started on a host from this workspace. */
-export const isBegun = async (dir: string): Promise<boolean> => (await exists(fileOf(dir))) || (await isFromEarlier(dir));
+export const hasDeploymentStarted = async (dir: string): Promise<boolean> =>
+  (await exists(fileOf(dir))) || (await isLegacyWorkspace(dir));
 
 const exists = (path: string): Promise<boolean> =>
   stat(path).then(
     () => true,
-    (error: unknown) => (codeOf(error) === 'ENOENT' ? false : Promise.reject(unusable(path, error))),
+    (error: unknown) => (errnoCode(error) === 'ENOENT' ? false : Promise.reject(unusablePathError(path, error))),
   );

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { leafGroups, renewalStrategies } from '../../../shared/cluster/certificates/leaf-groups.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { syncDirectory, unusable, writeDurably } from '../util/durable-file.ts';
-import { readOwnJson } from '../util/own-file.ts';
+import { syncDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 
 const record = z.strictObject({
   schema: z.literal('barque-renewal/v1'),
@@ -25,7 +25,7 @@ const fileOf = (dir: string) => join(dir, 'renewal.json');
 
 /** The unfinished renewal of the workspace in `dir`, if there is one. */
 export async function readRenewal(dir: string): Promise<RenewalRecord | undefined> {
-  const stored = await readOwnJson(fileOf(dir), record);
+  const stored = await readOwnedJson(fileOf(dir), record);
   if (stored === undefined) return undefined;
   const { begun, groups, nodes, made, manner } = stored;
   return { begun, groups, nodes, made, ...(manner && { manner }) };
@@ -35,9 +35,9 @@ export const saveRenewal = (dir: string, content: RenewalRecord): Promise<void> 
   writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-renewal/v1', ...content }, undefined, 2)}\n`, 0o600);
 
 /** Deletes the record of a finished renewal. */
-export async function dropRenewal(dir: string): Promise<void> {
+export async function deleteRenewal(dir: string): Promise<void> {
   const path = fileOf(dir);
-  await rm(path, { force: true }).catch((error: unknown) => Promise.reject(unusable(path, error)));
+  await rm(path, { force: true }).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
   await syncDirectory(dirname(path));
 }
 

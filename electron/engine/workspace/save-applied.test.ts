@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { specOf as fixture } from '../../../test/fixtures/site.ts';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { buildTestSpec as fixture } from '../../../test/fixtures/site.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import { type Draft, emptyNode } from '../../../shared/spec/draft/draft.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { saveApplied } from './save-applied.ts';
 
@@ -20,9 +20,9 @@ async function applyWithDraft(draft: Draft | undefined) {
   await saveApplied(
     {
       readSpec: () => Promise.resolve(stored.text),
-      keepSpec: (text) => Promise.resolve(void (stored.text = text)),
+      saveSpec: (text) => Promise.resolve(void (stored.text = text)),
       readDraft: () => Promise.resolve(stored.draft),
-      keepDraft: (typed) => Promise.resolve(void (stored.draft = typed)),
+      saveDraft: (typed) => Promise.resolve(void (stored.draft = typed)),
     },
     yaml(after),
     bundleFields,
@@ -32,14 +32,14 @@ async function applyWithDraft(draft: Draft | undefined) {
 }
 
 test('a draft without changes follows a spec that the command line applies', async () => {
-  const draft = await applyWithDraft({ ...draftOf(before), bundle: '/media/old.barque' });
-  expect(draft && specOf(draft)).toMatchObject({ spec: after });
+  const draft = await applyWithDraft({ ...specToDraft(before), bundle: '/media/old.barque' });
+  expect(draft && draftToSpec(draft)).toMatchObject({ spec: after });
   expect(draft?.bundle).toBe('/media/new.barque');
   expect(await applyWithDraft(undefined)).toBeUndefined();
 });
 
 test('a draft with changes keeps them, and does not offer to undo what the command line applied', async () => {
-  const draft = draftOf(before);
+  const draft = specToDraft(before);
   const unfinishedNode = { ...emptyNode('n7'), name: 'half typed' };
   const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), unfinishedNode];
   const merged = await applyWithDraft({ ...draft, network: { ...draft.network, dnsDomain: 'half ty' }, nodes });

@@ -2,15 +2,15 @@ import { isDeepStrictEqual } from 'node:util';
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
-import { following } from '../../../shared/spec/draft/follow.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { rebaseDraft } from '../../../shared/spec/draft/rebase.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpec, specYaml } from '../../../shared/spec/parse.ts';
 import type { Workspace } from './workspace.ts';
 
-type SpecStore = Pick<Workspace, 'readSpec' | 'keepSpec' | 'readDraft' | 'keepDraft'>;
+type SpecStore = Pick<Workspace, 'readSpec' | 'saveSpec' | 'readDraft' | 'saveDraft'>;
 
 /**
  * Stores the spec that is applied now, and merges its changes into the draft. Otherwise the UI would offer to revert what the
@@ -25,12 +25,12 @@ export async function saveApplied(
   // a damaged draft must not prevent a deployment
   const draft = await workspace.readDraft().catch(() => undefined);
   const before = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
-  await workspace.keepSpec(text);
+  await workspace.saveSpec(text);
   const after = parseSpec(text, 'stored');
   if (draft === undefined || !('spec' in before && 'spec' in after)) return;
   if (isDraftOf(draft, after.spec) || isDeepStrictEqual(before.spec, after.spec)) return;
-  const next = isDraftOf(draft, before.spec) ? draftOf(after.spec) : following(draft, before.spec, after.spec);
-  await workspace.keepDraft({ ...next, ...bundleFields });
+  const next = isDraftOf(draft, before.spec) ? specToDraft(after.spec) : rebaseDraft(draft, before.spec, after.spec);
+  await workspace.saveDraft({ ...next, ...bundleFields });
 }
 
 const specDocument = z.looseObject({ kubernetes: z.looseObject({ version: z.unknown() }).optional() });
@@ -49,13 +49,13 @@ export async function saveUpgraded(
   if (!isDeepStrictEqual(before.merge, merge)) await saveApplied(workspace, yaml({ ...(await read()), merge }), bundle);
   const document = await read();
   if (document.kubernetes?.version !== version)
-    await workspace.keepSpec(yaml({ ...document, kubernetes: { ...document.kubernetes, version } }));
+    await workspace.saveSpec(yaml({ ...document, kubernetes: { ...document.kubernetes, version } }));
   const draft = await workspace.readDraft().catch(() => undefined);
-  if (draft) await workspace.keepDraft({ ...draft, ...bundle, kubernetes: version });
+  if (draft) await workspace.saveDraft({ ...draft, ...bundle, kubernetes: version });
 }
 
 function isDraftOf(draft: Draft, spec: ClusterSpec): boolean {
-  const drafted = specOf(draft);
+  const drafted = draftToSpec(draft);
   return 'spec' in drafted && isDeepStrictEqual(drafted.spec, spec);
 }
 
@@ -65,11 +65,11 @@ const nodesDocument = z.looseObject({ nodes: z.array(z.looseObject({ name: z.str
  * Deletes removed nodes from the workspace's spec and draft, so that the next deployment does not add them again. The
  * operator's own spec file is not changed.
  */
-export async function dropRows(workspace: Workspace, names: readonly string[]): Promise<void> {
+export async function removeNodesFromSpec(workspace: Workspace, names: readonly string[]): Promise<void> {
   const isRemaining = ({ name }: { readonly name: string }) => !names.includes(name);
   const document = nodesDocument.parse(load(specYaml(await workspace.readSpec())));
   if (!document.nodes.every(isRemaining))
-    await workspace.keepSpec(yaml({ ...document, nodes: document.nodes.filter(isRemaining) }));
+    await workspace.saveSpec(yaml({ ...document, nodes: document.nodes.filter(isRemaining) }));
   const draft = await workspace.readDraft();
-  if (draft?.nodes.every(isRemaining) === false) await workspace.keepDraft({ ...draft, nodes: draft.nodes.filter(isRemaining) });
+  if (draft?.nodes.every(isRemaining) === false) await workspace.saveDraft({ ...draft, nodes: draft.nodes.filter(isRemaining) });
 }

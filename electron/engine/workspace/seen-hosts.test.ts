@@ -2,14 +2,14 @@ import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { factsOf } from '../../../test/fixtures/site.ts';
+import { buildHostFacts } from '../../../test/fixtures/site.ts';
 import { saveSeenHosts, readSeenHosts } from './seen-hosts.ts';
 
 let dir: string;
 beforeEach(async () => (dir = await mkdtemp(join(tmpdir(), 'barque-seen-'))));
 afterEach(() => rm(dir, { recursive: true }));
 
-const surveyed = (host: string, address: string) => ({ host, address, facts: factsOf(host, address) });
+const surveyed = (host: string, address: string) => ({ host, address, facts: buildHostFacts(host, address) });
 
 it('stores the latest surveyed facts of each host that still exists, with mode 0600', async () => {
   expect(await readSeenHosts(dir)).toEqual([]);

@@ -1,23 +1,31 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { limits } from '../../../shared/model/limits.ts';
-import { seenHost, type SeenHost } from '../../../shared/contract/hosts.ts';
+import { probedHostSchema, type StoredHostFacts } from '../../../shared/contract/hosts.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { writeDurably } from '../util/durable-file.ts';
-import { readOwnJson } from '../util/own-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 
-const seenHosts = z.strictObject({ schema: z.literal('barque-seen-hosts/v1'), hosts: z.array(seenHost).max(limits.nodes) });
+const seenHosts = z.strictObject({
+  schema: z.literal('barque-seen-hosts/v1'),
+  hosts: z.array(probedHostSchema).max(limits.nodes),
+});
 
 const fileOf = (dir: string) => join(dir, 'seen-hosts.json');
 
 /** The facts of hosts from their latest survey; empty before the first. */
-export const readSeenHosts = async (dir: string): Promise<SeenHost[]> => (await readOwnJson(fileOf(dir), seenHosts))?.hosts ?? [];
+export const readSeenHosts = async (dir: string): Promise<StoredHostFacts[]> =>
+  (await readOwnedJson(fileOf(dir), seenHosts))?.hosts ?? [];
 
 /**
  * Saves the facts of a survey together with earlier ones of other hosts that still exist. An unreadable file is replaced.
  * @param allHosts the names of all hosts
  */
-export async function saveSeenHosts(dir: string, surveyed: readonly SeenHost[], allHosts: ReadonlySet<string>): Promise<void> {
+export async function saveSeenHosts(
+  dir: string,
+  surveyed: readonly StoredHostFacts[],
+  allHosts: ReadonlySet<string>,
+): Promise<void> {
   const updated = new Set(surveyed.map(({ host }) => host));
   const known = await readSeenHosts(dir).catch((error: unknown) => {
     if (error instanceof ProblemError) return [];

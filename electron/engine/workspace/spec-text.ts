@@ -1,31 +1,31 @@
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { foreignKind } from '../../../shared/spec/import/nodes.ts';
+import { detectForeignFormat } from '../../../shared/spec/import/nodes.ts';
 import { problem, type Problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { isPastLimit, parseSpec, type SpecOrigin } from '../../../shared/spec/parse.ts';
-import { laterRules } from '../../../shared/spec/rules.ts';
+import { isSizeLimitProblem, parseSpec, type SpecOrigin } from '../../../shared/spec/parse.ts';
+import { validateAddedRules } from '../../../shared/spec/rules.ts';
 import type { Workspace } from './workspace.ts';
 
 /** Parses a spec. @throws {ProblemError} `spec.*`, with everything that is wrong, or that it is a file of another tool */
-export function specIn(yaml: string, origin: SpecOrigin = 'stored'): ClusterSpec {
+export function parseSpecOrThrow(yaml: string, origin: SpecOrigin = 'stored'): ClusterSpec {
   const parsed = parseSpec(yaml, origin);
   if ('spec' in parsed) return parsed.spec;
   const [first, ...more] = parsed.problems;
-  const kind = isPastLimit(first) ? undefined : foreignKind(yaml);
+  const kind = isSizeLimitProblem(first) ? undefined : detectForeignFormat(yaml);
   if (kind !== undefined) throw new ProblemError(problem('spec.other-tool', { kind }));
   throw new ProblemError(first, ...more);
 }
 
 /**
- * Refuses a spec that is given for a workspace if it breaks one of `laterRules`, unless the stored spec breaks it too: a cluster of an
+ * Refuses a spec that is given for a workspace if it breaks one of `validateAddedRules`, unless the stored spec breaks it too: a cluster of an
  * earlier release can still be operated with its own spec.
  * @throws {ProblemError} `spec.*`
  */
 export async function admitSpec(spec: ClusterSpec, workspace?: Pick<Workspace, 'readSpec'>): Promise<ClusterSpec> {
-  const violations = laterRules(spec);
+  const violations = validateAddedRules(spec);
   if (violations.length === 0) return spec;
   const stored = parseSpec((await workspace?.readSpec().catch(() => undefined)) ?? '', 'stored');
   const violationKey = ({ code, params }: Problem): string => `${code} ${String(params['path'])}`;
-  const known = new Set(('spec' in stored ? laterRules(stored.spec) : []).map(violationKey));
+  const known = new Set(('spec' in stored ? validateAddedRules(stored.spec) : []).map(violationKey));
   throwAll(violations.filter((one) => !known.has(violationKey(one))));
   return spec;
 }

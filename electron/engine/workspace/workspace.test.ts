@@ -52,7 +52,7 @@ describe('a workspace', () => {
     const created = await createWorkspace(dir, 'c1', { draft, practice: true });
     expect(await created.readDraft()).toEqual(draft);
     expect(await catchProblemCode(created.readSpec())).toBe('workspace.broken');
-    await created.keepDraft({ ...draft, kubernetes: 'half ty' });
+    await created.saveDraft({ ...draft, kubernetes: 'half ty' });
     const opened = await openWorkspace(dir);
     expect((await opened.readDraft())?.kubernetes).toBe('half ty');
     expect(opened.cluster.practice).toBe(true);

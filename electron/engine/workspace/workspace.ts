@@ -6,9 +6,9 @@ import { draft, type Draft } from '../../../shared/spec/draft/draft.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { FileVault, type FileVaultOptions } from '../secrets/file-vault.ts';
 import type { ProtectedVault } from '../secrets/vault.ts';
-import { makeDirectory, unusable, writeDurably } from '../util/durable-file.ts';
+import { makeDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { takeLease } from './lease.ts';
-import { readOwn, readOwnJson, refuseForeignWorkspace } from '../util/own-file.ts';
+import { readOwnedFile, readOwnedJson, checkWorkspacePermissions } from '../util/owned-file.ts';
 import { newRunId, runIdPattern, timeOfRun } from './run-id.ts';
 
 const clusterIdentity = z.strictObject({
@@ -36,10 +36,10 @@ export interface Workspace {
   readonly exports: string;
   /** The wizard's draft; undefined if there is none. */
   readDraft(): Promise<Draft | undefined>;
-  keepDraft(draft: Draft): Promise<void>;
+  saveDraft(draft: Draft): Promise<void>;
   /** The unchanged text of the last applied spec. @throws {ProblemError} `workspace.broken` before the first apply */
   readSpec(): Promise<string>;
-  keepSpec(yaml: string): Promise<void>;
+  saveSpec(yaml: string): Promise<void>;
   /** The ids of all runs, oldest first. */
   runs(): Promise<readonly string[]>;
   /** Creates the id and the directory of a new run. */
@@ -76,9 +76,9 @@ export async function createWorkspace(
   // Two processes that create the same workspace at the same time would give it two uids.
   const lease = await takeLease(path, 'create');
   try {
-    if ((await readOwn(join(path, 'cluster.json'))) !== undefined) throw exists();
-    await chmod(path, 0o700).catch((error: unknown) => Promise.reject(unusable(path, error)));
-    await refuseForeignWorkspace(path);
+    if ((await readOwnedFile(join(path, 'cluster.json'))) !== undefined) throw exists();
+    await chmod(path, 0o700).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
+    await checkWorkspacePermissions(path);
     for (const name of ['pki', 'runs', 'exports']) await makeDirectory(join(path, name));
     const cluster: ClusterIdentity = {
       schema: 'barque-workspace/v1',
@@ -104,8 +104,8 @@ export async function createWorkspace(
  */
 export async function openWorkspace(dir: string, vault?: FileVaultOptions): Promise<Workspace> {
   const path = resolve(dir);
-  await refuseForeignWorkspace(path);
-  const cluster = await readOwnJson(join(path, 'cluster.json'), clusterIdentity);
+  await checkWorkspacePermissions(path);
+  const cluster = await readOwnedJson(join(path, 'cluster.json'), clusterIdentity);
   if (cluster === undefined) throw new ProblemError(problem('workspace.missing', { path }));
   return new FolderWorkspace(path, cluster, vault);
 }
@@ -144,26 +144,26 @@ class FolderWorkspace implements Workspace {
   }
 
   readDraft(): Promise<Draft | undefined> {
-    return readOwnJson(this.#draft, draft);
+    return readOwnedJson(this.#draft, draft);
   }
 
-  keepDraft(content: Draft): Promise<void> {
+  saveDraft(content: Draft): Promise<void> {
     return writeDurably(this.#draft, toJson(content), 0o600);
   }
 
   async readSpec(): Promise<string> {
-    const yaml = await readOwn(this.#spec);
+    const yaml = await readOwnedFile(this.#spec);
     if (yaml === undefined) throw new ProblemError(problem('workspace.broken', { path: this.#spec, reason: 'missing' }));
     return yaml;
   }
 
-  keepSpec(yaml: string): Promise<void> {
+  saveSpec(yaml: string): Promise<void> {
     return writeDurably(this.#spec, yaml, 0o600);
   }
 
   async runs(): Promise<readonly string[]> {
     const entries = await readdir(this.#runs, { withFileTypes: true }).catch((error: unknown) =>
-      Promise.reject(unusable(this.#runs, error)),
+      Promise.reject(unusablePathError(this.#runs, error)),
     );
     return entries.flatMap((entry) => (entry.isDirectory() && runIdPattern.test(entry.name) ? [entry.name] : [])).sort();
   }
@@ -185,4 +185,4 @@ class FolderWorkspace implements Workspace {
 const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
 const listEntries = (path: string): Promise<string[]> =>
-  readdir(path).catch((error: unknown) => Promise.reject(unusable(path, error)));
+  readdir(path).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));

@@ -1,16 +1,16 @@
 import type { RunName } from '../../../shared/operations/requests.ts';
 import { useCall } from '../../api/use-call.ts';
-import { bytes } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
+import { formatByteSize } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { RunExtension } from '../operations/extensions.ts';
-import { backupWords } from './words.ts';
+import { backupMessages } from './words.ts';
 
 export const backUpRun: RunExtension = { Result: SavedBackup };
 
 /** The size and path of the backup that a run created. */
 function SavedBackup({ run: { backup } }: { readonly run: RunName }) {
-  const messages = useWords(backupWords);
+  const messages = useMessages(backupMessages);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const [backups] = useCall(`${dir} ${backup ?? ''}`, async (engine, signal) =>
@@ -21,7 +21,7 @@ function SavedBackup({ run: { backup } }: { readonly run: RunName }) {
   return (
     <p className="banner ok" role="status">
       <span>
-        {messages.saved(bytes(created.size, language), created.tested)} <code className="long">{created.path}</code>
+        {messages.saved(formatByteSize(created.size, language), created.tested)} <code className="long">{created.path}</code>
       </span>
     </p>
   );

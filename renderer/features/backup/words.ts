@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-export const backupWords = dictionary({
+export const backupMessages = dictionary({
   en: {
     saved: (size: string, isTested: boolean): string =>
       `${size}, encrypted, ${isTested ? 'passed a test restore' : 'not tested'}. Saved in`,

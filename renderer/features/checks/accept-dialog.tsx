@@ -2,17 +2,17 @@ import { Textarea, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { FormDialog } from '../../components/form-dialog.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { steps } from '../../locales/steps.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { wizardMessages } from '../../locales/wizard.ts';
 import { useCluster, useEdit } from '../../store/use-cluster.tsx';
-import { type Alike, saidOf } from './group-findings.ts';
+import { type IdenticalFindings, mergeFindingProblems } from './group-findings.ts';
 
 /**
  * Prompts for the name and reason of whoever accepts a finding. The acceptance covers all hosts of the finding, and only the
  * current bundle.
  */
-export function AcceptDialog({ alike: group, close }: { readonly alike: Alike; readonly close: () => void }) {
-  const messages = useWords(steps);
+export function AcceptDialog({ group, close }: { readonly group: IdenticalFindings; readonly close: () => void }) {
+  const messages = useMessages(wizardMessages);
   const edit = useEdit();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.digest : undefined));
   const [by, setBy] = useState('');
@@ -39,13 +39,13 @@ export function AcceptDialog({ alike: group, close }: { readonly alike: Alike; r
   return (
     <FormDialog
       title={messages.acceptTitle}
-      does={{ run: accept, busy: false, problems: [] }}
-      word={messages.accept}
-      ready={isComplete}
+      action={{ run: accept, busy: false, problems: [] }}
+      submitLabel={messages.accept}
+      canSubmit={isComplete}
       close={close}
     >
       <ProblemCard
-        problem={saidOf(group)}
+        problem={mergeFindingProblems(group)}
         hosts={group.flatMap(({ problem: { host } }) => host ?? [])}
         severity={group[0].severity}
       />

@@ -1,36 +1,43 @@
 import { Button, SegmentedControl } from '@mantine/core';
 import { startTransition, useDeferredValue, useMemo, useState } from 'react';
 import { unacceptedBlockers } from '../../../shared/preflight/accept.ts';
-import { fixesOf } from '../../../shared/preflight/fixes.ts';
-import { Unreached } from '../../components/unreached.tsx';
+import { suggestFixes } from '../../../shared/preflight/fixes.ts';
+import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveText } from '../../components/save-file.ts';
 import { Screen } from '../../components/screen.tsx';
-import { Blank } from '../../components/states.tsx';
-import { checksWords } from '../../locales/checks.ts';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
-import { shell } from '../../locales/shell.ts';
-import { steps } from '../../locales/steps.ts';
+import { EmptyState } from '../../components/states.tsx';
+import { checksMessages } from '../../locales/checks.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import { shellMessages } from '../../locales/shell.ts';
+import { wizardMessages } from '../../locales/wizard.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useAccepted } from '../../store/accepted.ts';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-import { type Findings, findingsOf, useSpec } from '../../store/use-spec.ts';
+import { type PreflightResult, runPreflightChecks, useSpec } from '../../store/use-spec.ts';
 import { AcceptDialog } from './accept-dialog.tsx';
-import { Checked } from './checked.tsx';
+import { CheckResultsTable } from './results-table.tsx';
 import { ConnectionMatrix } from './connection-matrix.tsx';
-import { DraftWrong } from './draft-wrong.tsx';
+import { DraftErrors } from './draft-errors.tsx';
 import { FindingGroups } from './finding-groups.tsx';
 import { FixDialog } from './fix-dialog.tsx';
-import { type Alike, alike, groupFindings, type Grouping, type Weight, weightOf } from './group-findings.ts';
-import { CleanReturned } from '../confirm/clean-returned.tsx';
+import {
+  type IdenticalFindings,
+  groupIdenticalFindings,
+  groupFindings,
+  type Grouping,
+  type EffectiveSeverity,
+  effectiveSeverity,
+} from './group-findings.ts';
+import { CleanRemovedHostsButton } from '../confirm/clean-removed-hosts.tsx';
 
 /** The preflight screen: a card for each finding, with its consequences and remedies. Some blockers can be accepted. */
 export function Checks() {
-  const messages = useWords(steps);
-  const checksLabels = useWords(checksWords);
-  const common = useWords(shared);
-  const titles = useWords(shell).steps;
+  const messages = useMessages(wizardMessages);
+  const checksLabels = useMessages(checksMessages);
+  const common = useMessages(commonMessages);
+  const titles = useMessages(shellMessages).steps;
   const store = useClusterStore();
   const draftSpec = useSpec();
   const hosts = useDeferredValue(useCluster((state) => state.hosts));
@@ -43,22 +50,17 @@ export function Checks() {
   const surveyProblems = useCluster((state) => state.surveyProblems);
   const [grouping, setGrouping] = useState<Grouping>('severity');
   const [fixing, setFixing] = useState(false);
-  const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
+  const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
-  const {
-    findings,
-    unknown: uncheckedHosts,
-    lacking: missingHosts,
-    details,
-  } = useMemo(
-    () => (spec === undefined ? noFindings : findingsOf(spec, { hosts, bundle, summary, record })),
+  const { findings, uncheckedHosts, missingHosts, details } = useMemo(
+    () => (spec === undefined ? noFindings : runPreflightChecks(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],
   );
-  const { unmade: skippedChecks, byItself: autoFixes, xray: connectivity } = useMemo(details, [details]);
+  const { skippedChecks, autoFixes, connectivity } = useMemo(details, [details]);
   const hostProblems = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
-  const blockers = alike(unacceptedBlockers(findings, accepted), accepted);
-  const groupsWithSeverity = (severity: Weight) =>
-    alike(findings, accepted).filter(([one]) => weightOf(one, accepted) === severity);
+  const blockers = groupIdenticalFindings(unacceptedBlockers(findings, accepted), accepted);
+  const groupsWithSeverity = (severity: EffectiveSeverity) =>
+    groupIdenticalFindings(findings, accepted).filter(([one]) => effectiveSeverity(one, accepted) === severity);
   const [warnings, acceptedGroups] = [groupsWithSeverity('warning'), groupsWithSeverity('accepted')];
 
   const survey = (only?: readonly string[]) => {
@@ -69,7 +71,7 @@ export function Checks() {
   const unprobedCount = uncheckedHosts.length - unreachableCount;
   const fixes = useMemo(() => {
     const facts = [...hosts].flatMap(([name, host]) => (host.state === 'known' ? [[name, host.facts] as const] : []));
-    return fixesOf(findings, draft, new Map(facts));
+    return suggestFixes(findings, draft, new Map(facts));
   }, [findings, draft, hosts]);
   const canContinue = spec !== undefined && bundle.state === 'open' && missingHosts.length === 0 && blockers.length === 0;
   const unreachableRequired = missingHosts.filter((name) => hosts.get(name)?.state === 'failed').length;
@@ -90,7 +92,7 @@ export function Checks() {
     <Screen
       title={titles.checks}
       lead={messages.checksLead}
-      aside={
+      headerExtra={
         <SegmentedControl
           size="xs"
           aria-label={messages.groupBy}
@@ -103,7 +105,7 @@ export function Checks() {
           ]}
         />
       }
-      why={actionHint}
+      actionHint={actionHint}
       actions={
         <>
           {'text' in draftSpec && (
@@ -129,7 +131,7 @@ export function Checks() {
         </>
       }
     >
-      {'problems' in draftSpec && <DraftWrong problems={draftSpec.problems} />}
+      {'problems' in draftSpec && <DraftErrors problems={draftSpec.problems} />}
       {checkedCount > 0 && (
         <div className="counts" role="status">
           {unreachableCount > 0 && <span className="chip bad">{messages.notReached(unreachableCount)}</span>}
@@ -152,9 +154,9 @@ export function Checks() {
         </div>
       )}
       <ProblemList problems={surveyProblems} />
-      <Unreached problems={hostProblems} again={survey} looking={surveying} />
+      <UnreachableHosts problems={hostProblems} onRetry={survey} isRetrying={surveying} />
       {spec !== undefined && checkedCount === 0 && hostProblems.length === 0 && (
-        <Blank title={surveying ? messages.checking : messages.notYet} lead={messages.notYetLead} />
+        <EmptyState title={surveying ? messages.checking : messages.notYet} lead={messages.notYetLead} />
       )}
       {spec !== undefined &&
         checkedCount > 0 &&
@@ -172,21 +174,26 @@ export function Checks() {
         survey={survey}
         accept={setAccepting}
       />
-      <CleanReturned problems={findings.map(({ problem }) => problem)} />
-      {connectivity && <ConnectionMatrix xray={connectivity} trying={surveying} tryNow={() => survey()} />}
+      <CleanRemovedHostsButton problems={findings.map(({ problem }) => problem)} />
+      {connectivity && <ConnectionMatrix connectivity={connectivity} isTesting={surveying} onTest={() => survey()} />}
       {spec !== undefined && checkedCount > 0 && uncheckedHosts.length === 0 && (
-        <Checked
+        <CheckResultsTable
           findings={findings}
           accepted={accepted}
           hosts={spec.nodes.map(({ name }) => name)}
           byHost={grouping === 'host'}
-          without={skippedChecks}
+          skippedChecks={skippedChecks}
         />
       )}
-      {fixing && <FixDialog fixes={fixes} byItself={autoFixes} findings={findings} close={() => setFixing(false)} />}
-      {accepting !== undefined && <AcceptDialog alike={accepting} close={() => setAccepting(undefined)} />}
+      {fixing && <FixDialog fixes={fixes} autoFixes={autoFixes} findings={findings} close={() => setFixing(false)} />}
+      {accepting !== undefined && <AcceptDialog group={accepting} close={() => setAccepting(undefined)} />}
     </Screen>
   );
 }
 
-const noFindings: Findings = { findings: [], unknown: [], lacking: [], details: () => ({ unmade: [], byItself: [] }) };
+const noFindings: PreflightResult = {
+  findings: [],
+  uncheckedHosts: [],
+  missingHosts: [],
+  details: () => ({ skippedChecks: [], autoFixes: [] }),
+};

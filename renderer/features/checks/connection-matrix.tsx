@@ -1,31 +1,31 @@
 import { Button } from '@mantine/core';
 import { useMemo } from 'react';
-import { matrixOf, type PairResult, signs } from '../../../shared/preflight/connectivity/matrix.ts';
-import { connectivityWords } from '../../../shared/preflight/connectivity/words.ts';
+import { buildConnectivityMatrix, type PairResult, resultSymbols } from '../../../shared/preflight/connectivity/matrix.ts';
+import { connectivityLabels } from '../../../shared/preflight/connectivity/labels.ts';
 import type { ConnectivityCheck } from '../../../shared/preflight/connectivity/check.ts';
 import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { checksWords } from '../../locales/checks.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
+import { checksMessages } from '../../locales/checks.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import './connection-matrix.css';
 
 const tones = { passed: '', failed: 'chip bad', untried: 'chip warn', none: 'quiet' } satisfies Record<PairResult, string>;
 
 /** The node-to-node connectivity matrix, followed by the connections that failed or were not tested. */
 export function ConnectionMatrix({
-  xray: connectivity,
-  trying: isTesting,
-  tryNow: onTest,
+  connectivity,
+  isTesting,
+  onTest,
 }: {
-  readonly xray: ConnectivityCheck | 'not-tried';
-  readonly trying: boolean;
-  readonly tryNow: () => void;
+  readonly connectivity: ConnectivityCheck | 'not-tried';
+  readonly isTesting: boolean;
+  readonly onTest: () => void;
 }) {
   const language = useLanguage();
-  const messages = connectivityWords[language];
-  const { notTriedYet, tryConnections } = useWords(checksWords);
+  const messages = connectivityLabels[language];
+  const { notTriedYet, tryConnections } = useMessages(checksMessages);
   const matrix = useMemo(
-    () => (connectivity === 'not-tried' ? undefined : matrixOf(connectivity, language)),
+    () => (connectivity === 'not-tried' ? undefined : buildConnectivityMatrix(connectivity, language)),
     [connectivity, language],
   );
   const button = (
@@ -35,7 +35,7 @@ export function ConnectionMatrix({
   );
   if (matrix === undefined)
     return (
-      <Panel title={messages.title} aside={button}>
+      <Panel title={messages.title} headerExtra={button}>
         <p>
           <span className="chip">{notTriedYet}</span> {messages.lead}
         </p>
@@ -46,11 +46,11 @@ export function ConnectionMatrix({
       <div className="connection-matrix">
         <TablePanel
           title={messages.title}
-          aside={button}
-          before={<p className="quiet">{matrix.legend}</p>}
-          heads={[messages.corner, ...matrix.columns, { right: messages.clock }]}
+          headerExtra={button}
+          intro={<p className="quiet">{matrix.legend}</p>}
+          headers={[messages.corner, ...matrix.columns, { right: messages.clock }]}
           rows={matrix.rows}
-          textOf={({ from }) => from}
+          getSearchText={({ from }) => from}
         >
           {({ from, cells, clock }) => (
             <tr key={from}>
@@ -58,7 +58,7 @@ export function ConnectionMatrix({
               {cells.map((result, index) => (
                 <td key={matrix.columns[index]}>
                   <span className={tones[result]} role="img" aria-label={messages.results[result]}>
-                    {signs[result]}
+                    {resultSymbols[result]}
                   </span>
                 </td>
               ))}
@@ -68,7 +68,7 @@ export function ConnectionMatrix({
         </TablePanel>
       </div>
       {matrix.details.length > 0 && (
-        <TablePanel title={messages.details} heads={messages.heads} rows={matrix.details}>
+        <TablePanel title={messages.details} headers={messages.heads} rows={matrix.details}>
           {([from, to, what, result], index) => (
             <tr key={index}>
               <td className="mono whole">{from}</td>

@@ -1,37 +1,37 @@
 import { Button } from '@mantine/core';
-import { acceptanceOf } from '../../../shared/preflight/accept.ts';
-import { commandsFor } from '../../../shared/preflight/fixes.ts';
+import { findAcceptance } from '../../../shared/preflight/accept.ts';
+import { remedyCommands } from '../../../shared/preflight/fixes.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { steps } from '../../locales/steps.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { wizardMessages } from '../../locales/wizard.ts';
 import { useAccepted } from '../../store/accepted.ts';
 import { useEdit } from '../../store/use-cluster.tsx';
-import { type Alike, saidOf, weightOf } from './group-findings.ts';
+import { type IdenticalFindings, mergeFindingProblems, effectiveSeverity } from './group-findings.ts';
 
 /** A finding on one or several hosts, with its actions: copy commands, check again, or accept it. */
 export function FindingCard({
-  alike: group,
+  group,
   surveying,
   survey,
   accept,
 }: {
-  readonly alike: Alike;
+  readonly group: IdenticalFindings;
   readonly surveying: boolean;
   readonly survey: (only: readonly string[]) => void;
-  readonly accept?: (group: Alike) => void;
+  readonly accept?: (group: IdenticalFindings) => void;
 }) {
-  const messages = useWords(steps);
+  const messages = useMessages(wizardMessages);
   const edit = useEdit();
   const accepted = useAccepted();
   const [finding] = group;
-  const acceptances = new Set(group.map((one) => acceptanceOf(one, accepted)));
+  const acceptances = new Set(group.map((one) => findAcceptance(one, accepted)));
   const [acceptance] = acceptances;
   const hosts = group.flatMap(({ problem: { host } }) => host ?? []);
-  const commands = commandsFor(finding);
+  const commands = remedyCommands(finding);
   const revoke = () => edit((draft) => ({ ...draft, accepted: draft.accepted.filter((one) => !acceptances.has(one)) }));
   return (
-    <ProblemCard problem={saidOf(group)} hosts={hosts} severity={weightOf(finding, accepted)}>
+    <ProblemCard problem={mergeFindingProblems(group)} hosts={hosts} severity={effectiveSeverity(finding, accepted)}>
       {commands.length > 0 && <Commands lines={commands} />}
       {hosts.length > 0 && (
         <Button size="xs" variant="default" loading={surveying} onClick={() => survey(hosts)}>

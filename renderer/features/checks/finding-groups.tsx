@@ -1,29 +1,32 @@
 import type { ComponentProps } from 'react';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
-import { textIn } from '../../components/filter.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
+import { toSearchText } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
-import { same } from '../../components/same.ts';
-import { checksWords } from '../../locales/checks.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { steps } from '../../locales/steps.ts';
+import { groupByKey } from '../../components/group-by-key.ts';
+import { checksMessages } from '../../locales/checks.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { wizardMessages } from '../../locales/wizard.ts';
 import { useAccepted } from '../../store/accepted.ts';
 import { FindingCard } from './finding-card.tsx';
-import { type Group, type Grouping, weightOf } from './group-findings.ts';
-import { nameOfCheck, urgencyOf } from './results.ts';
+import { type FindingGroup, type Grouping, effectiveSeverity } from './group-findings.ts';
+import { checkLabel, resultUrgency } from './results.ts';
 
 /** Finding cards under their group headings. A long list shows blockers first, and can be filtered by host or text. */
 export function FindingGroups({
   groups,
   grouping,
   ...actions
-}: { readonly groups: readonly Group[]; readonly grouping: Grouping } & Omit<ComponentProps<typeof FindingCard>, 'alike'>) {
-  const messages = useWords(steps);
-  const checksLabels = useWords(checksWords);
+}: { readonly groups: readonly FindingGroup[]; readonly grouping: Grouping } & Omit<
+  ComponentProps<typeof FindingCard>,
+  'group'
+>) {
+  const messages = useMessages(wizardMessages);
+  const checksLabels = useMessages(checksMessages);
   const language = useLanguage();
   const accepted = useAccepted();
   const groupLabel = (group: string) =>
     grouping === 'check'
-      ? nameOfCheck(group, language)
+      ? checkLabel(group, language)
       : grouping === 'host'
         ? group === ''
           ? messages.everywhere
@@ -31,26 +34,22 @@ export function FindingGroups({
         : group === 'blocker' || group === 'warning' || group === 'accepted'
           ? checksLabels.groups[group]
           : group;
-  const {
-    shown: visibleRows,
-    filter,
-    more: showMore,
-  } = useLongList(
+  const { visibleRows, filter, showMore } = useLongList(
     groups.flatMap((group) => group.cards.map((card) => ({ group, card }))),
     {
-      textOf: ({ group, card }) =>
-        textIn([
+      getSearchText: ({ group, card }) =>
+        toSearchText([
           groupLabel(group.name),
-          explainInWindow(card[0].problem, language),
+          explainForUi(card[0].problem, language),
           card.map(({ problem }) => [problem.code, problem.host]),
         ]),
-      urgency: ({ card }) => urgencyOf(weightOf(card[0], accepted)),
+      urgency: ({ card }) => resultUrgency(effectiveSeverity(card[0], accepted)),
     },
   );
   return (
     <>
       {filter}
-      {same(visibleRows, ({ group }) => [group.name]).map((rows) => {
+      {groupByKey(visibleRows, ({ group }) => [group.name]).map((rows) => {
         const { name, cards } = rows[0].group;
         return (
           <section key={name} className="problems" aria-label={groupLabel(name)}>
@@ -58,7 +57,7 @@ export function FindingGroups({
               {groupLabel(name)} <span className="chip number">{cards.length}</span>
             </h2>
             {rows.map(({ card }) => (
-              <FindingCard key={`${card[0].check} ${problemKey(card[0].problem)}`} alike={card} {...actions} />
+              <FindingCard key={`${card[0].check} ${problemKey(card[0].problem)}`} group={card} {...actions} />
             ))}
           </section>
         );

@@ -1,13 +1,13 @@
 import { Button, Modal } from '@mantine/core';
 import type { DraftFix, Finding, AutoFix } from '../../../shared/preflight/check.ts';
-import { commandsFor, applyFixes } from '../../../shared/preflight/fixes.ts';
+import { remedyCommands, applyFixes } from '../../../shared/preflight/fixes.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { useLongList } from '../../components/long-list.tsx';
-import { checksWords } from '../../locales/checks.ts';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
+import { checksMessages } from '../../locales/checks.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
 import { useEdit } from '../../store/use-cluster.tsx';
-import { same } from '../../components/same.ts';
+import { groupByKey } from '../../components/group-by-key.ts';
 
 /**
  * Previews how findings will be resolved: the settings that will change, what the deployment fixes automatically, and the
@@ -15,20 +15,20 @@ import { same } from '../../components/same.ts';
  */
 export function FixDialog({
   fixes,
-  byItself: autoFixes,
+  autoFixes,
   findings,
   close,
 }: {
   readonly fixes: readonly DraftFix[];
-  readonly byItself: readonly AutoFix[];
+  readonly autoFixes: readonly AutoFix[];
   readonly findings: readonly Finding[];
   readonly close: () => void;
 }) {
-  const messages = useWords(checksWords);
-  const common = useWords(shared);
+  const messages = useMessages(checksMessages);
+  const common = useMessages(commonMessages);
   const edit = useEdit();
   const manualCommands = [...new Set(findings.flatMap(({ problem }) => problem.host ?? []))].flatMap((host) => {
-    const lines = findings.filter(({ problem }) => problem.host === host).flatMap(commandsFor);
+    const lines = findings.filter(({ problem }) => problem.host === host).flatMap(remedyCommands);
     return lines.length === 0 ? [] : [{ host, lines: [...new Set(lines)] }];
   });
   const handleApply = () => {
@@ -41,14 +41,14 @@ export function FixDialog({
         {fixes.length > 0 && (
           <section className="stack">
             <h3>{messages.fixDraft}</h3>
-            <DraftFixTable all={fixes} />
+            <DraftFixTable fixes={fixes} />
             <p className="quiet">{messages.fixDraftLead}</p>
           </section>
         )}
         {autoFixes.length > 0 && (
           <section className="stack">
             <h3>{messages.autoFixTitle}</h3>
-            <AutoFixTable all={autoFixes} />
+            <AutoFixTable fixes={autoFixes} />
             <p className="quiet">{messages.autoFixLead}</p>
           </section>
         )}
@@ -79,12 +79,12 @@ export function FixDialog({
   );
 }
 
-type Messages = typeof checksWords.en;
+type Messages = typeof checksMessages.en;
 
 /** The settings that will change. The list is never truncated, because they are confirmed together. */
-function DraftFixTable({ all: fixes }: { readonly all: readonly DraftFix[] }) {
-  const messages = useWords(checksWords);
-  const { shown: visibleRows, filter, more: showMore } = useLongList(fixes, { first: fixes.length });
+function DraftFixTable({ fixes }: { readonly fixes: readonly DraftFix[] }) {
+  const messages = useMessages(checksMessages);
+  const { visibleRows, filter, showMore } = useLongList(fixes, { first: fixes.length });
   const formatValue = ({ what }: DraftFix, value: string) => (value === '' ? messages.none : valueLabel(messages, what, value));
   return (
     <>
@@ -108,9 +108,9 @@ function DraftFixTable({ all: fixes }: { readonly all: readonly DraftFix[] }) {
 }
 
 /** The automatic fixes, with one row for all hosts that get the same fix. */
-function AutoFixTable({ all: fixes }: { readonly all: readonly AutoFix[] }) {
-  const messages = useWords(checksWords);
-  const { shown: visibleRows, filter, more: showMore } = useLongList(same(fixes, ({ what, found, to }) => [what, found, to]));
+function AutoFixTable({ fixes }: { readonly fixes: readonly AutoFix[] }) {
+  const messages = useMessages(checksMessages);
+  const { visibleRows, filter, showMore } = useLongList(groupByKey(fixes, ({ what, found, to }) => [what, found, to]));
   return (
     <>
       {filter}

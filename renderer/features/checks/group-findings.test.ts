@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blocker, type Finding, warning } from '../../../shared/preflight/check.ts';
 import { problem } from '../../../shared/problems/problem.ts';
-import { alike, groupFindings, saidOf } from './group-findings.ts';
+import { groupIdenticalFindings, groupFindings, mergeFindingProblems } from './group-findings.ts';
 
 const firewall = (host: string): Finding => ({
   check: 'system',
@@ -55,9 +55,9 @@ test('the same finding on several hosts is one card, except when grouped by host
 
 test('findings with different texts or acceptances get separate cards', () => {
   const other: Finding = { check: 'system', ...blocker(problem('check.firewall', { services: ['firewalld'] }, { host: 'w2' })) };
-  expect(alike([firewall('m1'), firewall('w1'), other], accepted)).toHaveLength(3);
+  expect(groupIdenticalFindings([firewall('m1'), firewall('w1'), other], accepted)).toHaveLength(3);
   const siteWide: Finding = { check: 'system', ...blocker(problem('check.firewall', { services: ['ufw'] })) };
-  expect(alike([firewall('m1'), siteWide], [])).toHaveLength(2);
+  expect(groupIdenticalFindings([firewall('m1'), siteWide], [])).toHaveLength(2);
 });
 
 test('identical host output is shown once, and differing output is prefixed with the host name', () => {
@@ -65,6 +65,9 @@ test('identical host output is shown once, and differing output is prefixed with
     const finding = firewall(host);
     return { ...finding, problem: { ...finding.problem, evidence: [line] } };
   };
-  expect(saidOf([withOutput('m1', 'active'), withOutput('w1', 'active')]).evidence).toEqual(['active']);
-  expect(saidOf([withOutput('m1', 'active'), withOutput('w1', 'masked')]).evidence).toEqual(['m1: active', 'w1: masked']);
+  expect(mergeFindingProblems([withOutput('m1', 'active'), withOutput('w1', 'active')]).evidence).toEqual(['active']);
+  expect(mergeFindingProblems([withOutput('m1', 'active'), withOutput('w1', 'masked')]).evidence).toEqual([
+    'm1: active',
+    'w1: masked',
+  ]);
 });

@@ -1,24 +1,24 @@
-import { acceptanceOf } from '../../../shared/preflight/accept.ts';
+import { findAcceptance } from '../../../shared/preflight/accept.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import { same, type Some } from '../../components/same.ts';
+import { groupByKey, type NonEmptyGroup } from '../../components/group-by-key.ts';
 
 export type Grouping = 'severity' | 'host' | 'check';
-export type Weight = 'blocker' | 'warning' | 'accepted';
+export type EffectiveSeverity = 'blocker' | 'warning' | 'accepted';
 
 /** Returns a finding's severity, or `accepted` if it has been accepted. */
-export const weightOf = (finding: Finding, accepted: readonly Acceptance[]): Weight =>
-  acceptanceOf(finding, accepted) === undefined ? finding.severity : 'accepted';
+export const effectiveSeverity = (finding: Finding, accepted: readonly Acceptance[]): EffectiveSeverity =>
+  findAcceptance(finding, accepted) === undefined ? finding.severity : 'accepted';
 
 /** The same finding on several hosts, shown as one card. */
-export type Alike = Some<Finding>;
+export type IdenticalFindings = NonEmptyGroup<Finding>;
 
 /** Groups findings with the same text, severity and acceptance, in the order in which they first occur. */
-export const alike = (findings: readonly Finding[], accepted: readonly Acceptance[]): Alike[] =>
-  same(findings, (finding) => {
+export const groupIdenticalFindings = (findings: readonly Finding[], accepted: readonly Acceptance[]): IdenticalFindings[] =>
+  groupByKey(findings, (finding) => {
     const { check, severity, acceptable, problem } = finding;
-    const acceptance = acceptanceOf(finding, accepted);
+    const acceptance = findAcceptance(finding, accepted);
     return [
       check,
       severity,
@@ -32,7 +32,7 @@ export const alike = (findings: readonly Finding[], accepted: readonly Acceptanc
   });
 
 /** Merges a group into one problem. Output that differs between hosts is prefixed with the host's name. */
-export function saidOf([first, ...others]: Alike): Problem {
+export function mergeFindingProblems([first, ...others]: IdenticalFindings): Problem {
   const { evidence = [] } = first.problem;
   const isSameOutput = others.every(({ problem }) => (problem.evidence ?? []).join('\n') === evidence.join('\n'));
   if (isSameOutput) return first.problem;
@@ -42,13 +42,13 @@ export function saidOf([first, ...others]: Alike): Problem {
   return { ...first.problem, evidence: lines };
 }
 
-export interface Group {
+export interface FindingGroup {
   /** A severity, a host (empty for the whole site), or a check's id. */
   readonly name: string;
-  readonly cards: readonly Alike[];
+  readonly cards: readonly IdenticalFindings[];
 }
 
-const severities: readonly Weight[] = ['blocker', 'warning', 'accepted'];
+const severities: readonly EffectiveSeverity[] = ['blocker', 'warning', 'accepted'];
 
 /**
  * Groups findings by severity, by host in the order of the nodes, or by check. Within each group the most severe come first, and
@@ -59,16 +59,16 @@ export function groupFindings(
   by: Grouping,
   accepted: readonly Acceptance[],
   hosts: readonly string[],
-): Group[] {
-  const rank = (finding: Finding) => severities.indexOf(weightOf(finding, accepted));
+): FindingGroup[] {
+  const rank = (finding: Finding) => severities.indexOf(effectiveSeverity(finding, accepted));
   const groupName = (finding: Finding): string =>
-    by === 'severity' ? weightOf(finding, accepted) : by === 'host' ? (finding.problem.host ?? '') : finding.check;
+    by === 'severity' ? effectiveSeverity(finding, accepted) : by === 'host' ? (finding.problem.host ?? '') : finding.check;
   const foundNames = [...new Set(findings.map(groupName))];
   const orderedNames = by === 'severity' ? severities : by === 'host' ? ['', ...hosts] : [];
   return [...new Set([...orderedNames, ...foundNames])]
     .map((name) => ({
       name,
-      cards: alike(
+      cards: groupIdenticalFindings(
         findings.filter((finding) => groupName(finding) === name).sort((a, b) => rank(a) - rank(b)),
         accepted,
       ),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blocker, warning } from '../../../shared/preflight/check.ts';
 import { problem } from '../../../shared/problems/problem.ts';
-import { resultsOf } from './results.ts';
+import { summariseChecks } from './results.ts';
 
 const swap = (host: string) => ({ ...problem('ssh.agent-unusable', { fault: 'unset' }), host });
 const findings = [
@@ -10,7 +10,7 @@ const findings = [
 ];
 
 test('a check reports its most severe result and the affected hosts; other checks and hosts pass', () => {
-  const { checks, hosts } = resultsOf(findings, [], { checks: ['bundle', 'time'], hosts: ['m1', 'w1', 'w2'] });
+  const { checks, hosts } = summariseChecks(findings, [], { checks: ['bundle', 'time'], hosts: ['m1', 'w1', 'w2'] });
   expect(checks).toEqual([
     { name: 'bundle', result: 'passed', about: [] },
     { name: 'time', result: 'blocker', about: ['w1', 'w2'] },

@@ -1,36 +1,36 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
-import { type Weight, weightOf } from './group-findings.ts';
+import { type EffectiveSeverity, effectiveSeverity } from './group-findings.ts';
 import { checks } from '../../../shared/preflight/all.ts';
 import { signatureCheck } from '../../../shared/preflight/signature.ts';
 import type { Language } from '../../../shared/model/language.ts';
 
 /** The result of one check, or of all checks on one host. */
-export interface Result {
+export interface CheckSummary {
   /** The check's id, or the host. */
   readonly name: string;
-  readonly result: 'passed' | Weight;
+  readonly result: 'passed' | EffectiveSeverity;
   /** The hosts on which a check found something, or the checks that found something on a host. */
   readonly about: readonly string[];
 }
 
-const bySeverity: readonly Result['result'][] = ['blocker', 'warning', 'accepted'];
+const bySeverity: readonly CheckSummary['result'][] = ['blocker', 'warning', 'accepted'];
 
 /** Ranks a result: highest for a blocker, lowest for a pass. */
-export const urgencyOf = (result: Result['result']): number => bySeverity.toReversed().indexOf(result);
+export const resultUrgency = (result: CheckSummary['result']): number => bySeverity.toReversed().indexOf(result);
 
 /** Summarises findings per check and per host. */
-export function resultsOf(
+export function summariseChecks(
   findings: readonly Finding[],
   accepted: readonly Acceptance[],
   { checks, hosts }: { readonly checks: readonly string[]; readonly hosts: readonly string[] },
-): { readonly checks: readonly Result[]; readonly hosts: readonly Result[] } {
+): { readonly checks: readonly CheckSummary[]; readonly hosts: readonly CheckSummary[] } {
   const summarise = (
     name: string,
     matching: readonly Finding[],
     getSubject: (finding: Finding) => string | undefined,
-  ): Result => {
-    const severities = matching.map((one) => weightOf(one, accepted));
+  ): CheckSummary => {
+    const severities = matching.map((one) => effectiveSeverity(one, accepted));
     return {
       name,
       result: bySeverity.find((severity) => severities.some((one) => one === severity)) ?? 'passed',
@@ -56,7 +56,7 @@ export function resultsOf(
 }
 
 /** All checks that the page lists: the engine's signature check, and those that run in the UI. */
-export const namedChecks = [signatureCheck, ...checks];
+export const listedChecks = [signatureCheck, ...checks];
 
-export const nameOfCheck = (check: string, language: Language): string =>
-  namedChecks.find(({ id }) => id === check)?.name[language] ?? check;
+export const checkLabel = (check: string, language: Language): string =>
+  listedChecks.find(({ id }) => id === check)?.name[language] ?? check;

@@ -3,16 +3,16 @@ import { useState } from 'react';
 import { needsAttention } from '../../../shared/cluster/certificates/inventory.ts';
 import type { Output } from '../../../shared/contract/engine-api.ts';
 import { useAction } from '../../api/use-action.ts';
-import { Purpose } from '../../components/certificate-purpose.tsx';
+import { CertificatePurpose } from '../../components/certificate-purpose.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Loading } from '../../components/states.tsx';
-import { after } from '../../locales/after.ts';
-import { soonDays } from '../../components/hand-over-tables.tsx';
-import { clusterWords } from '../../locales/cluster.ts';
-import { day, daysUntil, moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
+import { handoverMessages } from '../../locales/handover.ts';
+import { expiryWarningDays } from '../../components/handover-tables.tsx';
+import { clusterMessages } from '../../locales/cluster.ts';
+import { formatDay, daysUntil, formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
 type CertificateListing = Extract<Output<'certificates.list'>, { type: 'certificates' }>;
@@ -23,22 +23,22 @@ const warningDays = 30;
 /** The certificates on the nodes, which are read on request, and the button to renew them. */
 export function CertificatesPanel({
   dir,
-  looked: onLoaded,
+  onLoaded,
   renew,
 }: {
   readonly dir: string;
   /** Called with whether there is an unfinished renewal. */
-  readonly looked: (unfinished: boolean) => void;
+  readonly onLoaded: (unfinished: boolean) => void;
   /** Undefined if the CA keys were erased. */
   readonly renew: (() => void) | undefined;
 }) {
-  const messages = useWords(clusterWords);
+  const messages = useMessages(clusterMessages);
   const language = useLanguage();
   const store = useClusterStore();
   const [listing, setListing] = useState<CertificateListing | undefined>(undefined);
   const load = useAction(async (engine, signal) => {
     for await (const item of engine['certificates.list']({ dir }, signal)) {
-      if (item.type === 'question') store.getState().ask(item.question);
+      if (item.type === 'question') store.getState().showQuestion(item.question);
       else {
         setListing(item);
         onLoaded(item.unfinished !== undefined);
@@ -48,7 +48,7 @@ export function CertificatesPanel({
   return (
     <Panel
       title={messages.onNodes}
-      aside={
+      headerExtra={
         <span className="buttons">
           <Button size="xs" variant="default" loading={load.busy} onClick={() => load.run()}>
             {listing === undefined ? messages.check : messages.checkAgain}
@@ -63,11 +63,11 @@ export function CertificatesPanel({
       flush={listing !== undefined}
     >
       {listing === undefined &&
-        (load.busy ? <Loading what={messages.checking} /> : <p className="quiet">{messages.onNodesLead}</p>)}
+        (load.busy ? <Loading label={messages.checking} /> : <p className="quiet">{messages.onNodesLead}</p>)}
       <ProblemList problems={[...load.problems, ...(listing?.unreachable ?? [])]} />
       {listing?.unfinished !== undefined && (
         <div className="banner warn" role="status">
-          {messages.unfinished(moment(listing.unfinished, language))}
+          {messages.unfinished(formatDayAndTime(listing.unfinished, language))}
         </div>
       )}
       {listing !== undefined && <NodeCertificates certificates={listing.certificates} />}
@@ -76,13 +76,13 @@ export function CertificatesPanel({
 }
 
 function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificates'>) {
-  const messages = useWords(clusterWords);
-  const handoverLabels = useWords(after);
+  const messages = useMessages(clusterMessages);
+  const handoverLabels = useMessages(handoverMessages);
   const language = useLanguage();
   const [now] = useState(() => Date.now());
   const [onlyFlagged, setOnlyFlagged] = useState(false);
   const flagged = certificates.filter((entry) => needsAttention(entry, now, warningDays));
-  const { shown: visibleRows, filter, more: showMore } = useLongList(onlyFlagged ? flagged : certificates);
+  const { visibleRows, filter, showMore } = useLongList(onlyFlagged ? flagged : certificates);
   return (
     <>
       <div className="buttons note">
@@ -117,13 +117,13 @@ function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificat
             return (
               <tr key={`${host ?? ''} ${path}`}>
                 <td>
-                  <Purpose name={name} path={path} />
+                  <CertificatePurpose name={name} path={path} />
                 </td>
                 <td className="mono whole">{host ?? '–'}</td>
-                <td className="number">{certificate === undefined ? '–' : day(certificate.notAfter, language)}</td>
+                <td className="number">{certificate === undefined ? '–' : formatDay(certificate.notAfter, language)}</td>
                 <td>
                   {days !== undefined && (
-                    <span className={`chip ${days < 0 ? 'bad' : days < soonDays ? 'warn' : ''}`}>
+                    <span className={`chip ${days < 0 ? 'bad' : days < expiryWarningDays ? 'warn' : ''}`}>
                       {handoverLabels.days(days)}
                     </span>
                   )}

@@ -4,14 +4,14 @@ import { webhookSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { clusterWords } from '../../locales/cluster.ts';
-import { useWords } from '../../locales/language.tsx';
-import { useKeptSecrets } from '../../store/use-kept-secrets.ts';
+import { clusterMessages } from '../../locales/cluster.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { useStoredSecrets } from '../../store/use-stored-secrets.ts';
 
 /** Configures the webhook that is notified when a run ends. Its URL is stored in the vault and never shown again. */
 export function NotifyPanel({ dir }: { readonly dir: string }) {
-  const messages = useWords(clusterWords);
-  const [storedSecrets, refetch] = useKeptSecrets();
+  const messages = useMessages(clusterMessages);
+  const [storedSecrets, refetch] = useStoredSecrets();
   const [url, setUrl] = useState('');
   const isSet = storedSecrets?.has(webhookSecret) === true;
   const save = useAction(async (engine, signal, value: string) => {

@@ -4,9 +4,9 @@ import type { Output } from '../../../shared/contract/engine-api.ts';
 import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
 import { NewPassphrase } from '../../components/new-passphrase.tsx';
-import { clusterWords } from '../../locales/cluster.ts';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
+import { clusterMessages } from '../../locales/cluster.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
 export interface VaultDialogProps {
@@ -17,7 +17,7 @@ export interface VaultDialogProps {
 
 /** Encrypts a plain vault, or changes the passphrase of an encrypted one. */
 export function PassphraseDialog({ dir, status: { state }, close }: VaultDialogProps) {
-  const messages = useWords(clusterWords);
+  const messages = useMessages(clusterMessages);
   const [currentPassphrase, setCurrentPassphrase] = useState('');
   const [newPassphrase, setNewPassphrase] = useState<string | undefined>(undefined);
   const isUnencrypted = state === 'plain';
@@ -34,8 +34,8 @@ export function PassphraseDialog({ dir, status: { state }, close }: VaultDialogP
     <FormDialog
       title={isUnencrypted ? messages.protectTitle : messages.changeTitle}
       lead={messages.protectLead}
-      does={protect}
-      ready={ready}
+      action={protect}
+      canSubmit={ready}
       close={close}
     >
       {!isUnencrypted && (
@@ -48,14 +48,14 @@ export function PassphraseDialog({ dir, status: { state }, close }: VaultDialogP
           onChange={(event) => setCurrentPassphrase(event.currentTarget.value)}
         />
       )}
-      <NewPassphrase label={messages.newPassphrase} choose={setNewPassphrase} />
+      <NewPassphrase label={messages.newPassphrase} onChange={setNewPassphrase} />
     </FormDialog>
   );
 }
 
 /** Copies the workspace for a new owner, encrypted with their passphrase. */
 export function HandOverDialog({ dir, close }: VaultDialogProps) {
-  const messages = useWords(clusterWords);
+  const messages = useMessages(clusterMessages);
   const [destination, setDestination] = useState(`${dir}-copy`);
   const [newPassphrase, setNewPassphrase] = useState<string | undefined>(undefined);
   const [copied, setCopied] = useState<Output<'vault.handOver'> | undefined>(undefined);
@@ -73,8 +73,8 @@ export function HandOverDialog({ dir, close }: VaultDialogProps) {
     <FormDialog
       title={messages.handOverTitle}
       lead={messages.handOverLead}
-      does={copy}
-      ready={newPassphrase !== undefined && destination.trim() !== ''}
+      action={copy}
+      canSubmit={newPassphrase !== undefined && destination.trim() !== ''}
       close={close}
     >
       <TextInput
@@ -84,14 +84,14 @@ export function HandOverDialog({ dir, close }: VaultDialogProps) {
         value={destination}
         onChange={(event) => setDestination(event.currentTarget.value)}
       />
-      <NewPassphrase label={messages.copyPassphrase} choose={setNewPassphrase} />
+      <NewPassphrase label={messages.copyPassphrase} onChange={setNewPassphrase} />
     </FormDialog>
   );
 }
 
 /** Permanently erases the keys on this machine, after the cluster's name was typed. */
-export function ForgetDialog({ dir, status: { handedOver }, close }: VaultDialogProps) {
-  const messages = useWords(clusterWords);
+export function EraseKeysDialog({ dir, status: { handedOver }, close }: VaultDialogProps) {
+  const messages = useMessages(clusterMessages);
   const { name } = useCluster((state) => state.summary);
   const [confirmation, setConfirmation] = useState('');
   const erase = useAction(async (engine, signal) => {
@@ -102,10 +102,10 @@ export function ForgetDialog({ dir, status: { handedOver }, close }: VaultDialog
     <FormDialog
       title={messages.forgetTitle}
       lead={messages.forgetLead}
-      does={erase}
-      word={messages.doForget}
+      action={erase}
+      submitLabel={messages.doForget}
       dangerous
-      ready={confirmation.trim() === name}
+      canSubmit={confirmation.trim() === name}
       close={close}
     >
       {handedOver.length === 0 && <p className="banner warn">{messages.forgetCopy}</p>}
@@ -129,7 +129,7 @@ function MessageDialog({
   readonly close: () => void;
   readonly children: ReactNode;
 }) {
-  const common = useWords(shared);
+  const common = useMessages(commonMessages);
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <p role="status">{children}</p>

@@ -2,16 +2,16 @@ import { Button } from '@mantine/core';
 import { useState, type ReactNode } from 'react';
 import type { Output } from '../../../shared/contract/engine-api.ts';
 import { useAction } from '../../api/use-action.ts';
-import type { Asked } from '../../api/use-call.ts';
+import type { QueryState } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { Answer } from '../../components/states.tsx';
+import { QueryResult } from '../../components/states.tsx';
 import { UnlockDialog } from '../../components/unlock-dialog.tsx';
-import { clusterWords } from '../../locales/cluster.ts';
-import { moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { ForgetDialog, HandOverDialog, PassphraseDialog, type VaultDialogProps } from './vault-dialogs.tsx';
-import { VaultSystem } from './vault-system.tsx';
+import { clusterMessages } from '../../locales/cluster.ts';
+import { formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { EraseKeysDialog, HandOverDialog, PassphraseDialog, type VaultDialogProps } from './vault-dialogs.tsx';
+import { VaultKeyringButton } from './vault-keyring.tsx';
 
 type Status = Output<'vault.status'>;
 type Dialog = 'passphrase' | 'unlock' | 'hand-over' | 'forget';
@@ -20,31 +20,31 @@ const dialogs: Readonly<Record<Dialog, (props: VaultDialogProps) => ReactNode>> 
   passphrase: PassphraseDialog,
   unlock: UnlockDialog,
   'hand-over': HandOverDialog,
-  forget: ForgetDialog,
+  forget: EraseKeysDialog,
 };
 
 /** The state of the cluster's vault, the history of its keys, and its actions. */
 export function VaultPanel({
   dir,
   status,
-  again: refetch,
+  refetch,
 }: {
   readonly dir: string;
-  readonly status: Asked<Status>;
-  readonly again: () => void;
+  readonly status: QueryState<Status>;
+  readonly refetch: () => void;
 }) {
-  const messages = useWords(clusterWords);
+  const messages = useMessages(clusterMessages);
   return (
     <Panel title={messages.vault}>
-      <Answer of={status} again={refetch}>
-        {(answer) => <Vault dir={dir} status={answer} again={refetch} />}
-      </Answer>
+      <QueryResult query={status} onRetry={refetch}>
+        {(answer) => <Vault dir={dir} status={answer} refetch={refetch} />}
+      </QueryResult>
     </Panel>
   );
 }
 
-function Vault({ dir, status, again: refetch }: { readonly dir: string; readonly status: Status; readonly again: () => void }) {
-  const messages = useWords(clusterWords);
+function Vault({ dir, status, refetch }: { readonly dir: string; readonly status: Status; readonly refetch: () => void }) {
+  const messages = useMessages(clusterMessages);
   const language = useLanguage();
   const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
   const { state, secrets, protectors, handedOver, erased } = status;
@@ -76,9 +76,9 @@ function Vault({ dir, status, again: refetch }: { readonly dir: string; readonly
       {(handedOver.length > 0 || erased !== undefined) && (
         <ul className="quiet">
           {handedOver.map(({ at, by, to }) => (
-            <li key={`${at} ${to}`}>{messages.handedOver(moment(at, language), by, to)}</li>
+            <li key={`${at} ${to}`}>{messages.handedOver(formatDayAndTime(at, language), by, to)}</li>
           ))}
-          {erased !== undefined && <li>{messages.erased(moment(erased.at, language), erased.by, erased.secrets)}</li>}
+          {erased !== undefined && <li>{messages.erased(formatDayAndTime(erased.at, language), erased.by, erased.secrets)}</li>}
         </ul>
       )}
       <ProblemList problems={lock.problems} />
@@ -103,7 +103,7 @@ function Vault({ dir, status, again: refetch }: { readonly dir: string; readonly
               {messages.handOver}
             </Button>
           )}
-          <VaultSystem dir={dir} status={status} changed={refetch} />
+          <VaultKeyringButton dir={dir} status={status} onChanged={refetch} />
           <Button size="xs" variant="subtle" color="red" onClick={() => setDialog('forget')}>
             {messages.forget}
           </Button>

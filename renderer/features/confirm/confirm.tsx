@@ -8,25 +8,25 @@ import { useLongList } from '../../components/long-list.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveBytes, saveText } from '../../components/save-file.ts';
 import { Screen } from '../../components/screen.tsx';
-import { Blank, Loading } from '../../components/states.tsx';
-import { after } from '../../locales/after.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { shell } from '../../locales/shell.ts';
-import { steps } from '../../locales/steps.ts';
-import { hashOf } from '../../router/route.ts';
+import { EmptyState, Loading } from '../../components/states.tsx';
+import { handoverMessages } from '../../locales/handover.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { shellMessages } from '../../locales/shell.ts';
+import { wizardMessages } from '../../locales/wizard.ts';
+import { routeToHash } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
-import { DraftWrong } from '../checks/draft-wrong.tsx';
-import { alikeHosts } from './alike-hosts.ts';
-import { CleanReturned } from './clean-returned.tsx';
+import { DraftErrors } from '../checks/draft-errors.tsx';
+import { groupSimilarHosts } from './host-groups.ts';
+import { CleanRemovedHostsButton } from './clean-removed-hosts.tsx';
 import { HostPlan } from './host-plan.tsx';
-import { InShort } from './in-short.tsx';
+import { PlanSummary } from './plan-summary.tsx';
 import { NewFindings, PlanFindings } from './plan-findings.tsx';
-import { type Plan, withWholePlan } from './whole-plan.ts';
-import { consoleWords } from '../../locales/console.ts';
+import { type Plan, assemblePlan } from './assemble-plan.ts';
+import { consoleMessages } from '../../locales/console.ts';
 import { hasPending } from '../../store/pending.ts';
-import { PermanentSettings, RequestedChanges } from './requested.tsx';
+import { PermanentSettings, RequestedChanges } from './requested-changes.tsx';
 
 /** Shows the plan for confirmation. While a run is in progress the hosts cannot be diffed, so it links to that run instead. */
 export function Confirm() {
@@ -35,18 +35,18 @@ export function Confirm() {
 }
 
 function RunInProgress() {
-  const messages = useWords(steps);
+  const messages = useMessages(wizardMessages);
   const dir = useCluster((state) => state.summary.dir);
   return (
     <Screen
-      title={useWords(shell).steps.confirm}
+      title={useMessages(shellMessages).steps.confirm}
       actions={
-        <Button component="a" href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>
-          {useWords(after).toDeploy}
+        <Button component="a" href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>
+          {useMessages(handoverMessages).toDeploy}
         </Button>
       }
     >
-      <Blank title={messages.runInProgress} lead={messages.runInProgressLead} />
+      <EmptyState title={messages.runInProgress} lead={messages.runInProgressLead} />
     </Screen>
   );
 }
@@ -55,13 +55,9 @@ function RunInProgress() {
 const Hosts = memo(function Hosts({ steps }: Pick<Plan, 'steps'>) {
   // rendered after the summary, in a separate frame
   const deferredSteps = useDeferredValue(steps, []);
-  const groups = useMemo(() => alikeHosts(deferredSteps), [deferredSteps]);
-  const {
-    shown: visibleRows,
-    filter,
-    more: showMore,
-  } = useLongList(groups, {
-    textOf: (hosts) => hosts.map(([{ host }]) => host).join(' '),
+  const groups = useMemo(() => groupSimilarHosts(deferredSteps), [deferredSteps]);
+  const { visibleRows, filter, showMore } = useLongList(groups, {
+    getSearchText: (hosts) => hosts.map(([{ host }]) => host).join(' '),
   });
   return (
     <>
@@ -76,18 +72,18 @@ const Hosts = memo(function Hosts({ steps }: Pick<Plan, 'steps'>) {
 
 /** The plan by host, and the button that starts it. */
 function PlanPreview() {
-  const messages = useWords(steps);
-  const titles = useWords(shell).steps;
+  const messages = useMessages(wizardMessages);
+  const titles = useMessages(shellMessages).steps;
   const language = useLanguage();
   const store = useClusterStore();
   const { dir, name, practice, run, stands: isDeployed } = useCluster((state) => state.summary);
   const accepted = useCluster((state) => state.draft.accepted);
   const draftSpec = useSpec();
   const specText = 'text' in draftSpec ? draftSpec.text : '';
-  const consoleLabels = useWords(consoleWords);
+  const consoleLabels = useMessages(consoleMessages);
   const pending = useCluster((state) => state.pending);
   const mayDiscard = useCluster(hasPending);
-  useEffect(() => void store.getState().askPending(), [store, specText]);
+  useEffect(() => void store.getState().loadPendingChanges(), [store, specText]);
   const [attempt, setAttempt] = useState(0);
   const [activity, setActivity] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
   const [plan, setPlan] = useState<(Plan & { readonly requestKey: string }) | undefined>(undefined);
@@ -102,17 +98,17 @@ function PlanPreview() {
       // the engine takes the bundle from the saved draft
       await store.getState().flush();
       const input = { dir, spec: specText, accepted: [...accepted], language, piecesOnly: true };
-      yield* withWholePlan(engine['plans.preview'](input, signal));
+      yield* assemblePlan(engine['plans.preview'](input, signal));
     },
     (item) => {
       if (item.type === 'doing') setActivity(item.what);
-      else if (item.type === 'question') store.getState().ask(item.question);
+      else if (item.type === 'question') store.getState().showQuestion(item.question);
       else if (item.type === 'blocked') setBlocked({ ...item, requestKey });
       else startTransition(() => setPlan({ ...item, requestKey }));
     },
   );
   const isRefused = preview.state === 'failed';
-  useEffect(() => store.getState().tellRefused(isRefused), [isRefused, store]);
+  useEffect(() => store.getState().setPlanRefused(isRefused), [isRefused, store]);
   const replan = () => setAttempt((n) => n + 1);
   const start = useAction(async (engine, signal) => {
     await store.getState().flush();
@@ -135,7 +131,7 @@ function PlanPreview() {
     <Screen
       title={isDeployed ? consoleLabels.settingsPages.confirm : titles.confirm}
       lead={run === undefined && !isDeployed ? messages.confirmLead : messages.confirmLeadAgain}
-      aside={
+      headerExtra={
         currentPlan !== undefined && (
           <Menu>
             <Menu.Target>
@@ -155,11 +151,11 @@ function PlanPreview() {
           </Menu>
         )
       }
-      why={isIrreversible ? messages.confirmByName(name) : undefined}
+      actionHint={isIrreversible ? messages.confirmByName(name) : undefined}
       actions={
         <>
           {mayDiscard && (
-            <Button variant="subtle" onClick={() => store.getState().begin({ operation: 'discard' })}>
+            <Button variant="subtle" onClick={() => store.getState().openDialog({ operation: 'discard' })}>
               {consoleLabels.pending.discard}
             </Button>
           )}
@@ -182,23 +178,23 @@ function PlanPreview() {
     >
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       <RequestedChanges changes={pending?.changes ?? []} />
-      {'problems' in draftSpec && <DraftWrong problems={draftSpec.problems} />}
+      {'problems' in draftSpec && <DraftErrors problems={draftSpec.problems} />}
       {isRefused &&
         (blocked?.requestKey === requestKey ? (
-          <PlanFindings findings={blocked.blockers} again={replan} />
+          <PlanFindings findings={blocked.blockers} onReplan={replan} />
         ) : (
           <ProblemList problems={preview.problems} retry={replan} />
         ))}
-      <CleanReturned problems={isRefused ? preview.problems : []} />
-      {specText !== '' && currentPlan === undefined && !isRefused && <Loading what={`${messages.doing[activity]}…`} />}
+      <CleanRemovedHostsButton problems={isRefused ? preview.problems : []} />
+      {specText !== '' && currentPlan === undefined && !isRefused && <Loading label={`${messages.doing[activity]}…`} />}
       {currentPlan !== undefined && currentPlan.steps.every(({ satisfied }) => satisfied) && (
-        <Blank title={messages.nothingToDo} />
+        <EmptyState title={messages.nothingToDo} />
       )}
       {currentPlan !== undefined && 'spec' in draftSpec && (
         <>
-          <InShort spec={draftSpec.spec} steps={currentPlan.steps} practice={practice} />
+          <PlanSummary spec={draftSpec.spec} steps={currentPlan.steps} practice={practice} />
           <PermanentSettings settings={pending?.permanent ?? []} />
-          <NewFindings spec={draftSpec.spec} findings={currentPlan.warnings} again={replan} />
+          <NewFindings spec={draftSpec.spec} findings={currentPlan.warnings} onReplan={replan} />
           <Hosts steps={currentPlan.steps} />
         </>
       )}

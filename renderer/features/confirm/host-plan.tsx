@@ -1,28 +1,28 @@
 import { Select } from '@mantine/core';
 import { useState } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import { kindNamed } from '../../../shared/plan/resources/kind-of.ts';
-import { differenceWords, resourceWords } from '../../../shared/plan/resources/words.ts';
+import { findResourceKind } from '../../../shared/plan/resources/kind-of.ts';
+import { translateDifference, translateResourceName } from '../../../shared/plan/resources/translate.ts';
 import { changesByHost } from '../../../shared/reports/runbook/markdown.ts';
-import { runbookWords } from '../../../shared/reports/runbook/markdown-words.ts';
-import { commandLine } from '../../../shared/model/text/shell-words.ts';
-import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
-import { steps as wizardMessages } from '../../locales/steps.ts';
-import type { Some } from '../../components/same.ts';
-import { type HostSteps, namesOf } from './alike-hosts.ts';
+import { runbookMessages } from '../../../shared/reports/runbook/markdown-messages.ts';
+import { commandLine } from '../../../shared/model/text/shell-quoting.ts';
+import { stepLabel } from '../../../shared/operations/step-kinds.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import { wizardMessages } from '../../locales/wizard.ts';
+import type { NonEmptyGroup } from '../../components/group-by-key.ts';
+import { type HostSteps, sortedHostNames } from './host-groups.ts';
 
 /**
  * The plan for a group of similar hosts, shown for one of them: its steps with their diffs, the affected services, and how to
  * undo it. Steps that are up to date are collapsed.
  */
-export function HostPlan({ hosts }: { readonly hosts: Some<HostSteps> }) {
-  const messages = useWords(wizardMessages);
+export function HostPlan({ hosts }: { readonly hosts: NonEmptyGroup<HostSteps> }) {
+  const messages = useMessages(wizardMessages);
   const language = useLanguage();
-  const common = useWords(shared);
-  const runbookLabels = runbookWords[language];
-  const names = namesOf(hosts);
+  const common = useMessages(commonMessages);
+  const runbookLabels = runbookMessages[language];
+  const names = sortedHostNames(hosts);
   const [first] = hosts;
   const [selectedHost, setSelectedHost] = useState(names[0] ?? '');
   const steps = hosts.find(([{ host }]) => host === selectedHost) ?? first;
@@ -49,7 +49,7 @@ export function HostPlan({ hosts }: { readonly hosts: Some<HostSteps> }) {
           )}
           {names.length > 1 && <span className="chip number">{common.hosts(names.length)}</span>}
           <span className={pendingSteps.length === 0 ? 'chip ok' : 'quiet'}>
-            {pendingSteps.length === 0 ? messages.satisfied : messages.changeSummary(...countOf(pendingSteps))}
+            {pendingSteps.length === 0 ? messages.satisfied : messages.changeSummary(...countChanges(pendingSteps))}
           </span>
         </span>
       </div>
@@ -98,7 +98,7 @@ function Step({ step }: { readonly step: PlannedStep }) {
     <li>
       <details className="disclosure" onToggle={({ currentTarget }) => setExpanded(currentTarget.open)}>
         <summary>
-          <span className="step">{wordsOf(step.title, language)}</span>
+          <span className="step">{stepLabel(step.title, language)}</span>
           <span className="buttons">
             <ChangeCount step={step} />
           </span>
@@ -112,21 +112,21 @@ function Step({ step }: { readonly step: PlannedStep }) {
 
 /** The number of changes in a step; irreversible ones are marked. */
 function ChangeCount({ step: { risk, satisfied, changes } }: { readonly step: PlannedStep }) {
-  const messages = useWords(wizardMessages);
-  const { risk: risks } = runbookWords[useLanguage()];
+  const messages = useMessages(wizardMessages);
+  const { risk: risks } = runbookMessages[useLanguage()];
   if (satisfied) return <span className="chip ok">{messages.satisfied}</span>;
   if (risk === 'read-only') return <span className="quiet">{risks[risk]}</span>;
   return (
     <>
       {risk === 'irreversible' && <span className="chip warn">{risks[risk]}</span>}
-      <span className="quiet number">{messages.changeSummary(...countOf([{ changes }]))}</span>
+      <span className="quiet number">{messages.changeSummary(...countChanges([{ changes }]))}</span>
     </>
   );
 }
 
 /** Counts changes and commands; health checks are not counted. */
-export function countOf(steps: readonly Pick<PlannedStep, 'changes'>[]): [changes: number, commands: number] {
-  const changes = steps.flatMap((step) => step.changes).filter(({ kind }) => !kindNamed(kind)?.isTest);
+export function countChanges(steps: readonly Pick<PlannedStep, 'changes'>[]): [changes: number, commands: number] {
+  const changes = steps.flatMap((step) => step.changes).filter(({ kind }) => !findResourceKind(kind)?.isTest);
   const commands = changes.filter(({ argv }) => argv !== undefined).length;
   return [changes.length - commands, commands];
 }
@@ -136,7 +136,7 @@ function Change({ change: { what, argv, differences } }: { readonly change: Plan
   const language = useLanguage();
   return (
     <div className="change">
-      <code>{resourceWords(what, language)}</code>
+      <code>{translateResourceName(what, language)}</code>
       {argv !== undefined && <pre className="listing">{commandLine(argv)}</pre>}
       {differences.length > 0 && (
         <pre className="listing diff" tabIndex={0}>
@@ -144,7 +144,7 @@ function Change({ change: { what, argv, differences } }: { readonly change: Plan
             .flatMap((text) => text.split('\n'))
             .map((line, index) => (
               <span key={index} className={line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : undefined}>
-                {differenceWords(line, language)}
+                {translateDifference(line, language)}
                 {'\n'}
               </span>
             ))}

@@ -3,21 +3,21 @@ import type { Finding } from '../../../shared/preflight/check.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAccepted } from '../../store/accepted.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
-import { findingsOf } from '../../store/use-spec.ts';
+import { runPreflightChecks } from '../../store/use-spec.ts';
 import { AcceptDialog } from '../checks/accept-dialog.tsx';
 import { FindingGroups } from '../checks/finding-groups.tsx';
-import { type Alike, groupFindings } from '../checks/group-findings.ts';
+import { type IdenticalFindings, groupFindings } from '../checks/group-findings.ts';
 
 interface Props {
   readonly findings: readonly Finding[];
   /** Plans again. */
-  readonly again: () => void;
+  readonly onReplan: () => void;
 }
 
 /** Findings from the engine, which also queries the cluster. Blockers can be accepted here, as on the *Checks* page. */
-export function PlanFindings({ findings, again: onReplan }: Props) {
+export function PlanFindings({ findings, onReplan }: Props) {
   const accepted = useAccepted();
-  const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
+  const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
   return (
     <>
       <FindingGroups
@@ -27,7 +27,7 @@ export function PlanFindings({ findings, again: onReplan }: Props) {
         survey={onReplan}
         accept={setAccepting}
       />
-      {accepting !== undefined && <AcceptDialog alike={accepting} close={() => setAccepting(undefined)} />}
+      {accepting !== undefined && <AcceptDialog group={accepting} close={() => setAccepting(undefined)} />}
     </>
   );
 }
@@ -35,8 +35,8 @@ export function PlanFindings({ findings, again: onReplan }: Props) {
 const findingKey = ({ check, problem: { code, host } }: Finding): string => JSON.stringify([check, code, host]);
 
 /** The findings that the page *Checks* has not shown. */
-export function NewFindings({ spec, findings, again: onReplan }: Props & { readonly spec: ClusterSpec }) {
+export function NewFindings({ spec, findings, onReplan }: Props & { readonly spec: ClusterSpec }) {
   const store = useClusterStore();
-  const alreadyShown = new Set(findingsOf(spec, store.getState()).findings.map(findingKey));
-  return <PlanFindings findings={findings.filter((finding) => !alreadyShown.has(findingKey(finding)))} again={onReplan} />;
+  const alreadyShown = new Set(runPreflightChecks(spec, store.getState()).findings.map(findingKey));
+  return <PlanFindings findings={findings.filter((finding) => !alreadyShown.has(findingKey(finding)))} onReplan={onReplan} />;
 }

@@ -2,32 +2,32 @@ import { Button } from '@mantine/core';
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import type { SavedBackup } from '../../../shared/contract/clusters.ts';
-import { mayDo } from '../../../shared/operations/requests.ts';
+import { isAllowedInState } from '../../../shared/operations/requests.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { Answer, Blank } from '../../components/states.tsx';
+import { QueryResult, EmptyState } from '../../components/states.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { ago, bytes, clock, day, moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
-import { offerOf } from '../../locales/operations.ts';
+import { consoleMessages } from '../../locales/console.ts';
+import { formatTimeAgo, formatByteSize, formatClockTime, formatDay, formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
+import { operationButtonLabel } from '../../locales/operations.ts';
 import { consolePages } from '../../router/console-pages.ts';
-import { statusWords } from '../../locales/status.ts';
-import { hashOf } from '../../router/route.ts';
+import { statusPageMessages } from '../../locales/status.ts';
+import { routeToHash } from '../../router/route.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
-import { useLive } from '../../store/use-look.ts';
-import { FlowButton } from './flow-button.tsx';
-import { Mark } from './mark.tsx';
+import { useLiveStatus } from '../../store/use-live-status.ts';
+import { OperationButton } from './operation-button.tsx';
+import { StatusLabel } from './status-label.tsx';
 
 /** The backups page: those in the workspace, including those of a deleted cluster, and the scheduled ones on the masters. */
 export function Backups() {
-  const title = useWords(consolePages.backups.title);
-  const messages = useWords(consoleWords).backups;
+  const title = useMessages(consolePages.backups.title);
+  const messages = useMessages(consoleMessages).backups;
   const language = useLanguage();
   const { dir, stands: isDeployed, run } = useCluster(({ summary }) => summary);
-  const status = useLive().seen?.status;
+  const status = useLiveStatus().snapshot?.status;
   const [backups, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
     engine['backups.list']({ dir }, signal),
   );
@@ -36,33 +36,33 @@ export function Backups() {
     <Screen
       title={title}
       lead={messages.lead}
-      aside={
+      headerExtra={
         clusterExists && (
-          <FlowButton
+          <OperationButton
             variant="filled"
-            disabled={status !== undefined && !mayDo(status.state.kind, 'back-up')}
+            disabled={status !== undefined && !isAllowedInState(status.state.kind, 'back-up')}
             flow={(name) => ({ operation: 'back-up', name })}
           >
-            {offerOf('back-up', language)}
-          </FlowButton>
+            {operationButtonLabel('back-up', language)}
+          </OperationButton>
         )
       }
     >
       {clusterExists ? <Schedule scheduled={status?.scheduled} /> : <p className="banner">{messages.deployFirst}</p>}
-      <Answer of={backups} again={refetch}>
+      <QueryResult query={backups} onRetry={refetch}>
         {(saved) =>
-          saved.length === 0 ? <Blank title={messages.none} /> : <BackupTable backups={saved} mayRestore={clusterExists} />
+          saved.length === 0 ? <EmptyState title={messages.none} /> : <BackupTable backups={saved} mayRestore={clusterExists} />
         }
-      </Answer>
+      </QueryResult>
     </Screen>
   );
 }
 
 /** The backup schedule as it was applied, regardless of the draft. */
 function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
-  const messages = useWords(consoleWords).backups;
-  const statusLabels = useWords(statusWords);
-  const networkLabels = useWords(networkWords);
+  const messages = useMessages(consoleMessages).backups;
+  const statusLabels = useMessages(statusPageMessages);
+  const networkLabels = useMessages(networkMessages);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const applied = useCluster(({ record }) => record?.spec.backup);
@@ -70,16 +70,18 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
   return (
     <Panel
       title={networkLabels.backup}
-      aside={
+      headerExtra={
         <span className="buttons">
           {latest && (
-            <FlowButton flow={(name) => ({ operation: 'back-up', name, fetch: true })}>{statusLabels.fetchBackup}</FlowButton>
+            <OperationButton flow={(name) => ({ operation: 'back-up', name, fetch: true })}>
+              {statusLabels.fetchBackup}
+            </OperationButton>
           )}
           <Button
             size="xs"
             variant="default"
             component="a"
-            href={hashOf({ page: 'cluster', dir, step: 'network', field: 'backup.interval' })}
+            href={routeToHash({ page: 'cluster', dir, step: 'network', field: 'backup.interval' })}
           >
             {messages.changeSchedule}
           </Button>
@@ -94,10 +96,10 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
       {scheduled && (
         <p className="quiet">
           {latest
-            ? statusLabels.scheduled(moment(latest.at, language), latest.host)
+            ? statusLabels.scheduled(formatDayAndTime(latest.at, language), latest.host)
             : unknown === undefined && statusLabels.noScheduled}{' '}
           {unknown && statusLabels.scheduledUnknown(unknown.join(', '))}{' '}
-          {overdue && <Mark as="warn">{statusLabels.overdue}</Mark>}
+          {overdue && <StatusLabel tone="warn">{statusLabels.overdue}</StatusLabel>}
         </p>
       )}
     </Panel>
@@ -105,11 +107,11 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
 }
 
 function BackupTable({ backups, mayRestore }: { readonly backups: readonly SavedBackup[]; readonly mayRestore: boolean }) {
-  const messages = useWords(consoleWords).backups;
+  const messages = useMessages(consoleMessages).backups;
   const language = useLanguage();
   const cluster = useCluster(({ summary }) => summary.name);
-  const formatTimestamp = (at: number) => `${day(at, language)} ${clock(at, language)}`;
-  const restoreLabel = offerOf('restore', language);
+  const formatTimestamp = (at: number) => `${formatDay(at, language)} ${formatClockTime(at, language)}`;
+  const restoreLabel = operationButtonLabel('restore', language);
   const currentMinor = minorOf(useDraft((draft) => draft.kubernetes));
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   const isOlderMinor = (version: string): boolean => minorOf(version) < currentMinor;
@@ -117,7 +119,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
   return (
     <TablePanel
       title={messages.saved}
-      heads={[
+      headers={[
         messages.made,
         'Kubernetes',
         { right: messages.nodes },
@@ -127,19 +129,19 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
         ...(hasActions ? [{ right: messages.action }] : []),
       ]}
       rows={backups}
-      textOf={({ at, name }) => `${formatTimestamp(at)} ${name}`}
+      getSearchText={({ at, name }) => `${formatTimestamp(at)} ${name}`}
     >
       {({ name, at, kubernetes, nodes, size, tested, former, path }) => (
         <tr key={name}>
           <td className="number">
             {formatTimestamp(at)} {former && <span className="chip">{messages.former}</span>}
-            <div className="quiet">{ago(Date.now() - at, language)}</div>
+            <div className="quiet">{formatTimeAgo(Date.now() - at, language)}</div>
           </td>
           <td className="mono">{kubernetes}</td>
           <td className="right number">{nodes}</td>
-          <td className="right number">{bytes(size, language)}</td>
+          <td className="right number">{formatByteSize(size, language)}</td>
           <td>
-            <Mark as={tested ? '' : 'warn'}>{tested ? messages.passed : messages.untested}</Mark>
+            <StatusLabel tone={tested ? '' : 'warn'}>{tested ? messages.passed : messages.untested}</StatusLabel>
           </td>
           <td className="mono whole" title={path}>
             backups/{name}
@@ -147,21 +149,21 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
           {hasActions && (
             <td className="right">
               {mayRestore && !isOlderMinor(kubernetes) && (
-                <FlowButton
+                <OperationButton
                   label={`${restoreLabel} ${formatTimestamp(at)}`}
                   flow={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
                 >
                   {restoreLabel}
-                </FlowButton>
+                </OperationButton>
               )}{' '}
               {(isOlderMinor(kubernetes) || (isInUpgrade && minorOf(kubernetes) === currentMinor)) && (
-                <FlowButton
+                <OperationButton
                   variant="outline"
                   label={`${messages.rollBack.offer} ${formatTimestamp(at)}`}
                   flow={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
                 >
                   {messages.rollBack.offer}
-                </FlowButton>
+                </OperationButton>
               )}
             </td>
           )}

@@ -1,56 +1,56 @@
 import {
   alarmsOf,
   type ClusterStatus,
-  endpointHostsIn,
+  endpointHostStatuses,
   isNearlyFull,
   type MemberStatus,
 } from '../../../shared/cluster/status.ts';
-import { binarySizeText } from '../../../shared/model/text/size.ts';
-import { mayDo } from '../../../shared/operations/requests.ts';
+import { formatBinarySize } from '../../../shared/model/text/size.ts';
+import { isAllowedInState } from '../../../shared/operations/requests.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { mebibytes } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { offerOf } from '../../locales/operations.ts';
-import { statusWords } from '../../locales/status.ts';
-import { FlowButton } from './flow-button.tsx';
-import { Mark } from './mark.tsx';
-import { isExpected } from './tones.ts';
+import { formatMebibytes } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationButtonLabel } from '../../locales/operations.ts';
+import { statusPageMessages } from '../../locales/status.ts';
+import { OperationButton } from './operation-button.tsx';
+import { StatusLabel } from './status-label.tsx';
+import { isExpectedToRun } from './tones.ts';
 import { declarationOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The state that each master's API server and etcd member report, and which master holds the VIP. */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  const defragLabel = offerOf('defrag', language);
+  const defragLabel = operationButtonLabel('defrag', language);
   const { etcd, apiServers, vip, state } = status;
-  const shouldBeRunning = isExpected(status);
+  const shouldBeRunning = isExpectedToRun(status);
   const toneFor = (isGood: boolean, reportedState: string) =>
     isGood || !shouldBeRunning ? '' : reportedState === 'unknown' ? 'warn' : 'bad';
   return (
     <TablePanel
       title={messages.controlPlane}
-      aside={
-        mayDo(state.kind, 'defrag') && (
-          <FlowButton flow={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>{defragLabel}</FlowButton>
+      headerExtra={
+        isAllowedInState(state.kind, 'defrag') && (
+          <OperationButton flow={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>{defragLabel}</OperationButton>
         )
       }
-      before={
+      intro={
         vip !== undefined && (
           <p className="note">
-            {messages.vip} <span className="mono">{vip.address}</span> <VipHolder vip={vip} missed={shouldBeRunning} />
-            {endpointHostsIn(status).map((endpointHost) => (
+            {messages.vip} <span className="mono">{vip.address}</span> <VipHolder vip={vip} shouldBeRunning={shouldBeRunning} />
+            {endpointHostStatuses(status).map((endpointHost) => (
               <span key={endpointHost.host}>
                 <br />
                 <span className="mono">{endpointHost.host}</span>{' '}
-                <Mark as={toneFor(endpointHost.pool.length === apiServers.length, endpointHost.state)}>
+                <StatusLabel tone={toneFor(endpointHost.pool.length === apiServers.length, endpointHost.state)}>
                   {declarationOfHost(endpointHost.host).words.status(endpointHost)[language]}
-                </Mark>
+                </StatusLabel>
               </span>
             ))}
           </p>
         )
       }
-      heads={[
+      headers={[
         messages.host,
         messages.apiServer,
         'etcd',
@@ -69,12 +69,12 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
           <tr key={member.host}>
             <td className="mono long">{member.host}</td>
             <td>
-              <Mark as={toneFor(api === 'answers', api)}>{messages.apis[api]}</Mark>
+              <StatusLabel tone={toneFor(api === 'answers', api)}>{messages.apis[api]}</StatusLabel>
             </td>
             <td>
-              <Mark as={toneFor(member.state === 'healthy', member.state)}>
+              <StatusLabel tone={toneFor(member.state === 'healthy', member.state)}>
                 {alarmsOf(member).length > 0 ? messages.alarm(alarmsOf(member).join(', ')) : messages.members[member.state]}
-              </Mark>
+              </StatusLabel>
             </td>
             <MemberCells member={member} />
           </tr>
@@ -86,25 +86,25 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
 
 function VipHolder({
   vip,
-  missed: shouldBeRunning,
+  shouldBeRunning,
 }: {
   readonly vip: NonNullable<ClusterStatus['vip']>;
-  readonly missed: boolean;
+  readonly shouldBeRunning: boolean;
 }) {
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const separator = useLanguage() === 'zh' ? '、' : ', ';
   const [first, ...others] = vip.holders;
-  if (first === undefined) return <Mark as={shouldBeRunning ? 'bad' : ''}>{messages.heldByNone}</Mark>;
+  if (first === undefined) return <StatusLabel tone={shouldBeRunning ? 'bad' : ''}>{messages.heldByNone}</StatusLabel>;
   return others.length === 0 ? (
     messages.heldBy(first)
   ) : (
-    <Mark as="bad">{messages.heldBySeveral(vip.holders.join(separator))}</Mark>
+    <StatusLabel tone="bad">{messages.heldBySeveral(vip.holders.join(separator))}</StatusLabel>
   );
 }
 
 /** The state that a member reports. */
 function MemberCells({ member }: { readonly member: MemberStatus }) {
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const language = useLanguage();
   if (!('version' in member))
     return (
@@ -122,15 +122,15 @@ function MemberCells({ member }: { readonly member: MemberStatus }) {
     <>
       <td>{member.leads ? messages.leader : ''}</td>
       <td className="mono long">{member.version}</td>
-      <td className="right number">{mebibytes(dbSize, language)}</td>
-      <td className="right number">{dbSizeInUse === undefined ? '–' : mebibytes(dbSizeInUse, language)}</td>
+      <td className="right number">{formatMebibytes(dbSize, language)}</td>
+      <td className="right number">{dbSizeInUse === undefined ? '–' : formatMebibytes(dbSizeInUse, language)}</td>
       <td className="right number">
         {quota === undefined ? (
           messages.quotaUnknown
         ) : (
-          <Mark as={isNearlyFull(dbSize, quota) ? 'warn' : ''}>
-            {messages.ofQuota(Math.floor((100 * dbSize) / quota), binarySizeText(quota))}
-          </Mark>
+          <StatusLabel tone={isNearlyFull(dbSize, quota) ? 'warn' : ''}>
+            {messages.ofQuota(Math.floor((100 * dbSize) / quota), formatBinarySize(quota))}
+          </StatusLabel>
         )}
       </td>
       <td className="right number">{member.revision}</td>

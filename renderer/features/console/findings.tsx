@@ -1,62 +1,62 @@
 import { useMemo } from 'react';
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
-import { healthWords } from '../../../shared/health/problems/words.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
-import { sentencesFor } from '../../../shared/model/sentence.ts';
+import { healthLabels } from '../../../shared/health/problems/labels.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
+import { selectMessages } from '../../../shared/model/front-end-message.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Prose } from '../../components/prose.tsx';
-import { same, type Some } from '../../components/same.ts';
+import { groupByKey, type NonEmptyGroup } from '../../components/group-by-key.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { useCauses } from '../../components/use-causes.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { statusWords } from '../../locales/status.ts';
-import { hashOf } from '../../router/route.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { statusPageMessages } from '../../locales/status.ts';
+import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { useLive } from '../../store/use-look.ts';
+import { useLiveStatus } from '../../store/use-live-status.ts';
 import { severityTones } from './tones.ts';
-import { endpointHostsIn } from '../../../shared/cluster/status.ts';
+import { endpointHostStatuses } from '../../../shared/cluster/status.ts';
 
 const findingKey = ({ severity, problem: { code, params, evidence } }: HealthFinding) => [severity, code, params, evidence];
 const affectedHosts = (group: readonly HealthFinding[]): string[] => group.flatMap(({ problem }) => problem.host ?? []);
 
 /** The findings of the health check, the most severe first, with one row for all hosts that have the same. */
 export function Findings({ findings }: { readonly findings: readonly HealthFinding[] }) {
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  const rows = useMemo(() => same(findings, findingKey), [findings]);
+  const rows = useMemo(() => groupByKey(findings, findingKey), [findings]);
   if (rows.length === 0) return null;
-  const getSearchText = (group: Some<HealthFinding>): string => {
+  const getSearchText = (group: NonEmptyGroup<HealthFinding>): string => {
     const [{ severity, problem }] = group;
-    const { what, found } = explainInWindow(problem, language);
-    return [healthWords[language].severities[severity], ...affectedHosts(group), what, found, problem.code].join(' ');
+    const { what, found } = explainForUi(problem, language);
+    return [healthLabels[language].severities[severity], ...affectedHosts(group), what, found, problem.code].join(' ');
   };
   return (
     <div className="health-findings">
       <TablePanel
         title={messages.findings}
-        aside={<span className="chip number">{findings.length}</span>}
-        heads={[messages.severity, messages.host, messages.cause, messages.consequence, messages.next]}
+        headerExtra={<span className="chip number">{findings.length}</span>}
+        headers={[messages.severity, messages.host, messages.cause, messages.consequence, messages.next]}
         rows={rows}
-        textOf={getSearchText}
+        getSearchText={getSearchText}
       >
-        {(group) => <Row key={JSON.stringify(findingKey(group[0]))} alike={group} />}
+        {(group) => <Row key={JSON.stringify(findingKey(group[0]))} group={group} />}
       </TablePanel>
     </div>
   );
 }
 
-function Row({ alike: group }: { readonly alike: Some<HealthFinding> }) {
+function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
   const language = useLanguage();
   const [{ severity, problem }] = group;
-  const { what, found, expected, remedies } = explainInWindow(problem, language);
+  const { what, found, expected, remedies } = explainForUi(problem, language);
   const [recognised] = useCauses(problem);
-  const cause = recognised?.cause.words[language](...recognised.named);
+  const cause = recognised?.cause.messages[language](...recognised.named);
   // etcd's problems state the consequence in `found`
   const [observed, consequence] = problem.code.startsWith('etcd.') ? ['', found] : [found, expected];
   return (
     <tr>
       <td>
-        <span className={`chip ${severityTones[severity]}`}>{healthWords[language].severities[severity]}</span>
+        <span className={`chip ${severityTones[severity]}`}>{healthLabels[language].severities[severity]}</span>
       </td>
       <Hosts names={affectedHosts(group)} />
       <td>
@@ -71,7 +71,7 @@ function Row({ alike: group }: { readonly alike: Some<HealthFinding> }) {
         <Prose text={consequence} />
       </td>
       <td>
-        {[...new Set([...remedies, ...sentencesFor('window', cause?.todo ?? [])])].map((remedy) => (
+        {[...new Set([...remedies, ...selectMessages('window', cause?.todo ?? [])])].map((remedy) => (
           <div key={remedy}>
             <Prose text={remedy} />
           </div>
@@ -83,17 +83,18 @@ function Row({ alike: group }: { readonly alike: Some<HealthFinding> }) {
 
 function Hosts({ names }: { readonly names: readonly string[] }) {
   const dir = useCluster(({ summary }) => summary.dir);
-  const status = useLive().seen?.status;
-  const { shown: visibleRows, filter, more: showMore } = useLongList(names, { first: 3 });
+  const status = useLiveStatus().snapshot?.status;
+  const { visibleRows, filter, showMore } = useLongList(names, { first: 3 });
   // an endpoint host has no page
-  const hasPage = (host: string): boolean => status === undefined || endpointHostsIn(status).every((one) => one.host !== host);
+  const hasPage = (host: string): boolean =>
+    status === undefined || endpointHostStatuses(status).every((one) => one.host !== host);
   return (
     <td>
       {filter}
       {names.length === 0 && '–'}
       {visibleRows.map((node, index) => (
         <div key={index} className="mono">
-          {hasPage(node) ? <a href={hashOf({ page: 'cluster', dir, step: 'node-status', node })}>{node}</a> : node}
+          {hasPage(node) ? <a href={routeToHash({ page: 'cluster', dir, step: 'node-status', node })}>{node}</a> : node}
         </div>
       ))}
       {showMore}

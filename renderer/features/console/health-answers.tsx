@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { lostHosts } from '../../../shared/cluster/advice.ts';
 import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
 import { allOf, type Answer, type HealthReport } from '../../../shared/cluster/health-report.ts';
-import { lackWords, toleranceWords } from '../../../shared/cluster/problems/words.ts';
-import { healthWords } from '../../../shared/health/problems/words.ts';
-import { listed } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { statusWords } from '../../locales/status.ts';
-import { Mark } from './mark.tsx';
+import { formatMissingComponents, formatFailureTolerance } from '../../../shared/cluster/problems/labels.ts';
+import { healthLabels } from '../../../shared/health/problems/labels.ts';
+import { formatNameList } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { statusPageMessages } from '../../locales/status.ts';
+import { StatusLabel } from './status-label.tsx';
 
 /**
  * The three health questions (does it work, is it redundant, does it survive a reboot) and their answers, as description list
@@ -15,9 +15,9 @@ import { Mark } from './mark.tsx';
  */
 export function HealthAnswers({ health, status }: { readonly health: HealthReport; readonly status: ClusterStatus }) {
   const { works, masters, tolerates, reboots } = health;
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  const questions = healthWords[language];
+  const questions = healthLabels[language];
   const survives = allOf(masters.map((master) => master.survives));
   // masters that are already lost are not listed
   const lostHostNames = lostHosts(status);
@@ -29,14 +29,14 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
   const hostsWith = (answer: Answer) => reboots.filter((one) => one.comesBack === answer).map(({ host }) => host);
   return (
     <>
-      <HealthAnswer question={questions.works} answer={works} bad="bad" />
+      <HealthAnswer question={questions.works} answer={works} failureTone="bad" />
       <HealthAnswer question={questions.redundancy} answer={survives}>
-        {isWorking(status.state) && (tolerates > 0 || eachStopsApi) && toleranceWords(tolerates, language)}
+        {isWorking(status.state) && (tolerates > 0 || eachStopsApi) && formatFailureTolerance(tolerates, language)}
         {survives !== 'yes' && (
           <ul>
             {remainingMasters.map(({ host, survives: answer, lacks: missingParts }) => (
               <li key={host}>
-                <span className="mono">{host}</span> {messages.without[answer](lackWords(missingParts, language))}
+                <span className="mono">{host}</span> {messages.without[answer](formatMissingComponents(missingParts, language))}
               </li>
             ))}
           </ul>
@@ -45,7 +45,7 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
       <HealthAnswer question={questions.reboot} answer={survivesReboot}>
         {(['no', 'unknown'] as const)
           .filter((answer) => hostsWith(answer).length > 0)
-          .map((answer) => messages.reboots[answer](listed(hostsWith(answer), language, 6)))
+          .map((answer) => messages.reboots[answer](formatNameList(hostsWith(answer), language, 6)))
           .join(' ')}
       </HealthAnswer>
     </>
@@ -55,22 +55,22 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
 function HealthAnswer({
   question,
   answer,
-  bad: failureTone = 'warn',
+  failureTone = 'warn',
   children,
 }: {
   readonly question: string;
   readonly answer: Answer;
   /** The colour of the answer "no". */
-  readonly bad?: 'warn' | 'bad';
+  readonly failureTone?: 'warn' | 'bad';
   readonly children?: ReactNode;
 }) {
-  const { answers } = healthWords[useLanguage()];
+  const { answers } = healthLabels[useLanguage()];
   return (
     <>
       <dt>{question}</dt>
       <dd>
         <strong className="answer">
-          <Mark as={answer === 'yes' ? '' : answer === 'no' ? failureTone : 'warn'}>{answers[answer]}</Mark>
+          <StatusLabel tone={answer === 'yes' ? '' : answer === 'no' ? failureTone : 'warn'}>{answers[answer]}</StatusLabel>
         </strong>{' '}
         {children}
       </dd>

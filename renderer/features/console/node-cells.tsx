@@ -1,26 +1,27 @@
 import type { HostStatus } from '../../../shared/cluster/status.ts';
 import { spaceTone, type Tone, usedPercent } from '../../components/meter.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { bytes } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { Mark } from './mark.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { formatByteSize } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { StatusLabel } from './status-label.tsx';
 import { type NodeRow, nodeTones } from './node-rows.ts';
 import { severityTones } from './tones.ts';
 
 type Usage = HostStatus['usage'];
 
-export function NodeStateMark({ row: { state, isCordoned, faults } }: { readonly row: NodeRow }) {
-  const messages = useWords(consoleWords).nodes;
+export function NodeStateLabel({ row: { state, isCordoned, faults } }: { readonly row: NodeRow }) {
+  const messages = useMessages(consoleMessages).nodes;
   return (
     <>
-      <Mark as={nodeTones[state]}>{messages.states[state]}</Mark> {isCordoned && <Mark as="warn">{messages.cordoned}</Mark>}{' '}
-      {faults && <Mark as={severityTones[faults.severity]}>{messages.findings(faults.count)}</Mark>}
+      <StatusLabel tone={nodeTones[state]}>{messages.states[state]}</StatusLabel>{' '}
+      {isCordoned && <StatusLabel tone="warn">{messages.cordoned}</StatusLabel>}{' '}
+      {faults && <StatusLabel tone={severityTones[faults.severity]}>{messages.findings(faults.count)}</StatusLabel>}
     </>
   );
 }
 
-export function Load({ usage }: { readonly usage: Usage }) {
-  const messages = useWords(consoleWords).nodes;
+export function CpuLoad({ usage }: { readonly usage: Usage }) {
+  const messages = useMessages(consoleMessages).nodes;
   if (usage === undefined) return '–';
   return (
     <UsageBar share={usage.load / Math.max(1, usage.cpus)} tone={usage.load > usage.cpus ? 'warn' : 'ok'}>
@@ -30,14 +31,14 @@ export function Load({ usage }: { readonly usage: Usage }) {
 }
 
 /** How much of a host's memory or disk is used. */
-export function Used({ usage, of: resource }: { readonly usage: Usage; readonly of: 'memory' | 'disk' }) {
-  const messages = useWords(consoleWords).nodes;
+export function ResourceUsage({ usage, resource }: { readonly usage: Usage; readonly resource: 'memory' | 'disk' }) {
+  const messages = useMessages(consoleMessages).nodes;
   const language = useLanguage();
   const space = usage?.[resource];
   if (space === undefined) return '–';
   return (
     <UsageBar share={usedPercent(space) / 100} tone={spaceTone(space)}>
-      {messages.used(usedPercent(space), bytes(space.size, language))}
+      {messages.used(usedPercent(space), formatByteSize(space.size, language))}
     </UsageBar>
   );
 }

@@ -1,6 +1,6 @@
 import { faultsByHost, lostHosts } from '../../../shared/cluster/advice.ts';
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
-import { type ClusterStatus, type HostStatus, meaningOf } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, type HostStatus, deriveDisplayState } from '../../../shared/cluster/status.ts';
 
 export type NodeState = 'ready' | 'not-ready' | 'unreachable' | 'not-joined' | 'foreign' | 'stopped' | 'unknown';
 
@@ -15,12 +15,12 @@ export interface NodeRow extends HostStatus {
   readonly faults: { readonly severity: HealthFinding['severity']; readonly count: number } | undefined;
 }
 
-export function nodeRows(status: ClusterStatus): NodeRow[] {
+export function buildNodeRows(status: ClusterStatus): NodeRow[] {
   const { hosts, nodes, condition } = status;
   const nodeObjects = new Map(nodes?.map((node) => [node.name, node]));
   const [lost, faults] = [lostHosts(status), faultsByHost(status)];
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
-  const isShutDown = meaningOf(status) === 'shut-down';
+  const isShutDown = deriveDisplayState(status) === 'shut-down';
   return hosts.map((host) => {
     const nodeObject = nodeObjects.get(host.hostname ?? host.name);
     const hostFindings = faults.get(host.name) ?? [];

@@ -3,44 +3,46 @@ import { useState } from 'react';
 import type { NodeDetails } from '../../../shared/cluster/node-details.ts';
 import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
 import { useStream } from '../../api/use-stream.ts';
-import { ClusterOverview } from '../../components/hand-over-tables.tsx';
+import { ClusterOverview } from '../../components/handover-tables.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { Blank, Loading } from '../../components/states.tsx';
+import { EmptyState, Loading } from '../../components/states.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { Unreached } from '../../components/unreached.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { offerOf, operationWords } from '../../locales/operations.ts';
+import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationButtonLabel, operationDialogMessages } from '../../locales/operations.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
-import { useLive } from '../../store/use-look.ts';
+import { useLiveStatus } from '../../store/use-live-status.ts';
 import { Findings } from './findings.tsx';
-import { FlowButton } from './flow-button.tsx';
-import { Mark } from './mark.tsx';
-import { Load, NodeStateMark, Used } from './node-cells.tsx';
-import { type NodeRow, nodeRows } from './node-rows.ts';
+import { OperationButton } from './operation-button.tsx';
+import { StatusLabel } from './status-label.tsx';
+import { CpuLoad, NodeStateLabel, ResourceUsage } from './node-cells.tsx';
+import { type NodeRow, buildNodeRows } from './node-rows.ts';
 import { ServiceLogs } from './service-logs.tsx';
 import { WithStatus } from './with-status.tsx';
 
 /** The node details page: status, conditions, pods, events, logs and actions. */
 export function NodePage({ name }: { readonly name: string }) {
-  const messages = useWords(consoleWords).nodes;
-  const status = useLive().seen?.status;
-  const row = status && nodeRows(status).find((one) => one.name === name);
+  const messages = useMessages(consoleMessages).nodes;
+  const status = useLiveStatus().snapshot?.status;
+  const row = status && buildNodeRows(status).find((one) => one.name === name);
   return (
-    <Screen title={name} aside={row && isWorking(status.state) && <NodeActions row={row} />}>
+    <Screen title={name} headerExtra={row && isWorking(status.state) && <NodeActions row={row} />}>
       <WithStatus>
-        {(currentStatus) => (row ? <NodeOverview row={row} status={currentStatus} /> : <Blank title={messages.noSuchNode} />)}
+        {(currentStatus) =>
+          row ? <NodeOverview row={row} status={currentStatus} /> : <EmptyState title={messages.noSuchNode} />
+        }
       </WithStatus>
     </Screen>
   );
 }
 
 function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: { readonly row: NodeRow }) {
-  const messages = useWords(consoleWords).nodes;
-  const { replace } = useWords(operationWords);
+  const messages = useMessages(consoleMessages).nodes;
+  const { replace } = useMessages(operationDialogMessages);
   const language = useLanguage();
   const nodes = [name];
   // the node was already removed, or has not started to join
@@ -48,48 +50,48 @@ function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: {
   return (
     <span className="buttons">
       {isLost ? (
-        <FlowButton flow={() => ({ operation: 'replace', node: name })}>{replace}</FlowButton>
+        <OperationButton flow={() => ({ operation: 'replace', node: name })}>{replace}</OperationButton>
       ) : (
         <>
           {([isCordoned ? 'uncordon' : 'cordon', 'drain'] as const).map((action) => (
-            <FlowButton key={action} flow={() => ({ operation: 'node-maintenance', action, nodes })}>
+            <OperationButton key={action} flow={() => ({ operation: 'node-maintenance', action, nodes })}>
               {messages[action]}
-            </FlowButton>
+            </OperationButton>
           ))}
-          <FlowButton flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes })}>
-            {offerOf('reboot', language)}
-          </FlowButton>
+          <OperationButton flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes })}>
+            {operationButtonLabel('reboot', language)}
+          </OperationButton>
         </>
       )}
       {/* an unreachable node can only be removed without cleaning its host; the dialog explains that */}
-      <FlowButton variant="outline" flow={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
-        {offerOf('leave', language)}
-      </FlowButton>
+      <OperationButton variant="outline" flow={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
+        {operationButtonLabel('leave', language)}
+      </OperationButton>
     </span>
   );
 }
 
 function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status: ClusterStatus }) {
-  const messages = useWords(consoleWords).nodes;
-  const { again: refresh, looking: isLoading } = useLive();
+  const messages = useMessages(consoleMessages).nodes;
+  const { refresh, isLoading } = useLiveStatus();
   const { name, hostname, address, nodeAddress = address, roles = [], version, usage, reached } = row;
   const via = status.apiServers.find(({ state }) => state === 'answers')?.host;
   return (
     <>
       <ClusterOverview
         facts={[
-          [messages.state, <NodeStateMark key="state" row={row} />],
+          [messages.state, <NodeStateLabel key="state" row={row} />],
           [messages.roles, roles.join(', ')],
           [messages.address, nodeAddress],
           ...(hostname !== undefined && hostname !== name ? [[messages.hostname, hostname] as const] : []),
           [messages.version, version ?? '–'],
-          [messages.cpu, <Load key="cpu" usage={usage} />],
-          [messages.memory, <Used key="memory" usage={usage} of="memory" />],
-          [messages.disk, <Used key="disk" usage={usage} of="disk" />],
+          [messages.cpu, <CpuLoad key="cpu" usage={usage} />],
+          [messages.memory, <ResourceUsage key="memory" usage={usage} resource="memory" />],
+          [messages.disk, <ResourceUsage key="disk" usage={usage} resource="disk" />],
         ]}
       />
       <Findings findings={status.health?.findings.filter(({ problem }) => problem.host === name) ?? []} />
-      <Unreached problems={status.problems.filter(({ host }) => host === name)} again={refresh} looking={isLoading} />
+      <UnreachableHosts problems={status.problems.filter(({ host }) => host === name)} onRetry={refresh} isRetrying={isLoading} />
       {via === undefined || version === undefined ? (
         <p className="quiet">{via === undefined ? messages.noApi : messages.noObject}</p>
       ) : (
@@ -102,7 +104,7 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
 
 /** Conditions, pods and events from the API server on `via`. Refetched when `state` changes. */
 function KubernetesDetails({ node, via, state }: { readonly node: string; readonly via: string; readonly state: string }) {
-  const messages = useWords(consoleWords).nodes;
+  const messages = useMessages(consoleMessages).nodes;
   const language = useLanguage();
   const store = useClusterStore();
   const [attempt, setAttempt] = useState(0);
@@ -110,7 +112,8 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
   const stream = useStream(
     `${node} ${via} ${state} ${attempt}`,
     (engine, signal) => engine['status.node']({ dir: store.getState().summary.dir, node, via }, signal),
-    (item) => (item.type === 'question' ? store.getState().ask(item.question) : setResponse({ ...item, at: Date.now() })),
+    (item) =>
+      item.type === 'question' ? store.getState().showQuestion(item.question) : setResponse({ ...item, at: Date.now() }),
   );
   const refetch = () => setAttempt(attempt + 1);
   if (stream.state === 'failed') return <ProblemList problems={stream.problems} retry={refetch} />;
@@ -120,23 +123,23 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
     <>
       <TablePanel
         title={messages.conditions}
-        aside={
+        headerExtra={
           <>
-            <span className="quiet">{moment(response.at, language)}</span>
+            <span className="quiet">{formatDayAndTime(response.at, language)}</span>
             <Button size="xs" variant="default" loading={stream.state === 'open'} onClick={refetch}>
               {messages.refresh}
             </Button>
           </>
         }
-        before={<p className="note quiet long">{[system.os, system.kernel, system.runtime].join(' · ')}</p>}
-        heads={[messages.condition, messages.state, messages.message]}
+        intro={<p className="note quiet long">{[system.os, system.kernel, system.runtime].join(' · ')}</p>}
+        headers={[messages.condition, messages.state, messages.message]}
         rows={conditions}
       >
         {({ type, status, message }, index) => (
           <tr key={index}>
             <td className="whole">{type}</td>
             <td>
-              <Mark as={status === (type === 'Ready' ? 'True' : 'False') ? '' : 'bad'}>{status}</Mark>
+              <StatusLabel tone={status === (type === 'Ready' ? 'True' : 'False') ? '' : 'bad'}>{status}</StatusLabel>
             </td>
             <td className="long rest">{message}</td>
           </tr>
@@ -144,7 +147,7 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
       </TablePanel>
       <TablePanel
         title={messages.pods}
-        heads={[messages.name, messages.namespace, messages.state, { right: messages.restarts }]}
+        headers={[messages.name, messages.namespace, messages.state, { right: messages.restarts }]}
         rows={pods}
         urgency={({ ready }) => Number(!ready)}
       >
@@ -153,9 +156,9 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
             <td className="mono long">{name}</td>
             <td className="mono">{namespace}</td>
             <td>
-              <Mark as={ready || phase === 'Succeeded' ? '' : 'bad'}>
+              <StatusLabel tone={ready || phase === 'Succeeded' ? '' : 'bad'}>
                 {phase === 'Running' && !ready ? messages.states['not-ready'] : phase}
-              </Mark>
+              </StatusLabel>
             </td>
             <td className="right number">{restarts}</td>
           </tr>
@@ -168,14 +171,14 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
       ) : (
         <TablePanel
           title={messages.events}
-          heads={[messages.lastSeen, messages.reason, messages.message, { right: messages.count }]}
+          headers={[messages.lastSeen, messages.reason, messages.message, { right: messages.count }]}
           rows={events}
         >
           {({ at, isWarning, reason, message, count }, index) => (
             <tr key={index}>
-              <td className="number">{at === undefined ? '–' : moment(at, language)}</td>
+              <td className="number">{at === undefined ? '–' : formatDayAndTime(at, language)}</td>
               <td>
-                <Mark as={isWarning ? 'warn' : ''}>{reason}</Mark>
+                <StatusLabel tone={isWarning ? 'warn' : ''}>{reason}</StatusLabel>
               </td>
               <td className="long rest">{message}</td>
               <td className="right number">{count}</td>

@@ -2,38 +2,38 @@ import { memo, useMemo } from 'react';
 import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
 import { Screen } from '../../components/screen.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { useWords } from '../../locales/language.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { useMessages } from '../../locales/language.tsx';
 import { consolePages } from '../../router/console-pages.ts';
-import { hashOf } from '../../router/route.ts';
+import { routeToHash } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { useLive } from '../../store/use-look.ts';
-import { FlowButton } from './flow-button.tsx';
-import { Load, NodeStateMark, Used } from './node-cells.tsx';
-import { type NodeRow, nodeRows, nodeTones } from './node-rows.ts';
+import { useLiveStatus } from '../../store/use-live-status.ts';
+import { OperationButton } from './operation-button.tsx';
+import { CpuLoad, NodeStateLabel, ResourceUsage } from './node-cells.tsx';
+import { type NodeRow, buildNodeRows, nodeTones } from './node-rows.ts';
 import { NodePage } from './node.tsx';
 import { WithStatus } from './with-status.tsx';
 
 /** The live table of all nodes, or the details of the node in the URL. */
 export function NodeStatus() {
-  const title = useWords(consolePages['node-status'].title);
-  const messages = useWords(consoleWords);
+  const title = useMessages(consolePages['node-status'].title);
+  const messages = useMessages(consoleMessages);
   const route = useRoute();
-  const state = useLive().seen?.status.state;
+  const state = useLiveStatus().snapshot?.status.state;
   if (route.page === 'cluster' && route.node !== undefined) return <NodePage key={route.node} name={route.node} />;
   const isDown = state !== undefined && !isWorking(state);
   return (
     <Screen
       title={title}
-      aside={
+      headerExtra={
         <span className="buttons">
-          <FlowButton disabled={isDown} flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}>
+          <OperationButton disabled={isDown} flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}>
             {messages.nodes.rebootAll}
-          </FlowButton>
-          <FlowButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
+          </OperationButton>
+          <OperationButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
             {messages.add.offer}
-          </FlowButton>
+          </OperationButton>
         </span>
       }
     >
@@ -43,9 +43,9 @@ export function NodeStatus() {
 }
 
 function Table({ status }: { readonly status: ClusterStatus }) {
-  const messages = useWords(consoleWords).nodes;
+  const messages = useMessages(consoleMessages).nodes;
   const dir = useCluster(({ summary }) => summary.dir);
-  const rows = useMemo(() => nodeRows(status), [status]);
+  const rows = useMemo(() => buildNodeRows(status), [status]);
   // nodes that were joined manually: Barque has no login for them
   const unmanagedNodes = useMemo(() => {
     const managedNames = new Set(status.hosts.map(({ name, hostname = name }) => hostname));
@@ -56,7 +56,7 @@ function Table({ status }: { readonly status: ClusterStatus }) {
       <div className="live-nodes">
         <TablePanel
           title={messages.all}
-          heads={[
+          headers={[
             messages.name,
             messages.state,
             messages.roles,
@@ -67,7 +67,7 @@ function Table({ status }: { readonly status: ClusterStatus }) {
             messages.disk,
           ]}
           rows={rows}
-          textOf={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
+          getSearchText={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
             [name, hostname, address, nodeAddress, ...roles, messages.states[state]].join(' ')
           }
           urgency={({ state, isCordoned, faults }) =>
@@ -90,23 +90,23 @@ const Row = memo(
     return (
       <tr className="node-row">
         <td className="mono long">
-          <a href={hashOf({ page: 'cluster', dir, step: 'node-status', node: name })}>{name}</a>
+          <a href={routeToHash({ page: 'cluster', dir, step: 'node-status', node: name })}>{name}</a>
           {hostname !== name && <div className="quiet">{hostname}</div>}
         </td>
         <td>
-          <NodeStateMark row={row} />
+          <NodeStateLabel row={row} />
         </td>
         <td>{roles.join(', ')}</td>
         <td className="mono">{nodeAddress}</td>
         <td className="mono long">{version}</td>
         <td>
-          <Load usage={usage} />
+          <CpuLoad usage={usage} />
         </td>
         <td>
-          <Used usage={usage} of="memory" />
+          <ResourceUsage usage={usage} resource="memory" />
         </td>
         <td>
-          <Used usage={usage} of="disk" />
+          <ResourceUsage usage={usage} resource="disk" />
         </td>
       </tr>
     );

@@ -1,63 +1,63 @@
 import { Button } from '@mantine/core';
-import { type ClusterStatus, isHealthy, isWorking, meaningOf } from '../../../shared/cluster/status.ts';
-import { clusterOperations, mayDo, operationOf, runTitles } from '../../../shared/operations/requests.ts';
-import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
-import { plain } from '../../../shared/spec/draft/lists.ts';
-import { ClusterOverview } from '../../components/hand-over-tables.tsx';
+import { type ClusterStatus, isHealthy, isWorking, deriveDisplayState } from '../../../shared/cluster/status.ts';
+import { clusterOperations, isAllowedInState, operationOf, runTitles } from '../../../shared/operations/requests.ts';
+import { topologyFromStatus } from '../../../shared/reports/topology/cluster.ts';
+import { normalizeInput } from '../../../shared/spec/draft/normalize.ts';
+import { ClusterOverview } from '../../components/handover-tables.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { StageChips } from '../../components/stage-chips.tsx';
 import { SupportButton } from '../../components/support-button.tsx';
 import { Topology } from '../../components/topology.tsx';
-import { Unreached } from '../../components/unreached.tsx';
-import { after } from '../../locales/after.ts';
-import { consoleWords } from '../../locales/console.ts';
-import { deploy } from '../../locales/deploy.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { offerOf } from '../../locales/operations.ts';
-import { shell } from '../../locales/shell.ts';
-import { statusWords } from '../../locales/status.ts';
-import { hashOf } from '../../router/route.ts';
+import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
+import { handoverMessages } from '../../locales/handover.ts';
+import { consoleMessages } from '../../locales/console.ts';
+import { runPageMessages } from '../../locales/run.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationButtonLabel } from '../../locales/operations.ts';
+import { shellMessages } from '../../locales/shell.ts';
+import { statusPageMessages } from '../../locales/status.ts';
+import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { useLive } from '../../store/use-look.ts';
-import { wasBegun } from '../../store/cluster.ts';
+import { useLiveStatus } from '../../store/use-live-status.ts';
+import { hasDeploymentStarted } from '../../store/cluster.ts';
 import { overviewPanels } from '../operations/registry.ts';
-import { resultOf } from '../operations/run-display.ts';
+import { runResultDisplay } from '../operations/run-display.ts';
 import { ControlPlane } from './control-plane.tsx';
 import { Findings } from './findings.tsx';
-import { FlowButton } from './flow-button.tsx';
+import { OperationButton } from './operation-button.tsx';
 import { Gauges } from './gauges.tsx';
 import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
-import { isExpected } from './tones.ts';
+import { isExpectedToRun } from './tones.ts';
 
 /** The overview page: the cluster's health and the recommended actions. The status is polled while the page is visible. */
 export function Overview() {
-  const { overview } = useWords(shell);
-  const messages = useWords(after);
-  const consoleLabels = useWords(consoleWords);
+  const { overview } = useMessages(shellMessages);
+  const messages = useMessages(handoverMessages);
+  const consoleLabels = useMessages(consoleMessages);
   const language = useLanguage();
   const summary = useCluster((state) => state.summary);
   const { dir, stage, stands: isDeployed, condition } = summary;
-  const live = useLive();
-  const status = live.seen?.status;
+  const live = useLiveStatus();
+  const status = live.snapshot?.status;
   const facts = (
     <ClusterOverview
       facts={[
         // a green "deployed" could contradict the observed state
-        ...(isDeployed ? [] : [[messages.stage, <StageChips key="stage" of={summary} />] as const]),
+        ...(isDeployed ? [] : [[messages.stage, <StageChips key="stage" cluster={summary} />] as const]),
         [messages.workspace, dir],
       ]}
     />
   );
-  if (!wasBegun(summary))
+  if (!hasDeploymentStarted(summary))
     return (
       <Screen
         title={overview}
-        lead={condition?.kind === 'deleted' ? resultOf({ operation: 'reset' }).note?.[language] : undefined}
+        lead={condition?.kind === 'deleted' ? runResultDisplay({ operation: 'reset' }).note?.[language] : undefined}
         actions={
-          <Button component="a" href={hashOf({ page: 'cluster', dir, step: stage === 'survey' ? 'survey' : 'package' })}>
+          <Button component="a" href={routeToHash({ page: 'cluster', dir, step: stage === 'survey' ? 'survey' : 'package' })}>
             {consoleLabels.toWizard}
           </Button>
         }
@@ -69,22 +69,22 @@ export function Overview() {
   return (
     <Screen
       title={overview}
-      aside={
+      headerExtra={
         <span className="buttons">
           {isDeployed && (
             <>
-              <FlowButton disabled={status !== undefined && !mayRepair(status)} flow={() => ({ operation: 'repair' })}>
+              <OperationButton disabled={status !== undefined && !mayRepair(status)} flow={() => ({ operation: 'repair' })}>
                 {consoleLabels.repair}
-              </FlowButton>
-              <FlowButton
-                disabled={status !== undefined && !mayDo(status.state.kind, 'back-up')}
+              </OperationButton>
+              <OperationButton
+                disabled={status !== undefined && !isAllowedInState(status.state.kind, 'back-up')}
                 flow={(name) => ({ operation: 'back-up', name })}
               >
-                {offerOf('back-up', language)}
-              </FlowButton>
-              <FlowButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
+                {operationButtonLabel('back-up', language)}
+              </OperationButton>
+              <OperationButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
                 {consoleLabels.add.offer}
-              </FlowButton>
+              </OperationButton>
             </>
           )}
           <SupportButton />
@@ -92,20 +92,21 @@ export function Overview() {
       }
     >
       <LatestRun status={status} />
-      <ProblemList problems={live.problems} retry={live.again} />
-      <StatePanel look={live} />
+      <ProblemList problems={live.problems} retry={live.refresh} />
+      <StatePanel live={live} />
       {status !== undefined && <StatusPanels status={status} />}
       {facts}
     </Screen>
   );
 }
 
-const mayRepair = (status: ClusterStatus): boolean => mayDo(status.state.kind, 'repair') && meaningOf(status) !== 'shut-down';
+const mayRepair = (status: ClusterStatus): boolean =>
+  isAllowedInState(status.state.kind, 'repair') && deriveDisplayState(status) !== 'shut-down';
 
 /** A banner for a run that is in progress or did not finish. */
 function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
-  const messages = useWords(statusWords);
-  const runLabels = useWords(deploy);
+  const messages = useMessages(statusPageMessages);
+  const runLabels = useMessages(runPageMessages);
   const language = useLanguage();
   const { dir, stage, run } = useCluster(({ summary }) => summary);
   if (run === undefined || stage === 'finished') return null;
@@ -119,7 +120,7 @@ function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
   return (
     <div className={`banner ${stage === 'running' ? 'run' : 'warn'}`} role="status">
       <span>{stage === 'running' ? runningTitle : stage === 'failed' ? failed : stoppedTitle}</span>
-      <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>
+      <Button size="xs" variant="default" component="a" href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>
         {messages.toRun}
       </Button>
     </div>
@@ -127,48 +128,50 @@ function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
 }
 
 function StatusPanels({ status }: { readonly status: ClusterStatus }) {
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  const { again: refresh, looking: isLoading } = useLive();
+  const { refresh, isLoading } = useLiveStatus();
   const { name, stage } = useCluster(({ summary }) => summary);
   // the draft may have a change that is not applied
   const endpoint = useCluster(({ record, draft }) =>
     record
       ? `${record.spec.endpoint.address}:${record.spec.endpoint.port}`
-      : `${plain(draft.endpoint.address)}:${plain(draft.endpoint.port) || '6443'}`,
+      : `${normalizeInput(draft.endpoint.address)}:${normalizeInput(draft.endpoint.port) || '6443'}`,
   );
   const { kind } = status.state;
-  const isShutDown = meaningOf(status) === 'shut-down';
+  const isShutDown = deriveDisplayState(status) === 'shut-down';
   const findings = !isShutDown && <Findings findings={status.health?.findings ?? []} />;
   return (
     <>
       {!isHealthy(status) && findings}
       {kind !== 'absent' && <Gauges status={status} />}
       {isHealthy(status) && findings}
-      {!isShutDown && <Unreached problems={status.problems} again={refresh} looking={isLoading} />}
+      {!isShutDown && <UnreachableHosts problems={status.problems} onRetry={refresh} isRetrying={isLoading} />}
       {!isShutDown && kind !== 'absent' && <ControlPlane status={status} />}
       {!isShutDown && (
         <Panel title={messages.topology}>
-          <Topology cluster={drawnStatus(status, endpoint)} />
+          <Topology cluster={topologyFromStatus(status, endpoint)} />
         </Panel>
       )}
       <SkippedSteps steps={status.skipped} />
-      {isExpected(status) && stage !== 'running' && overviewPanels.map((OperationPanel, index) => <OperationPanel key={index} />)}
+      {isExpectedToRun(status) &&
+        stage !== 'running' &&
+        overviewPanels.map((OperationPanel, index) => <OperationPanel key={index} />)}
       {kind !== 'absent' && (
         <div className="buttons">
           {clusterOperations.map(
             ({ button, allowedIn }) =>
               button &&
               (button.shownIn ?? allowedIn).includes(kind) && (
-                <FlowButton key={button.request.operation} flow={() => button.request}>
-                  {offerOf(button.request.operation, language)}
-                </FlowButton>
+                <OperationButton key={button.request.operation} flow={() => button.request}>
+                  {operationButtonLabel(button.request.operation, language)}
+                </OperationButton>
               ),
           )}
-          {mayDo(kind, 'reset') && (
-            <FlowButton variant="outline" flow={() => ({ operation: 'reset', cluster: name })}>
-              {offerOf('reset', language)}
-            </FlowButton>
+          {isAllowedInState(kind, 'reset') && (
+            <OperationButton variant="outline" flow={() => ({ operation: 'reset', cluster: name })}>
+              {operationButtonLabel('reset', language)}
+            </OperationButton>
           )}
         </div>
       )}

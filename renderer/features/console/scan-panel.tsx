@@ -1,14 +1,14 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import type { Scanned } from '../../../shared/contract/status.ts';
-import { benchmark, reasons, type ScannedListener, wantedWords } from '../../../shared/cluster/scan/scan.ts';
+import type { ScanResultEvent } from '../../../shared/contract/status.ts';
+import { benchmark, deviationReasons, type ScannedListener, formatExpectedValue } from '../../../shared/cluster/scan/scan.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { scanWords } from '../../locales/scan.ts';
-import { shared } from '../../locales/shared.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { scanPanelMessages } from '../../locales/scan.ts';
+import { commonMessages } from '../../locales/shared.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
 /** A row lists at most this many nodes by name. */
@@ -18,15 +18,15 @@ const isWeak = ({ protocol, old: outdated }: ScannedListener): boolean => protoc
 
 /** Compares the nodes with the benchmark, and lists what differs. */
 export function ScanPanel() {
-  const messages = useWords(scanWords);
-  const common = useWords(shared);
+  const messages = useMessages(scanPanelMessages);
+  const common = useMessages(commonMessages);
   const language = useLanguage();
   const store = useClusterStore();
-  const [result, setResult] = useState<Scanned | undefined>(undefined);
+  const [result, setResult] = useState<ScanResultEvent | undefined>(undefined);
   const scan = useAction(async (engine, signal) => {
     setResult(undefined);
     for await (const item of engine['status.scan']({ dir: store.getState().summary.dir }, signal))
-      if (item.type === 'question') store.getState().ask(item.question);
+      if (item.type === 'question') store.getState().showQuestion(item.question);
       else setResult(item);
   });
   const weak = result?.listeners.filter(isWeak) ?? [];
@@ -35,7 +35,7 @@ export function ScanPanel() {
     <>
       <Panel
         title={messages.title}
-        aside={
+        headerExtra={
           <Button size="xs" variant="default" loading={scan.busy} onClick={() => scan.run()}>
             {messages.scan}
           </Button>
@@ -56,16 +56,16 @@ export function ScanPanel() {
         <ProblemList problems={[...scan.problems, ...(result?.unreachable ?? [])]} />
       </Panel>
       {result !== undefined && result.differing.length > 0 && (
-        <TablePanel title={messages.differing} heads={messages.headers} rows={result.differing}>
+        <TablePanel title={messages.differing} headers={messages.headers} rows={result.differing}>
           {({ id, subject, found: value, wanted: recommended, hosts }, index) => (
             <tr key={index}>
               <td className="number">{id}</td>
               <td className="long">
                 <span className="mono">{subject}</span>
-                <div className="quiet">{reasons[id]?.[language]}</div>
+                <div className="quiet">{deviationReasons[id]?.[language]}</div>
               </td>
               <td className="mono long">{value}</td>
-              <td className="mono long setting-value">{wantedWords(recommended, language)}</td>
+              <td className="mono long setting-value">{formatExpectedValue(recommended, language)}</td>
               <td title={hosts.join(', ')}>
                 {hosts.length > maxListedHosts
                   ? common.hosts(hosts.length)
@@ -80,7 +80,7 @@ export function ScanPanel() {
         </TablePanel>
       )}
       {weak.length > 0 && (
-        <TablePanel title={messages.listeners} heads={messages.listenerHeaders} rows={weak}>
+        <TablePanel title={messages.listeners} headers={messages.listenerHeaders} rows={weak}>
           {({ host, component, port, old: outdated }) => (
             <tr key={`${host} ${port}`}>
               <td className="mono long">{host}</td>

@@ -1,39 +1,39 @@
 import { Button } from '@mantine/core';
-import { hardeningOf } from '../../../shared/components/chosen.ts';
+import { resolveHardening } from '../../../shared/components/chosen.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { consoleMessages } from '../../locales/console.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import { consolePages } from '../../router/console-pages.ts';
-import { hashOf } from '../../router/route.ts';
+import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { VaultPanel } from '../cluster/vault-panel.tsx';
 import { ScanPanel } from './scan-panel.tsx';
 
 /** The security page: the vault and, for a deployed cluster, its hardening level and the CIS scan. */
 export function Security() {
-  const title = useWords(consolePages.security.title);
-  const messages = useWords(consoleWords);
-  const networkLabels = useWords(networkWords);
+  const title = useMessages(consolePages.security.title);
+  const messages = useMessages(consoleMessages);
+  const networkLabels = useMessages(networkMessages);
   const language = useLanguage();
   const { dir, stands: isDeployed } = useCluster(({ summary }) => summary);
-  const hardening = hardeningOf(useCluster(({ record }) => record?.spec.hardening));
+  const hardening = resolveHardening(useCluster(({ record }) => record?.spec.hardening));
   const [vault, refetch] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   return (
     <Screen title={title}>
-      <VaultPanel dir={dir} status={vault} again={refetch} />
+      <VaultPanel dir={dir} status={vault} refetch={refetch} />
       {isDeployed && (
         <>
           <Panel
             title={networkLabels.hardening}
-            aside={
+            headerExtra={
               <Button
                 size="xs"
                 variant="default"
                 component="a"
-                href={hashOf({ page: 'cluster', dir, step: 'network', field: 'hardening' })}
+                href={routeToHash({ page: 'cluster', dir, step: 'network', field: 'hardening' })}
               >
                 {messages.changeHardening}
               </Button>

@@ -5,13 +5,13 @@ import { useStream } from '../../api/use-stream.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Loading } from '../../components/states.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { useWords } from '../../locales/language.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { useMessages } from '../../locales/language.tsx';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
 /** The last lines of the logs of a node's services, read over SSH. */
 export function ServiceLogs({ node, isMaster }: { readonly node: string; readonly isMaster: boolean }) {
-  const messages = useWords(consoleWords).nodes;
+  const messages = useMessages(consoleMessages).nodes;
   const store = useClusterStore();
   const [service, setService] = useState<ServiceLog>('kubelet');
   const [attempt, setAttempt] = useState(0);
@@ -19,7 +19,7 @@ export function ServiceLogs({ node, isMaster }: { readonly node: string; readonl
   const stream = useStream(
     `${node} ${service} ${attempt}`,
     (engine, signal) => engine['status.log']({ dir: store.getState().summary.dir, node, service }, signal),
-    (item) => (item.type === 'question' ? store.getState().ask(item.question) : setLines(item.lines)),
+    (item) => (item.type === 'question' ? store.getState().showQuestion(item.question) : setLines(item.lines)),
   );
   const logRef = useRef<HTMLPreElement>(null);
   useEffect(() => {
@@ -30,7 +30,7 @@ export function ServiceLogs({ node, isMaster }: { readonly node: string; readonl
   return (
     <Panel
       title={messages.logs(logLines)}
-      aside={
+      headerExtra={
         <span className="buttons">
           <SegmentedControl
             size="xs"

@@ -1,30 +1,30 @@
 import { Button } from '@mantine/core';
-import { faultsIn } from '../../../shared/cluster/health-report.ts';
-import { type ClusterStatus, meaningOf } from '../../../shared/cluster/status.ts';
+import { listFaults } from '../../../shared/cluster/health-report.ts';
+import { type ClusterStatus, deriveDisplayState } from '../../../shared/cluster/status.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
-import { Blank, Loading } from '../../components/states.tsx';
+import { EmptyState, Loading } from '../../components/states.tsx';
 import { useNow } from '../../components/use-now.ts';
-import { ago, clock, day, moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { statusWords } from '../../locales/status.ts';
-import { hashOf } from '../../router/route.ts';
+import { formatTimeAgo, formatClockTime, formatDay, formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { statusPageMessages } from '../../locales/status.ts';
+import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { HealthAnswers } from './health-answers.tsx';
-import { headline, isToldByVerdict } from './tones.ts';
-import { isOutdated, type Look, type Seen } from '../../store/use-look.ts';
+import { statusHeadline, isCoveredByVerdict } from './tones.ts';
+import { isOutdated, type LiveStatus, type StatusSnapshot } from '../../store/use-live-status.ts';
 import { hasPending } from '../../store/pending.ts';
-import { type Advice, adviceFor } from '../../../shared/cluster/advice.ts';
-import { ToDo } from './to-do.tsx';
+import { type Advice, recommendActions } from '../../../shared/cluster/advice.ts';
+import { AdviceList } from './advice-list.tsx';
 
 /** The cluster's health, the recommended actions, the time of the last check, and a refresh button. */
-export function StatePanel({ look: live }: { readonly look: Look }) {
-  const messages = useWords(statusWords);
-  const { seen: snapshot, looking: isLoading, again: refresh, cancel } = live;
+export function StatePanel({ live }: { readonly live: LiveStatus }) {
+  const messages = useMessages(statusPageMessages);
+  const { snapshot, isLoading, refresh, cancel } = live;
   return (
     <Panel
       title={messages.state}
-      aside={
+      headerExtra={
         <span className="buttons">
           {isLoading && snapshot !== undefined && (
             <span className="quiet" role="status">
@@ -39,11 +39,11 @@ export function StatePanel({ look: live }: { readonly look: Look }) {
       }
     >
       {snapshot !== undefined ? (
-        <ObservedState seen={snapshot} look={live} />
+        <ObservedState snapshot={snapshot} live={live} />
       ) : isLoading ? (
-        <Loading what={messages.loading} />
+        <Loading label={messages.loading} />
       ) : (
-        <Blank title={messages.notChecked} lead={messages.notCheckedLead} />
+        <EmptyState title={messages.notChecked} lead={messages.notCheckedLead} />
       )}
     </Panel>
   );
@@ -52,27 +52,33 @@ export function StatePanel({ look: live }: { readonly look: Look }) {
 /** Advice that resolves no fault. */
 const routineAdvice: readonly Advice['kind'][] = ['uncordon', 'back-up', 'upgrade'];
 
-function ObservedState({ seen: { status, came: receivedAt }, look: live }: { readonly seen: Seen; readonly look: Look }) {
-  const messages = useWords(statusWords);
+function ObservedState({
+  snapshot: { status, receivedAt },
+  live,
+}: {
+  readonly snapshot: StatusSnapshot;
+  readonly live: LiveStatus;
+}) {
+  const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  const meaning = meaningOf(status);
+  const meaning = deriveDisplayState(status);
   const [explanation, nextAction] = messages.says[meaning];
   const { health } = status;
-  const { word: label, tone } = headline(status, language);
+  const { word: label, tone } = statusHeadline(status, language);
   const now = useNow(true);
   const running = useCluster(({ summary }) => summary.stage === 'running');
   const dir = useCluster(({ summary }) => summary.dir);
   const isPending = useCluster(hasPending);
   const hasFailed = live.problems.length > 0;
   const isStale = isOutdated(live, now);
-  const advice = isStale || running ? [] : adviceFor(status);
+  const advice = isStale || running ? [] : recommendActions(status);
   // in these states the advice replaces the generic hint
   const isExplained =
     advice.some(({ kind }) => meaning === 'standing' || !routineAdvice.includes(kind)) &&
-    (isToldByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(meaning));
-  const hasFaults = health !== undefined && faultsIn(health).length > 0;
+    (isCoveredByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(meaning));
+  const hasFaults = health !== undefined && listFaults(health).length > 0;
   const suggested =
-    hasFaults && isToldByVerdict(status)
+    hasFaults && isCoveredByVerdict(status)
       ? messages.resolve
       : meaning === 'standing' && isPending
         ? messages.applyFirst
@@ -85,16 +91,20 @@ function ObservedState({ seen: { status, came: receivedAt }, look: live }: { rea
           {label}
         </strong>
         <span className="quiet">
-          {messages.checkedAt(`${day(status.at, language)} ${clock(status.at, language)}`, ago(now - receivedAt, language))}
+          {messages.checkedAt(
+            `${formatDay(status.at, language)} ${formatClockTime(status.at, language)}`,
+            formatTimeAgo(now - receivedAt, language),
+          )}
         </span>
       </div>
       {isStale && <p className="old">{hasFailed ? messages.lastSeen : messages.stale}</p>}
       <dl>
-        {!isToldByVerdict(status) && (
+        {!isCoveredByVerdict(status) && (
           <>
             <dt>{messages.meaning}</dt>
             <dd>
-              {explanation} {status.condition?.kind === 'shut-down' && messages.shutDownAt(moment(status.condition.at, language))}
+              {explanation}{' '}
+              {status.condition?.kind === 'shut-down' && messages.shutDownAt(formatDayAndTime(status.condition.at, language))}
             </dd>
           </>
         )}
@@ -108,9 +118,9 @@ function ObservedState({ seen: { status, came: receivedAt }, look: live }: { rea
         <dd>
           {!isExplained && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : suggested)}{' '}
           {!isStale && !running && ['absent', 'begun', 'founded'].includes(meaning) && (
-            <a href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
+            <a href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
           )}
-          {advice.length > 0 && <ToDo advice={advice} />}
+          {advice.length > 0 && <AdviceList advice={advice} />}
         </dd>
       </dl>
     </div>
@@ -119,10 +129,10 @@ function ObservedState({ seen: { status, came: receivedAt }, look: live }: { rea
 
 /** The host output that explains the cluster's state, if the findings do not. */
 function StateDetails({ status: { state, health } }: { readonly status: ClusterStatus }) {
-  const messages = useWords(statusWords);
+  const messages = useMessages(statusPageMessages);
   const isDiagnosed = health?.findings.every(({ problem }) => problem.code !== 'health.cluster-state') === true;
   const lines = 'said' in state && !isDiagnosed ? state.said : [];
-  const { shown: visibleRows, filter, more: showMore } = useLongList(lines);
+  const { visibleRows, filter, showMore } = useLongList(lines);
   if (lines.length === 0) return null;
   return (
     <>

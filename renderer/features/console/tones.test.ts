@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { clusterState, type ClusterState } from '../../../shared/cluster/state.ts';
-import { type ClusterStatus, meaningOf } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, deriveDisplayState } from '../../../shared/cluster/status.ts';
 import type { HealthFinding, HealthReport } from '../../../shared/cluster/health-report.ts';
 import { problem } from '../../../shared/problems/problem.ts';
-import { stateWords } from '../../../shared/cluster/problems/words.ts';
-import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
-import { statusWords } from '../../locales/status.ts';
-import { nodeRows } from './node-rows.ts';
-import { headline, isExpected } from './tones.ts';
+import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
+import { topologyFromStatus } from '../../../shared/reports/topology/cluster.ts';
+import { statusPageMessages } from '../../locales/status.ts';
+import { buildNodeRows } from './node-rows.ts';
+import { statusHeadline, isExpectedToRun } from './tones.ts';
 
 const health: HealthReport = { verdict: 'healthy', works: 'yes', masters: [], tolerates: 0, reboots: [], findings: [] };
 const healthyStatus: ClusterStatus = {
@@ -30,29 +30,30 @@ const inState = (state: ClusterState) => ({ ...healthyStatus, state });
 test('every state has a name, an explanation and a suggested action, in both languages', () => {
   expect(kinds).toHaveLength(8);
   for (const language of ['en', 'zh'] as const) {
-    for (const kind of [...kinds, 'founded', 'unhealthy']) expect(stateWords[language][kind]).toBeTruthy();
-    for (const texts of Object.values(statusWords[language].says)) expect(texts.every((text) => text.length > 3)).toBe(true);
+    for (const kind of [...kinds, 'founded', 'unhealthy']) expect(clusterStateLabels[language][kind]).toBeTruthy();
+    for (const texts of Object.values(statusPageMessages[language].says))
+      expect(texts.every((text) => text.length > 3)).toBe(true);
   }
 });
 
 test('only the verdict healthy is green', () => {
   const verdicts = ['healthy', 'at-risk', 'unknown', 'failing'] as const;
-  expect(verdicts.map((verdict) => headline({ ...healthyStatus, health: { ...health, verdict } }, 'en'))).toEqual([
+  expect(verdicts.map((verdict) => statusHeadline({ ...healthyStatus, health: { ...health, verdict } }, 'en'))).toEqual([
     { word: 'healthy', tone: 'ok' },
     { word: 'at risk', tone: 'warn' },
     { word: 'unknown', tone: 'warn' },
     { word: 'unhealthy', tone: 'bad' },
   ]);
-  expect(headline({ ...healthyStatus, health: undefined }, 'en').tone).toBe('warn');
+  expect(statusHeadline({ ...healthyStatus, health: undefined }, 'en').tone).toBe('warn');
 });
 
 test('an unresponsive cluster is shown as unavailable only if the health check saw it fail', () => {
   const unresponsive = inState({ kind: 'silent', said: [] });
-  expect(headline({ ...unresponsive, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({
+  expect(statusHeadline({ ...unresponsive, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({
     word: 'unavailable',
     tone: 'bad',
   });
-  expect(headline({ ...unresponsive, health: { ...health, verdict: 'unknown' } }, 'en')).toEqual({
+  expect(statusHeadline({ ...unresponsive, health: { ...health, verdict: 'unknown' } }, 'en')).toEqual({
     word: 'unknown',
     tone: 'warn',
   });
@@ -65,20 +66,20 @@ const withFinding = (severity: HealthFinding['severity'], findingProblem: Health
 
 test('a Ready node with a full disk is flagged in the table and in the topology diagram', () => {
   const status = withFinding('critical', problem('health.disk-low', { path: '/', free: 0, size: 80e9 }));
-  expect(nodeRows(status)).toMatchObject([{ state: 'ready', faults: { severity: 'critical', count: 1 } }]);
-  expect(drawnStatus(status, '').nodes).toMatchObject([{ state: 'bad' }]);
+  expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', faults: { severity: 'critical', count: 1 } }]);
+  expect(topologyFromStatus(status, '').nodes).toMatchObject([{ state: 'bad' }]);
 });
 
 test.each(['login', 'host-key'] as const)('a Ready node does not count as lost when SSH fails because of its %s', (reason) => {
   const hosts = [{ name: 'm1', address: '10.0.0.11', reached: false, belongs: 'unknown' as const }];
   const state: ClusterState = { kind: 'degraded', away: [{ host: 'm1', how: 'unreached' }] };
   const status = { ...withFinding('unknown', problem('health.login-refused', { reason })), hosts, state };
-  expect(nodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, faults: { severity: 'unknown' } }]);
+  expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, faults: { severity: 'unknown' } }]);
 });
 
 test('an unfinished deployment that may have left data is distinguished from one that has not', () => {
-  expect(meaningOf(inState({ kind: 'begun', founded: false }))).toBe('begun');
-  expect(meaningOf(inState({ kind: 'begun', founded: true }))).toBe('founded');
+  expect(deriveDisplayState(inState({ kind: 'begun', founded: false }))).toBe('begun');
+  expect(deriveDisplayState(inState({ kind: 'begun', founded: true }))).toBe('founded');
 });
 
 test('unresponsive components are errors only in a fully deployed cluster', () => {
@@ -88,11 +89,11 @@ test('unresponsive components are errors only in a fully deployed cluster', () =
     { kind: 'standing' },
     { kind: 'silent', said: [] },
   ];
-  expect(states.map((state) => isExpected(inState(state)))).toEqual([false, false, true, true]);
+  expect(states.map((state) => isExpectedToRun(inState(state)))).toEqual([false, false, true, true]);
 });
 
 test('the topology diagram shows hosts as planned until the deployment has finished', () => {
-  const nodeStates = (status: ClusterStatus) => drawnStatus(status, '').nodes.map(({ state }) => state);
+  const nodeStates = (status: ClusterStatus) => topologyFromStatus(status, '').nodes.map(({ state }) => state);
   expect(nodeStates(healthyStatus)).toEqual(['good']);
   expect(nodeStates({ ...healthyStatus, etcd: [{ host: 'm1', state: 'unknown' }] })).toEqual(['bad']);
   expect(nodeStates(inState({ kind: 'begun', founded: false }))).toEqual(['planned']);

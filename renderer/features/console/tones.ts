@@ -1,14 +1,14 @@
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { stateWords } from '../../../shared/cluster/problems/words.ts';
-import { healthWords } from '../../../shared/health/problems/words.ts';
+import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
+import { healthLabels } from '../../../shared/health/problems/labels.ts';
 import { verdictTones } from '../../components/last-health.ts';
-import { type ClusterStatus, type Meaning, meaningOf } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, type DisplayState, deriveDisplayState } from '../../../shared/cluster/status.ts';
 
 type Tone = '' | 'ok' | 'warn' | 'bad';
 
 /** The colour for each state, unless the health check has a worse verdict. */
-const tones: Readonly<Record<Meaning, Tone>> = {
+const tones: Readonly<Record<DisplayState, Tone>> = {
   absent: '',
   begun: 'warn',
   founded: 'warn',
@@ -33,21 +33,22 @@ export const severityTones: Readonly<Record<HealthFinding['severity'], '' | 'war
 };
 
 /** Whether the health verdict fully describes the state. A cluster that could not be queried is not known to be unavailable. */
-export function isToldByVerdict(status: ClusterStatus): boolean {
-  const meaning = meaningOf(status);
+export function isCoveredByVerdict(status: ClusterStatus): boolean {
+  const meaning = deriveDisplayState(status);
   if (status.health === undefined) return false;
   return ['standing', 'unhealthy', 'degraded'].includes(meaning) || (meaning === 'silent' && status.health.verdict === 'unknown');
 }
 
 /** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green. */
-export function headline(status: ClusterStatus, language: Language): { readonly word: string; readonly tone: Tone } {
-  const meaning = meaningOf(status);
+export function statusHeadline(status: ClusterStatus, language: Language): { readonly word: string; readonly tone: Tone } {
+  const meaning = deriveDisplayState(status);
   const { verdict } = status.health ?? {};
-  if (verdict && isToldByVerdict(status)) return { word: healthWords[language].verdicts[verdict], tone: verdictTones[verdict] };
+  if (verdict && isCoveredByVerdict(status))
+    return { word: healthLabels[language].verdicts[verdict], tone: verdictTones[verdict] };
   const tone = verdict === 'failing' && meaning !== 'shut-down' ? 'bad' : tones[meaning];
-  return { word: stateWords[language][meaning] ?? meaning, tone };
+  return { word: clusterStateLabels[language][meaning] ?? meaning, tone };
 }
 
 /** Whether the components should be responding: not before the deployment has finished, nor after a shutdown. */
-export const isExpected = (status: ClusterStatus): boolean =>
-  !['absent', 'begun', 'founded', 'shut-down'].includes(meaningOf(status));
+export const isExpectedToRun = (status: ClusterStatus): boolean =>
+  !['absent', 'begun', 'founded', 'shut-down'].includes(deriveDisplayState(status));

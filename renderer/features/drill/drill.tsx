@@ -1,25 +1,25 @@
 import { Checkbox, NativeSelect } from '@mantine/core';
 import { useState } from 'react';
-import { faultsFor } from '../../../shared/operations/drill/faults.ts';
-import { faultWords, type TimedFault } from '../../../shared/plan/resources/fault.ts';
+import { supportedFaults } from '../../../shared/operations/drill/faults.ts';
+import { faultLabels, type TimedFault } from '../../../shared/plan/resources/fault.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { areServices, ServicesInput } from '../../components/services-input.tsx';
-import { Answer, Blank } from '../../components/states.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { offerOf } from '../../locales/operations.ts';
+import { areValidServiceNames, ServicesInput } from '../../components/services-input.tsx';
+import { QueryResult, EmptyState } from '../../components/states.tsx';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationButtonLabel } from '../../locales/operations.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { FlowButton } from '../console/flow-button.tsx';
+import { OperationButton } from '../console/operation-button.tsx';
 import { DrillResults } from './results.tsx';
 import { drillPage } from './page.ts';
-import { drillPageWords } from './words.ts';
+import { drillPageMessages } from './words.ts';
 
 /** The failover drill page: the faults to inject, and the results of the latest drill. */
 export function Drill() {
-  const title = useWords(drillPage.title);
-  const messages = useWords(drillPageWords);
+  const title = useMessages(drillPage.title);
+  const messages = useMessages(drillPageMessages);
   const { dir, run, practice } = useCluster(({ summary }) => summary);
   const spec = useCluster(({ record }) => record?.spec);
   const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
@@ -31,12 +31,12 @@ export function Drill() {
         </p>
       )}
       {spec && <FaultForm spec={spec} disabled={practice} />}
-      <Answer of={runs} again={refetch}>
+      <QueryResult query={runs} onRetry={refetch}>
         {(list) => {
           const latest = list.find(({ operation }) => operation === 'drill');
-          return latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <Blank title={messages.none} />;
+          return latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <EmptyState title={messages.none} />;
         }}
-      </Answer>
+      </QueryResult>
     </Screen>
   );
 }
@@ -44,13 +44,13 @@ export function Drill() {
 const hostFaults = ['none', 'reboot', 'unplug'] as const;
 
 function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly disabled: boolean }) {
-  const messages = useWords(drillPageWords);
+  const messages = useMessages(drillPageMessages);
   const language = useLanguage();
   const [excluded, setExcluded] = useState<readonly TimedFault[]>([]);
   const [hostFault, setHostFault] = useState<(typeof hostFaults)[number]>('none');
   const [host, setHost] = useState(spec.nodes[0]?.name ?? '');
   const [services, setServices] = useState<string[]>([]);
-  const availableFaults = faultsFor(spec);
+  const availableFaults = supportedFaults(spec);
   const faults = availableFaults.filter((fault) => !excluded.includes(fault));
   return (
     <Panel title={messages.faults}>
@@ -59,7 +59,7 @@ function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly di
           {availableFaults.map((fault) => (
             <Checkbox
               key={fault}
-              label={faultWords[fault][language]}
+              label={faultLabels[fault][language]}
               checked={faults.includes(fault)}
               onChange={({ currentTarget: { checked } }) =>
                 setExcluded(checked ? excluded.filter((one) => one !== fault) : [...excluded, fault])
@@ -85,9 +85,9 @@ function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly di
         </div>
         <ServicesInput value={services} onChange={setServices} />
         <div className="buttons">
-          <FlowButton
+          <OperationButton
             variant="filled"
-            disabled={disabled || !areServices(services) || (faults.length === 0 && hostFault === 'none')}
+            disabled={disabled || !areValidServiceNames(services) || (faults.length === 0 && hostFault === 'none')}
             flow={(requestedAt) => ({
               operation: 'drill',
               ordered: requestedAt,
@@ -96,8 +96,8 @@ function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly di
               ...(hostFault !== 'none' && { [hostFault]: host }),
             })}
           >
-            {offerOf('drill', language)}
-          </FlowButton>
+            {operationButtonLabel('drill', language)}
+          </OperationButton>
         </div>
       </div>
     </Panel>

@@ -1,25 +1,25 @@
 import { Button } from '@mantine/core';
 import { hasPassed } from '../../../shared/operations/drill/verdict.ts';
 import { drillJson, drillSummary, faultRow, findingLines } from '../../../shared/reports/drill/record.ts';
-import { timelineOf } from '../../../shared/reports/drill/timeline.ts';
-import { drillWords } from '../../../shared/reports/drill/words.ts';
+import { drawTimeline } from '../../../shared/reports/drill/timeline.ts';
+import { drillMessages } from '../../../shared/reports/drill/messages.ts';
 import { drillPage } from '../../../shared/reports/drill/report.ts';
-import type { Made } from '../../../shared/reports/local-time.ts';
+import type { DocumentTime } from '../../../shared/reports/local-time.ts';
 import { saveText } from '../../components/save-file.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
-import { elementOf } from '../../components/topology.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { hashOf } from '../../router/route.ts';
-import { useReadable, useRun } from '../deploy/use-run.ts';
-import { drillPageWords } from './words.ts';
+import { renderSvg } from '../../components/topology.tsx';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { routeToHash } from '../../router/route.ts';
+import { useThrottledRun, useRun } from '../run/use-run.ts';
+import { drillPageMessages } from './words.ts';
 
-const localTimestamp = (at: number): Made => ({ at, offset: -new Date(at).getTimezoneOffset() });
+const localTimestamp = (at: number): DocumentTime => ({ at, offset: -new Date(at).getTimezoneOffset() });
 
 /** What a drill has measured: a row and a timeline for each fault. */
 export function DrillResults({ dir, id }: { readonly dir: string; readonly id: string }) {
-  const messages = useWords(drillPageWords);
+  const messages = useMessages(drillPageMessages);
   const language = useLanguage();
-  const run = useReadable(useRun(dir, id).store);
+  const run = useThrottledRun(useRun(dir, id).store);
   const { faults = [], status, cluster } = run;
   if (status === 'not-started') return null;
   const timestamp = localTimestamp(run.at);
@@ -27,9 +27,9 @@ export function DrillResults({ dir, id }: { readonly dir: string; readonly id: s
     <>
       <TablePanel
         title={messages.latest}
-        aside={
+        headerExtra={
           <>
-            <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, run: id })}>
+            <Button size="xs" variant="default" component="a" href={routeToHash({ page: 'cluster', dir, run: id })}>
               {messages.toRun}
             </Button>
             <Button
@@ -48,12 +48,12 @@ export function DrillResults({ dir, id }: { readonly dir: string; readonly id: s
             </Button>
           </>
         }
-        before={[drillSummary(run, timestamp, language), ...findingLines(run, language)].map((line) => (
+        intro={[drillSummary(run, timestamp, language), ...findingLines(run, language)].map((line) => (
           <p key={line} className="note">
             {line}
           </p>
         ))}
-        heads={Object.values(drillWords[language].columns)}
+        headers={Object.values(drillMessages[language].columns)}
         rows={faults}
       >
         {(fault) => {
@@ -70,7 +70,7 @@ export function DrillResults({ dir, id }: { readonly dir: string; readonly id: s
           );
         }}
       </TablePanel>
-      <div className="stack drill-timelines">{faults.map((fault, index) => elementOf(timelineOf(fault, language), index))}</div>
+      <div className="stack drill-timelines">{faults.map((fault, index) => renderSvg(drawTimeline(fault, language), index))}</div>
     </>
   );
 }

@@ -1,22 +1,22 @@
 import { Button } from '@mantine/core';
-import { faultLine } from '../../../shared/operations/drill/verdict.ts';
-import { useWords } from '../../locales/language.tsx';
-import { hashOf } from '../../router/route.ts';
+import { formatFaultResult } from '../../../shared/operations/drill/verdict.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { RunExtension } from '../operations/extensions.ts';
-import { drillPageWords } from './words.ts';
+import { drillPageMessages } from './words.ts';
 
 export const drillRun: RunExtension = {
-  measurements: ({ faults = [] }, language) => faults.map((fault) => faultLine(fault, language)),
+  measurements: ({ faults = [] }, language) => faults.map((fault) => formatFaultResult(fault, language)),
   SuccessActions: ReportLink,
   FailureActions: ReportLink,
 };
 
 function ReportLink() {
-  const messages = useWords(drillPageWords);
+  const messages = useMessages(drillPageMessages);
   const dir = useCluster(({ summary }) => summary.dir);
   return (
-    <Button component="a" href={hashOf({ page: 'cluster', dir, step: 'drill' })}>
+    <Button component="a" href={routeToHash({ page: 'cluster', dir, step: 'drill' })}>
       {messages.toReport}
     </Button>
   );

@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-export const drillPageWords = dictionary({
+export const drillPageMessages = dictionary({
   en: {
     lead: 'Shows that the cluster survives the loss of a master: one fault at a time, each with its outage measured.',
     practice: 'Practice hosts have no traffic to measure. A drill needs a cluster on real hosts.',

@@ -1,20 +1,20 @@
-import { useWords } from '../../locales/language.tsx';
-import { handbookWords } from '../../locales/handbook.ts';
-import { addressOf } from './address.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { handbookMessages } from '../../locales/handbook.ts';
+import { sectionHref } from './links.ts';
 import type { Chapter } from './sections.ts';
 
 /** The chapters, and the sections of the one that is open. */
 export function ChapterList({
   chapters,
-  open: openChapter,
-  read: onNavigate,
+  openChapter,
+  onNavigate,
 }: {
   readonly chapters: readonly Chapter[];
-  readonly open: Chapter;
+  readonly openChapter: Chapter;
   /** Called with the URL of the clicked link. */
-  readonly read: (href: string) => void;
+  readonly onNavigate: (href: string) => void;
 }) {
-  const messages = useWords(handbookWords);
+  const messages = useMessages(handbookMessages);
   const link = (title: string, href: string, isOpen = false) => (
     <a href={href} aria-current={isOpen ? 'page' : undefined} onClick={() => onNavigate(href)}>
       {title}
@@ -25,11 +25,12 @@ export function ChapterList({
       <ul>
         {chapters.map((chapter) => (
           <li key={chapter.name}>
-            {link(chapter.title, addressOf(chapter.name), chapter === openChapter)}
+            {link(chapter.title, sectionHref(chapter.name), chapter === openChapter)}
             {chapter === openChapter && (
               <ul>
                 {chapter.sections.map(
-                  ({ title, level }, index) => level === 2 && <li key={index}>{link(title, addressOf(chapter.name, index))}</li>,
+                  ({ title, level }, index) =>
+                    level === 2 && <li key={index}>{link(title, sectionHref(chapter.name, index))}</li>,
                 )}
               </ul>
             )}

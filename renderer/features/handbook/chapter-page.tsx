@@ -1,6 +1,6 @@
 import { Fragment, useEffect, useRef } from 'react';
-import { type AddressOf, LinkedBlocks } from '../../components/markdown.tsx';
-import { pictureAddresses } from './pictures.ts';
+import { type LinkResolver, LinkedBlocks } from '../../components/markdown.tsx';
+import { pictureUrls } from './pictures.ts';
 import type { Chapter } from './sections.ts';
 
 /**
@@ -10,13 +10,13 @@ import type { Chapter } from './sections.ts';
 export function ChapterPage({
   chapter,
   section,
-  asked: scrollRequest,
-  addressOf: resolveLink,
+  scrollRequest,
+  resolveLink,
 }: {
   readonly chapter: Chapter;
   readonly section: number | undefined;
-  readonly asked: number;
-  readonly addressOf: AddressOf;
+  readonly scrollRequest: number;
+  readonly resolveLink: LinkResolver;
 }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -36,9 +36,9 @@ export function ChapterPage({
                 {title}
               </Heading>
               {pictures.map(({ file, text }) => (
-                <img key={file} src={pictureAddresses[file]} alt={text} width={1280} height={720} loading="lazy" />
+                <img key={file} src={pictureUrls[file]} alt={text} width={1280} height={720} loading="lazy" />
               ))}
-              <LinkedBlocks blocks={blocks} addressOf={resolveLink} />
+              <LinkedBlocks blocks={blocks} resolveLink={resolveLink} />
             </Fragment>
           );
         })}

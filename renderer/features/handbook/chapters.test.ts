@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { consolePages } from '../../router/console-pages.ts';
 import { helpTopics } from '../../router/help.ts';
-import { sectionAt } from './chapters.ts';
+import { findSectionIndex } from './chapters.ts';
 
 test('the help link of every page leads to a section of the handbook', () => {
   const topics = [...Object.values(helpTopics), ...Object.values(consolePages).map(({ help }) => help)];
-  expect(topics.filter(([chapter, anchor]) => sectionAt(chapter, anchor) === undefined)).toEqual([]);
+  expect(topics.filter(([chapter, anchor]) => findSectionIndex(chapter, anchor) === undefined)).toEqual([]);
 });

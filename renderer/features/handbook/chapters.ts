@@ -13,7 +13,7 @@ import securityZh from '../../../docs/handbook/security.zh-CN.md?raw';
 import tasks from '../../../docs/handbook/tasks.md?raw';
 import tasksZh from '../../../docs/handbook/tasks.zh-CN.md?raw';
 import type { Language } from '../../../shared/model/language.ts';
-import { anchorOf, type Chapter, chapterOf } from './sections.ts';
+import { headingAnchor, type Chapter, parseChapter } from './sections.ts';
 
 /** The files of docs/handbook in the order in which they are read. */
 const texts: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
@@ -27,12 +27,12 @@ const texts: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
 };
 
 /** The handbook in a language. */
-export const chaptersIn = (language: Language): readonly Chapter[] =>
-  Object.entries(texts).map(([name, text]) => chapterOf(name, text[language]));
+export const loadChapters = (language: Language): readonly Chapter[] =>
+  Object.entries(texts).map(([name, text]) => parseChapter(name, text[language]));
 
 /** The position of a section, by the anchor of its English title. */
-export function sectionAt(name: string | undefined, anchor: string): number | undefined {
-  const sections = chaptersIn('en').find((chapter) => chapter.name === name)?.sections ?? [];
-  const index = sections.findIndex(({ title }) => anchorOf(title) === anchor);
+export function findSectionIndex(name: string | undefined, anchor: string): number | undefined {
+  const sections = loadChapters('en').find((chapter) => chapter.name === name)?.sections ?? [];
+  const index = sections.findIndex(({ title }) => headingAnchor(title) === anchor);
   return index < 0 ? undefined : index;
 }

@@ -1,28 +1,28 @@
 import { TextInput } from '@mantine/core';
 import { useDeferredValue, useMemo, useState } from 'react';
 import { Screen } from '../../components/screen.tsx';
-import { handbookWords } from '../../locales/handbook.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { hashOf } from '../../router/route.ts';
+import { handbookMessages } from '../../locales/handbook.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { routeToHash } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
-import { linkAddress } from './address.ts';
+import { resolveHandbookLink } from './links.ts';
 import { ChapterList } from './chapter-list.tsx';
 import { ChapterPage } from './chapter-page.tsx';
-import { chaptersIn, sectionAt } from './chapters.ts';
-import { FoundSections } from './found-sections.tsx';
+import { loadChapters, findSectionIndex } from './chapters.ts';
+import { SearchResults } from './search-results.tsx';
 
 /** The handbook page: the table of contents, the open chapter, and a search. All content is bundled, so it works offline. */
 export function Handbook() {
-  const messages = useWords(handbookWords);
+  const messages = useMessages(handbookMessages);
   const language = useLanguage();
   const route = useRoute();
-  const href = hashOf(route);
+  const href = routeToHash(route);
   const { chapter: name, section: targetSection } = 'chapter' in route ? route : {};
   const section = useMemo(
-    () => (typeof targetSection === 'string' ? sectionAt(name, targetSection) : targetSection),
+    () => (typeof targetSection === 'string' ? findSectionIndex(name, targetSection) : targetSection),
     [name, targetSection],
   );
-  const chapters = useMemo(() => chaptersIn(language), [language]);
+  const chapters = useMemo(() => loadChapters(language), [language]);
   const [query, setQuery] = useState('');
   const deferredQuery = useDeferredValue(query.trim());
   // Results stay until the URL changes, including by the back button. The query is kept for the next search.
@@ -50,16 +50,16 @@ export function Handbook() {
             }}
             onFocus={() => setSearchedAt(href)}
           />
-          <ChapterList chapters={chapters} open={openChapter} read={handleNavigate} />
+          <ChapterList chapters={chapters} openChapter={openChapter} onNavigate={handleNavigate} />
         </div>
-        {isSearching && <FoundSections chapters={chapters} typed={deferredQuery} read={handleNavigate} />}
+        {isSearching && <SearchResults chapters={chapters} query={deferredQuery} onNavigate={handleNavigate} />}
         {/* stays mounted, because a chapter takes the focus on mount */}
         <div hidden={isSearching}>
           <ChapterPage
             chapter={openChapter}
             section={section}
-            asked={scrollRequest}
-            addressOf={(to) => linkAddress(chapters, openChapter.name, to)}
+            scrollRequest={scrollRequest}
+            resolveLink={(to) => resolveHandbookLink(chapters, openChapter.name, to)}
           />
         </div>
       </div>

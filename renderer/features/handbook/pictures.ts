@@ -10,7 +10,7 @@ import statusEn from '../../../docs/pictures/status-en.png';
 import statusZh from '../../../docs/pictures/status-zh.png';
 
 /** The URLs of the handbook's screenshots, by file name. `npm run pictures` regenerates them. */
-export const pictureAddresses: Readonly<Record<string, string>> = {
+export const pictureUrls: Readonly<Record<string, string>> = {
   'confirm-en.png': confirmEn,
   'confirm-zh.png': confirmZh,
   'deploy-en.png': deployEn,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { linkAddress } from './address.ts';
-import { chaptersIn } from './chapters.ts';
+import { resolveHandbookLink } from './links.ts';
+import { loadChapters } from './chapters.ts';
 import { findSections } from './search.ts';
 
 describe('the search in the handbook', () => {
@@ -10,7 +10,7 @@ describe('the search in the handbook', () => {
     ['zh', '停电', 'operations', '计划停电'],
     ['zh', '口令 找回', 'security', '口令'],
   ] as const)('finds a section in all chapters (%s: %s)', (language, query, chapter, title) => {
-    const [first] = findSections(chaptersIn(language), query);
+    const [first] = findSections(loadChapters(language), query);
     expect(first).toMatchObject({ chapter: { name: chapter }, title });
   });
 
@@ -36,20 +36,20 @@ describe('the search in the handbook', () => {
     ['zh', '跳板机', '通过堡垒机部署'],
     ['zh', 'VIP', '查看 VIP'],
   ] as const)('ranks the right section first for a common query (%s: %s)', (language, query, title) => {
-    expect(findSections(chaptersIn(language), query)[0]?.title).toBe(title);
+    expect(findSections(loadChapters(language), query)[0]?.title).toBe(title);
   });
 
   test('shows an excerpt around the first search word', () => {
-    const [first] = findSections(chaptersIn('en'), 'evaluated--nowhere');
+    const [first] = findSections(loadChapters('en'), 'evaluated--nowhere');
     expect(first).toBeUndefined();
-    const [found] = findSections(chaptersIn('en'), 'snapshot.debian.org');
+    const [found] = findSections(loadChapters('en'), 'snapshot.debian.org');
     expect(found?.excerpt).toMatch(/^….*snapshot\.debian\.org.*…$/);
   });
 });
 
 test('a link resolves to a chapter, a section or the troubleshooting page, and to nothing if the UI lacks the document', () => {
-  const chapters = chaptersIn('zh');
-  const resolve = (to: string) => linkAddress(chapters, 'operations', to);
+  const chapters = loadChapters('zh');
+  const resolve = (to: string) => resolveHandbookLink(chapters, 'operations', to);
   expect(resolve('security.zh-CN.md')).toBe('#/handbook/security');
   expect(resolve('packages.md#制作步骤')).toBe('#/handbook/packages/1');
   expect(resolve('#计划停电')).toMatch(/^#\/handbook\/operations\/\d+$/);

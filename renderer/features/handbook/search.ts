@@ -1,5 +1,5 @@
 import { type Chapter, sectionText } from './sections.ts';
-import { termsOf } from './synonyms.ts';
+import { parseSearchTerms } from './synonyms.ts';
 
 /** A section that matches the query. */
 export interface SearchHit {
@@ -16,7 +16,7 @@ const maxExcerptLength = 180;
 
 /** Finds the sections that contain every search word or a synonym. Title matches rank highest, and exact words above synonyms. */
 export function findSections(chapters: readonly Chapter[], query: string): readonly SearchHit[] {
-  const terms = termsOf(query);
+  const terms = parseSearchTerms(query);
   const scoreTerms = (text: string): number[] => {
     const lower = text.toLowerCase();
     return terms.map(([word = '', ...synonyms]) =>

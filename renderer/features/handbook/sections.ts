@@ -1,4 +1,4 @@
-import { type Block, blocksOf } from '../../../shared/model/text/markdown.ts';
+import { type Block, parseMarkdown } from '../../../shared/model/text/markdown.ts';
 
 /** A screenshot from docs/pictures. */
 interface Picture {
@@ -38,9 +38,9 @@ function parsePicture(block: Block): Picture | undefined {
 }
 
 /** Splits a chapter at its headings. */
-export function chapterOf(name: string, markdown: string): Chapter {
+export function parseChapter(name: string, markdown: string): Chapter {
   const sections: (Section & { readonly pictures: Picture[]; readonly blocks: Block[] })[] = [];
-  for (const block of blocksOf(markdown)) {
+  for (const block of parseMarkdown(markdown)) {
     const picture = parsePicture(block);
     if (block.kind === 'heading') sections.push({ title: lineText(block.line), level: block.level, pictures: [], blocks: [] });
     else if (picture) sections.at(-1)?.pictures.push(picture);
@@ -67,7 +67,7 @@ function blockText(block: Block): string {
 }
 
 /** Returns a heading's URL fragment, the same as on GitHub, so that links work in both places. */
-export const anchorOf = (title: string): string =>
+export const headingAnchor = (title: string): string =>
   title
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}\p{Pc} -]/gu, '')

@@ -31,7 +31,7 @@ const chineseWordPattern = new RegExp(
 );
 
 /** Splits a query into terms; each term is the word followed by its synonyms. */
-export const termsOf = (query: string): string[][] =>
+export const parseSearchTerms = (query: string): string[][] =>
   query
     .toLowerCase()
     .split(/[\s?？]+/)

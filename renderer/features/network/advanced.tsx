@@ -1,16 +1,16 @@
-import { choiceOf, endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
+import { findChoice, endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
 import { ComponentFields } from './component-fields.tsx';
 import { Textarea } from '@mantine/core';
 import { useState } from 'react';
-import { plainPath } from '../../../shared/spec/draft/lists.ts';
+import { normalizePathInput } from '../../../shared/spec/draft/normalize.ts';
 import type { SettingPath } from '../../../shared/spec/cluster-spec.ts';
 import { fieldsIn, formField } from '../../../shared/spec/form-fields.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
 import { resolveStorage } from '../../../shared/spec/resolve.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import type { DraftEditing } from '../nodes/field-problems.ts';
-import { isAdvanced } from './of-network.ts';
+import { isAdvanced } from './screen-fields.ts';
 import { ParentAuthority } from './parent-authority.tsx';
 import { isCheckbox, SettingField, SettingFields } from './setting-field.tsx';
 
@@ -41,13 +41,13 @@ const mergeExample = `merge:
  * Settings that most sites do not change: names and validity of certificates, ports, paths, and settings without their own field.
  */
 export function Advanced(editing: DraftEditing) {
-  const { draft, edit, wrong: errors } = editing;
-  const messages = useWords(networkWords);
+  const { draft, edit, errors } = editing;
+  const messages = useMessages(networkMessages);
   const language = useLanguage();
   const updateNetwork = (change: Readonly<Record<string, string>>) =>
     edit((previous) => ({ ...previous, network: { ...previous.network, ...change } }));
-  const podNetwork = choiceOf(networkChoices, draft.podNetwork);
-  const root = plainPath(draft.storage.root);
+  const podNetwork = findChoice(networkChoices, draft.podNetwork);
+  const root = normalizePathInput(draft.storage.root);
   const defaultStorage = resolveStorage({ storage: root === '' ? {} : { root } });
   const directories = new Map(Object.entries({ ...defaultStorage }).map(([key, path]) => [`storage.${key}`, path]));
   const yamlError = errors.get('more')?.[0];
@@ -67,25 +67,25 @@ export function Advanced(editing: DraftEditing) {
         <ComponentFields
           component={podNetwork}
           advanced
-          typed={draft.network}
-          wrong={errors}
-          at="network"
+          values={draft.network}
+          errors={errors}
+          pathPrefix="network"
           change={(key, to) => updateNetwork({ [key]: to })}
         />
         <SettingFields fields={afterPodNetwork} {...editing} />
         <ComponentFields
-          component={choiceOf(endpointChoices, draft.endpoint.kind)}
+          component={findChoice(endpointChoices, draft.endpoint.kind)}
           advanced
-          typed={draft.endpoint}
-          wrong={errors}
-          at="endpoint"
+          values={draft.endpoint}
+          errors={errors}
+          pathPrefix="endpoint"
           change={(key, to) => edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, [key]: to } }))}
         />
         {inputs.map((field) => (
-          <SettingField key={field.path} field={field} usual={directories.get(field.path)} {...editing} />
+          <SettingField key={field.path} field={field} defaultValue={directories.get(field.path)} {...editing} />
         ))}
       </div>
-      <ParentAuthority draft={draft} edit={edit} wrong={errors} />
+      <ParentAuthority draft={draft} edit={edit} errors={errors} />
       <SettingFields fields={checkboxes} {...editing} />
       <Textarea
         label={messages.more}
@@ -96,7 +96,7 @@ export function Advanced(editing: DraftEditing) {
         classNames={{ input: 'mono' }}
         value={draft.more}
         spellCheck={false}
-        error={yamlError && `${explainInWindow(yamlError, language).found}. ${explainInWindow(yamlError, language).expected}`}
+        error={yamlError && `${explainForUi(yamlError, language).found}. ${explainForUi(yamlError, language).expected}`}
         onChange={({ currentTarget: { value } }) => edit((previous) => ({ ...previous, more: value }))}
       />
     </details>

@@ -2,10 +2,10 @@ import { Checkbox } from '@mantine/core';
 import { localPath } from '../../../shared/components/application/local-path/definition.ts';
 import { metallb } from '../../../shared/components/application/metallb/definition.ts';
 import { nfs } from '../../../shared/components/application/nfs/definition.ts';
-import { addOnsIn, applicationsIn, plainAddOns } from '../../../shared/spec/draft/applications.ts';
+import { listBundledAddOns, listBundledApplications, addOnsWithoutSettings } from '../../../shared/spec/draft/applications.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
@@ -18,19 +18,19 @@ const addOns = [
 ] as const;
 
 /** Selects which of the bundle's add-ons, manifests and charts to install. They are applied in the bundle's order. */
-export function Applications({ draft, edit, wrong: errors }: DraftEditing) {
-  const messages = useWords(networkWords);
+export function Applications({ draft, edit, errors }: DraftEditing) {
+  const messages = useMessages(networkMessages);
   const language = useLanguage();
   const bundle = useCluster((state) => state.bundle);
   const { applications: selected = [] } = draft;
-  const bundledApplications = bundle.state === 'open' ? applicationsIn(bundle.manifest) : [];
-  const bundledAddOns = bundle.state === 'open' ? addOnsIn(bundle.manifest) : [];
+  const bundledApplications = bundle.state === 'open' ? listBundledApplications(bundle.manifest) : [];
+  const bundledAddOns = bundle.state === 'open' ? listBundledAddOns(bundle.manifest) : [];
   // an application that only a previous bundle had can still be deselected
   const all = [...new Set([...bundledApplications, ...selected])];
   const configurableAddOns = addOns.filter(
     ({ choice, field }) => bundledAddOns.includes(choice.id) || draft[field] !== undefined,
   );
-  const simpleAddOns = plainAddOns.filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id));
+  const simpleAddOns = addOnsWithoutSettings.filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id));
   if (all.length + configurableAddOns.length + simpleAddOns.length === 0) return null;
   const toggleAddOn = (id: string, isEnabled: boolean) =>
     edit((previous) => ({
@@ -61,10 +61,10 @@ export function Applications({ draft, edit, wrong: errors }: DraftEditing) {
                 <DraftText
                   label={labels.label[language]}
                   hint={labels.hint?.[language] ?? ''}
-                  at={field}
+                  fieldPath={field}
                   value={value}
-                  usual={defaultValue}
-                  wrong={errors}
+                  defaultValue={defaultValue}
+                  errors={errors}
                   change={change}
                 />
               )}

@@ -7,15 +7,15 @@ import { fieldError } from './field-error.ts';
 export function CertificateText({
   label,
   value,
-  wrong: errors,
-  at: fieldPath,
+  errors,
+  fieldPath,
   change,
 }: {
   readonly label: string;
   readonly value: string;
-  readonly wrong: FieldProblems;
+  readonly errors: FieldProblems;
   /** The field's path in the draft. */
-  readonly at: string;
+  readonly fieldPath: string;
   readonly change: (to: string) => void;
 }) {
   const language = useLanguage();

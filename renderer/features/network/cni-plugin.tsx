@@ -1,16 +1,16 @@
 import { Select } from '@mantine/core';
-import { choiceOf, networkChoices } from '../../../shared/components/chosen.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { findChoice, networkChoices } from '../../../shared/components/chosen.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import { ComponentFields } from './component-fields.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
-import { useFixed } from './use-fixed.ts';
+import { useImmutableFieldProps } from './use-immutable-field.ts';
 
 /** The choice of the CNI plugin, and its main settings. */
-export function CniPlugin({ draft, edit, wrong: errors }: DraftEditing) {
-  const messages = useWords(networkWords);
+export function CniPlugin({ draft, edit, errors }: DraftEditing) {
+  const messages = useMessages(networkMessages);
   const language = useLanguage();
-  const plugin = choiceOf(networkChoices, draft.podNetwork);
+  const plugin = findChoice(networkChoices, draft.podNetwork);
   return (
     <>
       <Select
@@ -19,15 +19,15 @@ export function CniPlugin({ draft, edit, wrong: errors }: DraftEditing) {
         value={plugin.id}
         data={networkChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
         inputWrapperOrder={['label', 'input', 'description', 'error']}
-        onChange={(value) => edit((previous) => ({ ...previous, podNetwork: choiceOf(networkChoices, value ?? undefined).id }))}
-        {...useFixed()('podNetwork')}
+        onChange={(value) => edit((previous) => ({ ...previous, podNetwork: findChoice(networkChoices, value ?? undefined).id }))}
+        {...useImmutableFieldProps()('podNetwork')}
       />
       <ComponentFields
         component={plugin}
         advanced={false}
-        typed={draft.network}
-        wrong={errors}
-        at="network"
+        values={draft.network}
+        errors={errors}
+        pathPrefix="network"
         change={(key, to) => edit((previous) => ({ ...previous, network: { ...previous.network, [key]: to } }))}
       />
     </>

@@ -5,28 +5,28 @@ import { useLanguage } from '../../locales/language.tsx';
 import type { FieldProblems } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 import { fieldError } from './field-error.ts';
-import { useFixed } from './use-fixed.ts';
+import { useImmutableFieldProps } from './use-immutable-field.ts';
 
 /** The settings specific to a component, generated from its schema and labels. */
 export function ComponentFields({
   component,
   advanced,
-  typed: values,
-  wrong: errors,
-  at: pathPrefix,
+  values,
+  errors,
+  pathPrefix,
   change,
 }: {
   readonly component: Component;
   /** Which settings to show: those that most sites do not change, or the others. */
   readonly advanced: boolean;
-  readonly typed: Readonly<Record<string, string>>;
-  readonly wrong: FieldProblems;
+  readonly values: Readonly<Record<string, string>>;
+  readonly errors: FieldProblems;
   /** The prefix of their paths in the draft, such as `endpoint`. */
-  readonly at: string;
+  readonly pathPrefix: string;
   readonly change: (key: string, to: string) => void;
 }) {
   const language = useLanguage();
-  const immutableProps = useFixed();
+  const immutableProps = useImmutableFieldProps();
   const fields = fieldsOf(component).flatMap((field): [Field, NonNullable<Field['words']>][] =>
     field.words !== undefined && (field.words.advanced ?? false) === advanced ? [[field, field.words]] : [],
   );
@@ -49,10 +49,10 @@ export function ComponentFields({
         key={key}
         label={label[language]}
         {...(hint && { hint: hint[language] })}
-        usual={defaultValue}
+        defaultValue={defaultValue}
         value={values[key] ?? ''}
-        wrong={errors}
-        at={`${pathPrefix}.${key}`}
+        errors={errors}
+        fieldPath={`${pathPrefix}.${key}`}
         change={(to) => change(key, to)}
       />
     ),

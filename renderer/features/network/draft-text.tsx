@@ -1,10 +1,10 @@
 import { TextInput } from '@mantine/core';
 import { useState } from 'react';
-import { fieldWords } from '../../locales/fields.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
+import { fieldMessages } from '../../locales/fields.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import type { FieldProblems } from '../nodes/field-problems.ts';
 import { fieldError, isMissing } from './field-error.ts';
-import { useFixed } from './use-fixed.ts';
+import { useImmutableFieldProps } from './use-immutable-field.ts';
 
 /**
  * A text input bound to a draft field. Errors appear immediately, except "required", which appears on blur. The placeholder shows
@@ -14,29 +14,29 @@ export function DraftText({
   label,
   hint,
   value,
-  usual: defaultValue = '',
-  wrong: errors,
-  at: fieldPath,
-  besides: extraError,
+  defaultValue = '',
+  errors,
+  fieldPath,
+  extraError,
   change,
 }: {
   readonly label: string;
   readonly hint?: string;
   readonly value: string;
   /** The default of an empty field. */
-  readonly usual?: string;
-  readonly wrong: FieldProblems;
+  readonly defaultValue?: string;
+  readonly errors: FieldProblems;
   /** The field's path in the draft. */
-  readonly at: string;
+  readonly fieldPath: string;
   /** An additional error that does not come from validating the draft. */
-  readonly besides?: string | undefined;
+  readonly extraError?: string | undefined;
   readonly change: (to: string) => void;
 }) {
-  const messages = useWords(fieldWords);
+  const messages = useMessages(fieldMessages);
   const language = useLanguage();
   const [touched, setTouched] = useState(false);
   const missing = isMissing(errors, fieldPath);
-  const immutableProps = useFixed();
+  const immutableProps = useImmutableFieldProps();
   return (
     <TextInput
       label={label}

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../../shared/spec/draft/draft.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
 import { problem } from '../../../shared/problems/problem.ts';
-import { expectedOf } from '../../components/expected.ts';
-import { byField } from '../nodes/field-problems.ts';
+import { formatExpected } from '../../components/format-expected.ts';
+import { groupProblemsByField } from '../nodes/field-problems.ts';
 import { fieldError, isMissing } from './field-error.ts';
 
 const empty = emptyDraft('prod');
@@ -22,8 +22,8 @@ const certificates = (change: Partial<NonNullable<Draft['certificates']>>) => ({
 });
 const servers = (value: string): Draft => ({ ...draft, time: { source: 'servers', servers: value } });
 const validate = (edited: Draft) => {
-  const result = specOf(edited);
-  return byField('problems' in result ? result.problems : []);
+  const result = draftToSpec(edited);
+  return groupProblemsByField('problems' in result ? result.problems : []);
 };
 
 test.each<[string, Draft, string, string]>([
@@ -80,6 +80,6 @@ test('a missing value is detected, but not shown as an error yet', () => {
 
 test('the expected format is shown without its name or backticks', () => {
   const invalid = problem('spec.value', { path: 'nodes[0].hostname', found: '"A_b"', format: 'hostname' });
-  expect(expectedOf(invalid, 'en')).toMatch(/^Lower-case letters, digits, “-” and “.”/);
-  expect(expectedOf(invalid, 'zh')).toMatch(/^小写字母、数字、“-” 和 “.”/);
+  expect(formatExpected(invalid, 'en')).toMatch(/^Lower-case letters, digits, “-” and “.”/);
+  expect(formatExpected(invalid, 'zh')).toMatch(/^小写字母、数字、“-” 和 “.”/);
 });

@@ -1,12 +1,12 @@
 import { formatsEn } from '../../../shared/problems/formats.ts';
 import type { Format } from '../../../shared/model/format.ts';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { jsonIn } from '../../../shared/model/text/json.ts';
-import { expectedOf } from '../../components/expected.ts';
-import { fieldWords } from '../../locales/fields.ts';
+import { tryParseJson } from '../../../shared/model/text/json.ts';
+import { formatExpected } from '../../components/format-expected.ts';
+import { fieldMessages } from '../../locales/fields.ts';
 import type { FieldProblems } from '../nodes/field-problems.ts';
-import { whyNot, type WhyNot } from './why-not.ts';
+import { diagnoseInput, type InputMistake } from './input-mistakes.ts';
 
 /** The maximum number of list entries in an error. */
 const maxMessages = 3;
@@ -26,18 +26,18 @@ export function fieldError(errors: FieldProblems, fieldPath: string, language: L
 export const isMissing = (errors: FieldProblems, fieldPath: string): boolean =>
   errors.get(fieldPath)?.some(({ code }) => code === 'spec.missing') ?? false;
 
-type Messages = (typeof fieldWords)['en'];
+type Messages = (typeof fieldMessages)['en'];
 
 function describeProblem(problem: Problem, fieldPath: string, language: Language): string {
-  const messages = fieldWords[language];
+  const messages = fieldMessages[language];
   const { code, params } = problem;
   const param = (name: string) => String(params[name]);
   switch (code) {
     case 'spec.value':
-      return describeValue(problem, expectedOf(problem, language), messages);
+      return describeValue(problem, formatExpected(problem, language), messages);
     case 'spec.choice':
     case 'spec.network-size':
-      return expectedOf(problem, language);
+      return formatExpected(problem, language);
     case 'spec.endpoint-is-node':
       return messages.isNode;
     case 'spec.networks-overlap':
@@ -57,14 +57,14 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
       const reason = param('why');
       return reason === 'volatile' || reason === 'system' || reason === 'shared'
         ? messages.unfit[reason]
-        : expectedOf(problem, language);
+        : formatExpected(problem, language);
     }
     case 'spec.logs-version':
       return messages.since('1.30');
     case 'spec.algorithm-version':
       return messages.since(param('since'));
     default: {
-      const { what, found } = explainInWindow(problem, language);
+      const { what, found } = explainForUi(problem, language);
       return `${what}${language === 'zh' ? '：' : ': '}${found}`.replaceAll('`', '');
     }
   }
@@ -74,7 +74,7 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
 function describeValue({ params: { path, found, format } }: Problem, expected: string, messages: Messages): string {
   const value = unquote(String(found));
   if (value === undefined) return expected;
-  const mistake = isFormat(format) ? whyNot(format, value) : undefined;
+  const mistake = isFormat(format) ? diagnoseInput(format, value) : undefined;
   const text = mistake === undefined ? expected : describeMistake(mistake, format === 'path', messages);
   return String(path).endsWith(']') ? messages.entry(value, text) : text;
 }
@@ -83,11 +83,11 @@ const isFormat = (format: unknown): format is Format => typeof format === 'strin
 
 /** Problems contain the value in quotation marks, and shortened. */
 function unquote(found: string): string | undefined {
-  const parsed = jsonIn(found);
+  const parsed = tryParseJson(found);
   return typeof parsed === 'string' ? parsed : undefined;
 }
 
-function describeMistake(mistake: WhyNot, isPath: boolean, messages: Messages): string {
+function describeMistake(mistake: InputMistake, isPath: boolean, messages: Messages): string {
   switch (mistake.is) {
     case 'too-much':
       return messages.leaveOut(mistake.part);

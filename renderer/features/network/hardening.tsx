@@ -1,29 +1,29 @@
 import { SegmentedControl } from '@mantine/core';
-import { hardeningOf, hardeningSchema, usualHardening } from '../../../shared/components/chosen.ts';
-import { hardeningIn, withHardening } from '../../../shared/spec/draft/hardening.ts';
+import { resolveHardening, hardeningSchema, defaultHardening } from '../../../shared/components/chosen.ts';
+import { readDraftHardening, withHardening } from '../../../shared/spec/draft/hardening.ts';
 import { withoutImpossibleRenewal } from '../../../shared/spec/draft/new-draft.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 
 /** The level of hardening. A cluster of the first release has none until one is chosen. */
 export function Hardening({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
-  const messages = useWords(networkWords);
+  const messages = useMessages(networkMessages);
   const language = useLanguage();
-  const applied = useCluster(({ summary, record }) => (summary.stands ? record?.spec.hardening : usualHardening));
-  const level = hardeningIn(draft) ?? applied;
+  const applied = useCluster(({ summary, record }) => (summary.stands ? record?.spec.hardening : defaultHardening));
+  const level = readDraftHardening(draft) ?? applied;
   return (
     <Panel title={messages.hardening}>
       <SegmentedControl
         aria-label={messages.hardening}
         data-field="hardening"
         value={level ?? ''}
-        data={hardeningSchema.options.map((value) => ({ value, label: hardeningOf(value)?.name[language] }))}
+        data={hardeningSchema.options.map((value) => ({ value, label: resolveHardening(value)?.name[language] }))}
         onChange={(value) => edit((previous) => withoutImpossibleRenewal(withHardening(previous, hardeningSchema.parse(value))))}
       />
-      <p className="quiet hint">{hardeningOf(level)?.about[language]}</p>
+      <p className="quiet hint">{resolveHardening(level)?.about[language]}</p>
     </Panel>
   );
 }

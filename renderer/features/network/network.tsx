@@ -1,43 +1,43 @@
-import { choiceOf, endpointChoices } from '../../../shared/components/chosen.ts';
+import { findChoice, endpointChoices } from '../../../shared/components/chosen.ts';
 import { ComponentFields } from './component-fields.tsx';
 import { Button, SegmentedControl, Select } from '@mantine/core';
 import { useMemo } from 'react';
 import { networkOverlaps } from '../../../shared/preflight/networks.ts';
-import { usualAddress } from '../../../shared/spec/draft/document.ts';
+import { defaultEndpointAddress } from '../../../shared/spec/draft/document.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
-import { plainNetwork } from '../../../shared/spec/draft/lists.ts';
-import { lackingForNetwork } from '../../../shared/spec/draft/secret-names.ts';
-import type { DraftSpec } from '../../../shared/spec/draft/spec.ts';
+import { normalizeCidr } from '../../../shared/spec/draft/normalize.ts';
+import { findMissingNetworkSecrets } from '../../../shared/spec/draft/secret-names.ts';
+import type { DraftSpec } from '../../../shared/spec/draft/to-spec.ts';
 import { cidr } from '../../../shared/model/scalars.ts';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
 import { defaultNetworks } from '../../../shared/spec/cluster-spec.ts';
 import { fieldsIn } from '../../../shared/spec/form-fields.ts';
-import { drawnDraft } from '../../../shared/reports/topology/draft.ts';
+import { topologyFromDraft } from '../../../shared/reports/topology/draft.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { Topology } from '../../components/topology.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
-import { shared } from '../../locales/shared.ts';
-import { shell } from '../../locales/shell.ts';
-import { useField } from '../../router/use-field.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
+import { commonMessages } from '../../locales/shared.ts';
+import { shellMessages } from '../../locales/shell.ts';
+import { useFocusLinkedField } from '../../router/use-field.ts';
 import { goTo } from '../../router/use-route.tsx';
 import type { Hosts } from '../../store/hosts.ts';
 import { useCluster, useClusterStore, useDraft, useEdit } from '../../store/use-cluster.tsx';
-import { findingsOf } from '../../store/use-spec.ts';
+import { runPreflightChecks } from '../../store/use-spec.ts';
 import { useDraftSpec } from '../nodes/field-problems.ts';
 import { Advanced } from './advanced.tsx';
 import { Applications } from './applications.tsx';
 import { DraftText } from './draft-text.tsx';
 import { FreeSpace } from './free-space.tsx';
-import { isOfNetwork } from './of-network.ts';
+import { isNetworkScreenField } from './screen-fields.ts';
 import { Registry } from './registry.tsx';
 import { ScheduledBackup } from './scheduled-backup.tsx';
-import { SaveRequests } from './save-requests.tsx';
+import { SiteWorkbookButtons } from './site-workbooks.tsx';
 import { SettingFields } from './setting-field.tsx';
 import { Validity } from './validity.tsx';
-import { useFixed } from './use-fixed.ts';
+import { useImmutableFieldProps } from './use-immutable-field.ts';
 import { WizardActions } from '../../components/wizard-actions.tsx';
 import { Hardening } from './hardening.tsx';
 import { CniPlugin } from './cni-plugin.tsx';
@@ -47,32 +47,33 @@ const timeSources = ['host', 'servers', 'first-master'] as const;
 
 /** The screen for the endpoint, the networks, the directories and the time, with a diagram and checks while typing. */
 export function Network() {
-  const messages = useWords(networkWords);
-  const common = useWords(shared);
-  const { steps } = useWords(shell);
-  useField();
+  const messages = useMessages(networkMessages);
+  const common = useMessages(commonMessages);
+  const { steps } = useMessages(shellMessages);
+  useFocusLinkedField();
   const { dir } = useClusterStore().getState().summary;
   const draft = useDraft((draft) => draft);
   const edit = useEdit();
   const hosts = useCluster((state) => state.hosts);
-  const { made: draftSpec, wrong: errors } = useDraftSpec();
+  const { draftSpec, errors } = useDraftSpec();
   const missingSecrets = useCluster(
-    ({ draft, kept: storedSecrets, summary }) => lackingForNetwork(draft, storedSecrets, summary.stands).length,
+    ({ draft, storedSecrets, summary }) => findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length,
   );
-  const errorCount = [...errors.keys()].filter((field) => !field.includes('/') && isOfNetwork({ field })).length + missingSecrets;
+  const errorCount =
+    [...errors.keys()].filter((field) => !field.includes('/') && isNetworkScreenField({ field })).length + missingSecrets;
   const { endpoint, network, time } = draft;
   const language = useLanguage();
-  const endpointChoice = choiceOf(endpointChoices, endpoint.kind);
+  const endpointChoice = findChoice(endpointChoices, endpoint.kind);
   const updateEndpoint = (change: Readonly<Record<string, string>>) =>
     edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, ...change } }));
   const overlapping = useOverlaps(network, hosts);
   const endpointError = useEndpointError(draftSpec);
-  const { description: immutableKindHint } = useFixed()('endpoint.kind');
+  const { description: immutableKindHint } = useImmutableFieldProps()('endpoint.kind');
   return (
     <Screen
       title={steps.network}
       lead={messages.lead}
-      why={errorCount > 0 ? messages.errorCount(errorCount) : undefined}
+      actionHint={errorCount > 0 ? messages.errorCount(errorCount) : undefined}
       actions={
         <WizardActions>
           <Button variant="default" onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
@@ -89,7 +90,7 @@ export function Network() {
           value={endpoint.kind}
           data={endpointChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
           onChange={(value) => {
-            const { id: kind } = choiceOf(endpointChoices, value);
+            const { id: kind } = findChoice(endpointChoices, value);
             edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, kind } }));
           }}
         />
@@ -98,11 +99,11 @@ export function Network() {
           <DraftText
             label={messages.address}
             hint={endpointChoice.addressHint[language]}
-            usual={usualAddress(endpoint.kind)}
+            defaultValue={defaultEndpointAddress(endpoint.kind)}
             value={endpoint.address}
-            wrong={errors}
-            at="endpoint.address"
-            besides={endpointError}
+            errors={errors}
+            fieldPath="endpoint.address"
+            extraError={endpointError}
             change={(address) => updateEndpoint({ address })}
           />
           {endpointChoice.extraHosts && (
@@ -110,33 +111,33 @@ export function Network() {
               label={endpointChoice.extraHosts.words.field.label[language]}
               hint={endpointChoice.extraHosts.words.field.hint[language]}
               value={endpoint[endpointHostsKey] ?? ''}
-              wrong={errors}
-              at={`endpoint.${endpointHostsKey}`}
+              errors={errors}
+              fieldPath={`endpoint.${endpointHostsKey}`}
               change={(addresses) => updateEndpoint({ [endpointHostsKey]: addresses })}
             />
           )}
           <ComponentFields
             component={endpointChoice}
             advanced={false}
-            typed={endpoint}
-            wrong={errors}
-            at="endpoint"
+            values={endpoint}
+            errors={errors}
+            pathPrefix="endpoint"
             change={(key, to) => updateEndpoint({ [key]: to })}
           />
           <DraftText
             label={messages.port}
-            usual="6443"
+            defaultValue="6443"
             value={endpoint.port}
-            wrong={errors}
-            at="endpoint.port"
+            errors={errors}
+            fieldPath="endpoint.port"
             change={(port) => updateEndpoint({ port })}
           />
         </div>
       </Panel>
       <Panel title={messages.networks}>
         <div className="fields pairs">
-          <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} wrong={errors} />
-          <CniPlugin draft={draft} edit={edit} wrong={errors} />
+          <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} errors={errors} />
+          <CniPlugin draft={draft} edit={edit} errors={errors} />
         </div>
         <ProblemList problems={overlapping.filter(isFirstForItsNetwork)} />
         {overlapping.length > 1 && (
@@ -144,12 +145,12 @@ export function Network() {
         )}
       </Panel>
       <Panel title={messages.topology}>
-        <Topology cluster={drawnDraft(draft, (name) => (hosts.get(name)?.state === 'failed' ? 'unknown' : 'planned'))} />
-        <SaveRequests spec={'spec' in draftSpec ? draftSpec.spec : undefined} />
+        <Topology cluster={topologyFromDraft(draft, (name) => (hosts.get(name)?.state === 'failed' ? 'unknown' : 'planned'))} />
+        <SiteWorkbookButtons spec={'spec' in draftSpec ? draftSpec.spec : undefined} />
       </Panel>
       <Panel title={messages.storage}>
         <div className="fields pairs">
-          <SettingFields fields={fieldsIn('storage')} draft={draft} edit={edit} wrong={errors} />
+          <SettingFields fields={fieldsIn('storage')} draft={draft} edit={edit} errors={errors} />
         </div>
         <FreeSpace draft={draft} hosts={hosts} />
       </Panel>
@@ -171,20 +172,20 @@ export function Network() {
             <DraftText
               label={messages.servers}
               value={time.servers}
-              wrong={errors}
-              at="time.servers"
+              errors={errors}
+              fieldPath="time.servers"
               change={(servers) => edit((previous) => ({ ...previous, time: { ...previous.time, servers } }))}
             />
           )}
         </div>
         <ClockSkew hosts={hosts} />
       </Panel>
-      <Validity draft={draft} edit={edit} wrong={errors} />
+      <Validity draft={draft} edit={edit} errors={errors} />
       <Hardening draft={draft} edit={edit} />
-      <ScheduledBackup draft={draft} edit={edit} wrong={errors} />
-      <Registry draft={draft} edit={edit} wrong={errors} />
-      <Applications draft={draft} edit={edit} wrong={errors} />
-      <Advanced draft={draft} edit={edit} wrong={errors} />
+      <ScheduledBackup draft={draft} edit={edit} errors={errors} />
+      <Registry draft={draft} edit={edit} errors={errors} />
+      <Applications draft={draft} edit={edit} errors={errors} />
+      <Advanced draft={draft} edit={edit} errors={errors} />
     </Screen>
   );
 }
@@ -194,7 +195,7 @@ function useOverlaps(cidrs: Draft['network'], hosts: Hosts) {
   const { podSubnet, serviceSubnet } = cidrs;
   return useMemo(() => {
     const validCidr = (text: string, defaultValue: string, placeholder: string) => {
-      const normalised = plainNetwork(text);
+      const normalised = normalizeCidr(text);
       return normalised === '' ? defaultValue : cidr.safeParse(normalised).success ? normalised : placeholder;
     };
     const network = {
@@ -215,12 +216,14 @@ function useEndpointError(draftSpec: DraftSpec): string | undefined {
   const finding = useMemo(
     () =>
       'spec' in draftSpec
-        ? findingsOf(draftSpec.spec, { hosts, bundle, summary, record }).findings.find(({ check }) => check === 'endpoint')
+        ? runPreflightChecks(draftSpec.spec, { hosts, bundle, summary, record }).findings.find(
+            ({ check }) => check === 'endpoint',
+          )
         : undefined,
     [draftSpec, hosts, bundle, summary, record],
   );
   if (finding === undefined) return undefined;
-  const text = explainInWindow(finding.problem, language);
+  const text = explainForUi(finding.problem, language);
   return [`${text.what}${language === 'zh' ? '：' : ': '}${text.found}`, finding.problem.host ?? ''].filter(Boolean).join(' · ');
 }
 
@@ -229,7 +232,7 @@ const isFirstForItsNetwork = ({ params }: Problem, i: number, all: readonly Prob
   all.findIndex((other) => other.params['which'] === params['which']) === i;
 
 function ClockSkew({ hosts }: { readonly hosts: Hosts }) {
-  const messages = useWords(networkWords);
+  const messages = useMessages(networkMessages);
   const skews = [...hosts.values()].flatMap((host) => (host.state === 'known' ? [Math.abs(host.facts.skewMs)] : []));
   return <p className="quiet">{skews.length === 0 ? messages.clocksPending : messages.skew(Math.max(...skews))}</p>;
 }

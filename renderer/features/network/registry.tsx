@@ -1,22 +1,22 @@
 import { SegmentedControl, Select } from '@mantine/core';
-import { choiceOf, registryChoices } from '../../../shared/components/chosen.ts';
-import { apart, typedApart } from '../../../shared/components/fields.ts';
-import { noRegistry, registryDraft, usualRegistryPort, type RegistryDraft } from '../../../shared/spec/draft/draft.ts';
+import { findChoice, registryChoices } from '../../../shared/components/chosen.ts';
+import { prefixedKey, readPrefixedValues } from '../../../shared/components/fields.ts';
+import { noRegistry, registryDraft, defaultRegistryPort, type RegistryDraft } from '../../../shared/spec/draft/draft.ts';
 import { registrySecrets } from '../../../shared/spec/draft/secret-names.ts';
 import { practiceRegistry } from '../../../shared/bundle/practice/registry.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { registryWords } from '../../locales/registry.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { registryMessages } from '../../locales/registry.ts';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { SecretInput } from '../nodes/secret-input.tsx';
 import { CertificateText } from './certificate-text.tsx';
 import { ComponentFields } from './component-fields.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
-import { FromFile, pemIn } from './from-file.tsx';
-import { useKeptSecrets } from '../../store/use-kept-secrets.ts';
+import { PemFileButton, readPemFile } from './pem-file-button.tsx';
+import { useStoredSecrets } from '../../store/use-stored-secrets.ts';
 
 const kinds = registryDraft.shape.kind.options;
 const trusts = registryDraft.shape.trust.options;
@@ -24,12 +24,12 @@ const trusts = registryDraft.shape.trust.options;
 /** The props of a registry section: those of the form, the registry, and a function that updates it. */
 interface RegistryEditing extends DraftEditing {
   readonly registry: RegistryDraft;
-  readonly put: (change: Partial<RegistryDraft>) => void;
+  readonly update: (change: Partial<RegistryDraft>) => void;
 }
 
 /** Where nodes pull images that are not in the bundle: nowhere, from the cluster's own registry, or from the customer's. */
 export function Registry(editing: DraftEditing) {
-  const messages = useWords(registryWords);
+  const messages = useMessages(registryMessages);
   const store = useClusterStore();
   const registry = editing.draft.registry ?? noRegistry;
   const update = (change: Partial<RegistryDraft>) => {
@@ -40,7 +40,7 @@ export function Registry(editing: DraftEditing) {
   const language = useLanguage();
   const hasBuiltInRegistry = useCluster(({ summary }) => summary.ownRegistry === true);
   const { kind } = registry;
-  const choice = choiceOf(registryChoices, kind);
+  const choice = findChoice(registryChoices, kind);
   return (
     <Panel title={messages.registry}>
       <div className="stack">
@@ -64,24 +64,24 @@ export function Registry(editing: DraftEditing) {
             <ComponentFields
               component={choice}
               advanced={false}
-              typed={typedApart(choice, registry)}
-              wrong={editing.wrong}
-              at="registry"
-              change={(key, to) => update({ [apart(choice, key)]: to })}
+              values={readPrefixedValues(choice, registry)}
+              errors={editing.errors}
+              pathPrefix="registry"
+              change={(key, to) => update({ [prefixedKey(choice, key)]: to })}
             />
           </div>
         )}
-        {kind === 'external' && <ExternalRegistry {...editing} registry={registry} put={update} />}
+        {kind === 'external' && <ExternalRegistry {...editing} registry={registry} update={update} />}
       </div>
     </Panel>
   );
 }
 
 /** The customer's registry: its address, its CA and its login. */
-function ExternalRegistry({ registry, put: update, ...editing }: RegistryEditing) {
-  const messages = useWords(registryWords);
+function ExternalRegistry({ registry, update, ...editing }: RegistryEditing) {
+  const messages = useMessages(registryMessages);
   const { summary } = useClusterStore().getState();
-  const { wrong: errors } = editing;
+  const { errors } = editing;
   return (
     <>
       {summary.practice && <p className="quiet">{messages.practice(practiceRegistry)}</p>}
@@ -90,24 +90,24 @@ function ExternalRegistry({ registry, put: update, ...editing }: RegistryEditing
           label={messages.address}
           hint={messages.addressHint}
           value={registry.address}
-          wrong={errors}
-          at="registry.address"
+          errors={errors}
+          fieldPath="registry.address"
           change={(address) => update({ address })}
         />
         <DraftText
           label={messages.port}
-          usual={String(usualRegistryPort(registry))}
+          defaultValue={String(defaultRegistryPort(registry))}
           value={registry.port}
-          wrong={errors}
-          at="registry.port"
+          errors={errors}
+          fieldPath="registry.port"
           change={(port) => update({ port })}
         />
         <DraftText
           label={messages.project}
           hint={messages.projectHint}
           value={registry.project}
-          wrong={errors}
-          at="registry.project"
+          errors={errors}
+          fieldPath="registry.project"
           change={(project) => update({ project })}
         />
         <Select
@@ -119,25 +119,31 @@ function ExternalRegistry({ registry, put: update, ...editing }: RegistryEditing
           onChange={(value) => update({ trust: trusts.find((one) => one === value) ?? registry.trust })}
         />
       </div>
-      {registry.trust === 'ca' && <RegistryCa {...editing} registry={registry} put={update} />}
+      {registry.trust === 'ca' && <RegistryCa {...editing} registry={registry} update={update} />}
       {registry.trust === 'none' && (
         <div className="banner warn" role="status">
           {messages.plainHttp}
         </div>
       )}
-      <RegistryLogin {...editing} registry={registry} put={update} />
+      <RegistryLogin {...editing} registry={registry} update={update} />
     </>
   );
 }
 
-function RegistryCa({ registry, put: update, wrong: errors }: RegistryEditing) {
-  const messages = useWords(registryWords);
-  const loadFile = useAction(async (_engine, _signal, pemFile: File) => update({ ca: await pemIn(pemFile) }));
+function RegistryCa({ registry, update, errors }: RegistryEditing) {
+  const messages = useMessages(registryMessages);
+  const loadFile = useAction(async (_engine, _signal, pemFile: File) => update({ ca: await readPemFile(pemFile) }));
   return (
     <>
-      <CertificateText label={messages.ca} value={registry.ca} wrong={errors} at="registry.ca" change={(ca) => update({ ca })} />
+      <CertificateText
+        label={messages.ca}
+        value={registry.ca}
+        errors={errors}
+        fieldPath="registry.ca"
+        change={(ca) => update({ ca })}
+      />
       <div className="row-of">
-        <FromFile label={messages.caFile} take={loadFile.run} busy={loadFile.busy} />
+        <PemFileButton label={messages.caFile} onFile={loadFile.run} busy={loadFile.busy} />
       </div>
       <ProblemList problems={loadFile.problems} />
     </>
@@ -145,10 +151,10 @@ function RegistryCa({ registry, put: update, wrong: errors }: RegistryEditing) {
 }
 
 /** The robot account's login; the password goes directly into the vault. */
-function RegistryLogin({ draft, registry, put: update, wrong: errors }: RegistryEditing) {
-  const messages = useWords(registryWords);
+function RegistryLogin({ draft, registry, update, errors }: RegistryEditing) {
+  const messages = useMessages(registryMessages);
   const store = useClusterStore();
-  const [storedSecrets, refetch] = useKeptSecrets();
+  const [storedSecrets, refetch] = useStoredSecrets();
   const secrets = registrySecrets(draft);
   const handleSaved = () => {
     refetch();
@@ -161,25 +167,25 @@ function RegistryLogin({ draft, registry, put: update, wrong: errors }: Registry
           label={messages.user}
           hint={messages.userHint}
           value={registry.user}
-          wrong={errors}
-          at="registry.user"
+          errors={errors}
+          fieldPath="registry.user"
           change={(user) => update({ user })}
         />
         {secrets.map((secret) => (
           <SecretInput
             key={secret.name}
             secret={secret}
-            kept={storedSecrets?.has(secret.name) ?? false}
-            at="registry.secret"
-            onKept={handleSaved}
+            isStored={storedSecrets?.has(secret.name) ?? false}
+            fieldPath="registry.secret"
+            onSaved={handleSaved}
           />
         ))}
         <DraftText
           label={messages.tokenHost}
           hint={messages.tokenHostHint}
           value={registry.tokenHost ?? ''}
-          wrong={errors}
-          at="registry.tokenHost"
+          errors={errors}
+          fieldPath="registry.tokenHost"
           change={(tokenHost) => update({ tokenHost })}
         />
       </div>

@@ -1,16 +1,16 @@
 import { Select } from '@mantine/core';
 import { backup as schema } from '../../../shared/spec/cluster-spec.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 
 const intervals = schema.shape.interval.unwrap().options;
 
 /** The interval and retention of the masters' scheduled backups. */
-export function ScheduledBackup({ draft, edit, wrong: errors }: DraftEditing) {
-  const messages = useWords(networkWords);
+export function ScheduledBackup({ draft, edit, errors }: DraftEditing) {
+  const messages = useMessages(networkMessages);
   const backup = draft.backup ?? { interval: '', retention: '' };
   const update = (change: Partial<typeof backup>) => edit((previous) => ({ ...previous, backup: { ...backup, ...change } }));
   const isOn = backup.interval !== '';
@@ -30,10 +30,10 @@ export function ScheduledBackup({ draft, edit, wrong: errors }: DraftEditing) {
         {isOn && (
           <DraftText
             label={messages.retention}
-            usual="14"
+            defaultValue="14"
             value={backup.retention}
-            wrong={errors}
-            at="backup.retention"
+            errors={errors}
+            fieldPath="backup.retention"
             change={(retention) => update({ retention })}
           />
         )}

@@ -1,11 +1,11 @@
 import { Checkbox, Select } from '@mantine/core';
-import { isChecked, textOf, withChecked, withValue } from '../../../shared/spec/draft/form-values.ts';
+import { isChecked, formFieldText, withChecked, withValue } from '../../../shared/spec/draft/form-values.ts';
 import type { FormField } from '../../../shared/spec/form-fields.ts';
 import { useLanguage } from '../../locales/language.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 import { fieldError } from './field-error.ts';
-import { useFixed } from './use-fixed.ts';
+import { useImmutableFieldProps } from './use-immutable-field.ts';
 
 /** Whether a setting is shown as a checkbox, which takes a whole row. */
 export const isCheckbox = ({ type, checked }: FormField): boolean => type === 'boolean' || checked !== undefined;
@@ -13,18 +13,18 @@ export const isCheckbox = ({ type, checked }: FormField): boolean => type === 'b
 /** The control of a setting, generated from its schema entry. */
 export function SettingField({
   field,
-  usual: defaultValue = field.usual,
+  defaultValue = field.usual,
   draft,
   edit,
-  wrong: errors,
+  errors,
 }: DraftEditing & {
   readonly field: FormField;
   /** The default to show, if it depends on another setting. */
-  readonly usual?: string | undefined;
+  readonly defaultValue?: string | undefined;
 }) {
   const language = useLanguage();
   const { draftField: fieldPath, type, choices, choiceLabels } = field;
-  const immutableProps = useFixed()(fieldPath);
+  const immutableProps = useImmutableFieldProps()(fieldPath);
   const [label, hint] = [field.label[language], field.hint?.[language]];
   const change = (value: string) => edit((previous) => withValue(previous, field, value));
   if (isCheckbox(field))
@@ -44,7 +44,7 @@ export function SettingField({
         label={label}
         data-field={fieldPath}
         description={hint}
-        value={textOf(draft, field) || defaultValue}
+        value={formFieldText(draft, field) || defaultValue}
         data={choices.map((value) => ({ value, label: choiceLabels?.[value]?.[language] ?? value }))}
         error={fieldError(errors, fieldPath, language)}
         onChange={(value) => change(value ?? defaultValue)}
@@ -55,10 +55,10 @@ export function SettingField({
     <DraftText
       label={label}
       {...(hint !== undefined && { hint })}
-      usual={defaultValue}
-      value={textOf(draft, field)}
-      wrong={errors}
-      at={fieldPath}
+      defaultValue={defaultValue}
+      value={formFieldText(draft, field)}
+      errors={errors}
+      fieldPath={fieldPath}
       change={change}
     />
   );

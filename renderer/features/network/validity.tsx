@@ -1,33 +1,36 @@
 import { Box, SegmentedControl } from '@mantine/core';
-import { type Term, termOf, terms } from '../../../shared/cluster/certificates/validity.ts';
+import { type ValidityPreset, findValidityPreset, validityPresets } from '../../../shared/cluster/certificates/validity.ts';
 import { isChecked } from '../../../shared/spec/draft/form-values.ts';
 import { fieldsIn, formField } from '../../../shared/spec/form-fields.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { networkWords } from '../../locales/network.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { networkMessages } from '../../locales/network.ts';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { SettingField } from './setting-field.tsx';
 
-const defaults = terms['year-1'];
+const defaults = validityPresets['year-1'];
 const autoRenew = formField('certificates.autoRenew');
 
 /** Selects the certificates' validity period and explains it. Custom periods are entered under Advanced. */
-export function Validity({ draft, edit, wrong: errors }: Pick<DraftEditing, 'draft' | 'edit' | 'wrong'>) {
-  const messages = useWords(networkWords);
+export function Validity({ draft, edit, errors }: Pick<DraftEditing, 'draft' | 'edit' | 'errors'>) {
+  const messages = useMessages(networkMessages);
   const { algorithm, authorities, leaves } = draft.certificates ?? { algorithm: '', authorities: '', leaves: '' };
   const parseDays = (text: string, defaultDays: number) => (text.trim() === '' ? defaultDays : Number(text));
-  const term = termOf({ authorities: parseDays(authorities, defaults.authorities), leaves: parseDays(leaves, defaults.leaves) });
+  const term = findValidityPreset({
+    authorities: parseDays(authorities, defaults.authorities),
+    leaves: parseDays(leaves, defaults.leaves),
+  });
   const formatDays = (days: number, defaultDays: number) => (days === defaultDays ? '' : String(days));
-  const choose = (to: Term) =>
+  const choose = (to: ValidityPreset) =>
     edit((previous) => ({
       ...previous,
       certificates: {
         algorithm,
-        authorities: formatDays(terms[to].authorities, defaults.authorities),
-        leaves: formatDays(terms[to].leaves, defaults.leaves),
+        authorities: formatDays(validityPresets[to].authorities, defaults.authorities),
+        leaves: formatDays(validityPresets[to].leaves, defaults.leaves),
       },
     }));
-  const offered: readonly Term[] = ['year-1', 'years-10', 'years-100'];
+  const offered: readonly ValidityPreset[] = ['year-1', 'years-10', 'years-100'];
   const other = { value: 'other', label: messages.otherTerm };
   const offersRenewal = term === 'year-1' || term === undefined || isChecked(draft, autoRenew);
   const fields = fieldsIn('validity').filter((field) => field !== autoRenew || offersRenewal);
@@ -46,7 +49,7 @@ export function Validity({ draft, edit, wrong: errors }: Pick<DraftEditing, 'dra
       {draft.parent !== undefined && <p className="quiet hint">{messages.termOfParent}</p>}
       {fields.map((field) => (
         <Box key={field.path} mt="md">
-          <SettingField field={field} draft={draft} edit={edit} wrong={errors} />
+          <SettingField field={field} draft={draft} edit={edit} errors={errors} />
         </Box>
       ))}
     </Panel>

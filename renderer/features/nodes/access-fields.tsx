@@ -1,9 +1,9 @@
 import { Checkbox, Select, TextInput } from '@mantine/core';
 import type { AccessDraft, BastionDraft, HopDraft } from '../../../shared/spec/draft/draft.ts';
 import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import type { FieldProblems } from './field-problems.ts';
 import { SecretInput } from './secret-input.tsx';
 
@@ -12,22 +12,22 @@ const becomeMethods = ['none', 'sudo', 'su'] as const;
 type Auth = (typeof authMethods)[number];
 
 /** The names of the secrets in the vault, and a function to call after adding one. */
-export interface Kept {
+export interface StoredSecrets {
   readonly names: ReadonlySet<string>;
-  readonly again: () => void;
+  readonly refresh: () => void;
 }
 
 interface LoginFieldProps {
   readonly secrets: readonly NeededSecret[];
-  readonly kept: Kept;
-  readonly wrong: FieldProblems;
+  readonly storedSecrets: StoredSecrets;
+  readonly errors: FieldProblems;
   /** The prefix of these fields in `errors`: `access`, `bastion`, `KEY/access`. */
-  readonly at: string;
+  readonly pathPrefix: string;
 }
 
 const firstErrorText = (problems: readonly Problem[] | undefined, language: 'en' | 'zh'): string | undefined => {
   const first = problems?.[0];
-  return first && first.code !== 'spec.missing' ? explainInWindow(first, language).expected : undefined;
+  return first && first.code !== 'spec.missing' ? explainForUi(first, language).expected : undefined;
 };
 
 /** How to log in to hosts and become root. Changing the method removes the names of the earlier secrets. */
@@ -36,7 +36,7 @@ export function AccessFields({
   change,
   ...shared
 }: LoginFieldProps & { readonly access: AccessDraft; readonly change: (to: AccessDraft) => void }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const { become, becomeSamePassword: usesSamePassword } = access;
   const hasPassword = access.auth === 'password' || access.auth === 'keyboard-interactive';
   return (
@@ -44,7 +44,7 @@ export function AccessFields({
       <Login login={access} change={(login) => change({ ...access, ...login })} userHint={messages.userHint} {...shared} />
       <Select
         label={messages.become}
-        data-field={`${shared.at}.become`}
+        data-field={`${shared.pathPrefix}.become`}
         value={become}
         data={becomeMethods.map((value) => ({ value, label: messages.becomes[value] }))}
         onChange={(value) => change({ ...access, become: becomeMethods.find((b) => b === value) ?? become })}
@@ -70,8 +70,8 @@ export function BastionFields({
   bastion,
   change,
   ...shared
-}: Omit<LoginFieldProps, 'at'> & { readonly bastion: BastionDraft; readonly change: (to: BastionDraft) => void }) {
-  const messages = useWords(nodesWords);
+}: Omit<LoginFieldProps, 'pathPrefix'> & { readonly bastion: BastionDraft; readonly change: (to: BastionDraft) => void }) {
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   return (
     <>
@@ -81,7 +81,7 @@ export function BastionFields({
           hop={bastion}
           change={(hop) => change({ ...bastion, ...hop })}
           {...shared}
-          at="bastion"
+          pathPrefix="bastion"
         />
         <TextInput
           className="two"
@@ -91,7 +91,7 @@ export function BastionFields({
           data-field="bastion.login"
           value={bastion.login ?? ''}
           placeholder="{bastion}@{user}@{host}"
-          error={firstErrorText(shared.wrong.get('bastion.login'), language)}
+          error={firstErrorText(shared.errors.get('bastion.login'), language)}
           onChange={(event) => change({ ...bastion, login: event.currentTarget.value })}
         />
       </div>
@@ -108,7 +108,7 @@ export function BastionFields({
             hop={bastion.via}
             change={(via) => change({ ...bastion, via })}
             {...shared}
-            at="bastion.via"
+            pathPrefix="bastion.via"
           />
         </div>
       )}
@@ -122,14 +122,14 @@ function Hop({
   change,
   ...shared
 }: LoginFieldProps & { readonly label: string; readonly hop: HopDraft; readonly change: (to: HopDraft) => void }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   const field = (key: 'address' | 'port') => ({
-    'data-field': `${shared.at}.${key}`,
+    'data-field': `${shared.pathPrefix}.${key}`,
     value: hop[key],
-    error: firstErrorText(shared.wrong.get(`${shared.at}.${key}`), language),
+    error: firstErrorText(shared.errors.get(`${shared.pathPrefix}.${key}`), language),
   });
-  const secrets = shared.secrets.filter(({ place }) => place.field === `${shared.at}.auth`);
+  const secrets = shared.secrets.filter(({ place }) => place.field === `${shared.pathPrefix}.auth`);
   return (
     <>
       <TextInput
@@ -156,22 +156,22 @@ function Login({
   userHint,
   ...shared
 }: LoginFieldProps & { readonly login: LoginDraft; readonly change: (to: LoginDraft) => void; readonly userHint?: string }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   const choose = (auth: Auth) => change({ user: login.user, auth, secrets: undefined });
   return (
     <>
       <TextInput
         label={messages.user}
-        data-field={`${shared.at}.user`}
+        data-field={`${shared.pathPrefix}.user`}
         title={userHint}
         value={login.user}
-        error={firstErrorText(shared.wrong.get(`${shared.at}.user`), language)}
+        error={firstErrorText(shared.errors.get(`${shared.pathPrefix}.user`), language)}
         onChange={(event) => change({ ...login, user: event.currentTarget.value })}
       />
       <Select
         label={messages.auth}
-        data-field={`${shared.at}.auth`}
+        data-field={`${shared.pathPrefix}.auth`}
         value={login.auth}
         data={authMethods.map((value) => ({ value, label: messages.auths[value] }))}
         onChange={(value) => choose(authMethods.find((a) => a === value) ?? login.auth)}
@@ -189,9 +189,14 @@ function Login({
   );
 }
 
-const Secrets = ({ secrets, kept: storedSecrets, uses }: LoginFieldProps & { readonly uses: readonly NeededSecret['use'][] }) =>
+const Secrets = ({ secrets, storedSecrets, uses }: LoginFieldProps & { readonly uses: readonly NeededSecret['use'][] }) =>
   secrets
     .filter(({ use }) => uses.includes(use))
     .map((secret) => (
-      <SecretInput key={secret.name} secret={secret} kept={storedSecrets.names.has(secret.name)} onKept={storedSecrets.again} />
+      <SecretInput
+        key={secret.name}
+        secret={secret}
+        isStored={storedSecrets.names.has(secret.name)}
+        onSaved={storedSecrets.refresh}
+      />
     ));

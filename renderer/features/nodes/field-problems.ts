@@ -1,15 +1,15 @@
 import { useDeferredValue, useMemo } from 'react';
-import type { DraftSpec, FieldProblem } from '../../../shared/spec/draft/spec.ts';
+import type { DraftSpec, FieldProblem } from '../../../shared/spec/draft/to-spec.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
-import { specFrom } from '../../store/use-spec.ts';
+import { cachedSpec } from '../../store/use-spec.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
 
 /** Errors by field: `network.podSubnet`, or `KEY/address` for a column of a row. */
 export type FieldProblems = ReadonlyMap<string, readonly Problem[]>;
 
 /** Assigns problems to their fields. */
-export const byField = (problems: readonly FieldProblem[]): FieldProblems => {
+export const groupProblemsByField = (problems: readonly FieldProblem[]): FieldProblems => {
   const grouped = new Map<string, Problem[]>();
   for (const { problem, places } of problems)
     for (const { field, node } of places) {
@@ -22,8 +22,8 @@ export const byField = (problems: readonly FieldProblem[]): FieldProblems => {
 };
 
 interface ValidatedDraft {
-  readonly made: DraftSpec;
-  readonly wrong: FieldProblems;
+  readonly draftSpec: DraftSpec;
+  readonly errors: FieldProblems;
 }
 
 /**
@@ -33,8 +33,8 @@ interface ValidatedDraft {
 export function useDraftSpec(): ValidatedDraft {
   const draft = useDeferredValue(useDraft((draft) => draft));
   return useMemo((): ValidatedDraft => {
-    const draftSpec = specFrom(draft);
-    return { made: draftSpec, wrong: byField('problems' in draftSpec ? draftSpec.problems : []) };
+    const draftSpec = cachedSpec(draft);
+    return { draftSpec, errors: groupProblemsByField('problems' in draftSpec ? draftSpec.problems : []) };
   }, [draft]);
 }
 
@@ -42,5 +42,5 @@ export function useDraftSpec(): ValidatedDraft {
 export interface DraftEditing {
   readonly draft: Draft;
   readonly edit: (change: (draft: Draft) => Draft) => void;
-  readonly wrong: FieldProblems;
+  readonly errors: FieldProblems;
 }

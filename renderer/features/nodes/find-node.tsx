@@ -1,9 +1,9 @@
 import { Button, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { mostWithoutFilter, textIn, wanted } from '../../components/filter.ts';
-import { useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { maxRowsWithoutFilter, toSearchText, filterRows } from '../../components/filter.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import type { Cursor } from './grid-keys.ts';
@@ -14,22 +14,22 @@ import type { Cursor } from './grid-keys.ts';
  */
 export function FindNode({
   nodes,
-  wrong: errors,
+  errors,
   cursor,
   move,
 }: {
   readonly nodes: readonly NodeDraft[];
-  readonly wrong: FieldProblems;
+  readonly errors: FieldProblems;
   readonly cursor: Cursor;
   readonly move: (cursor: Cursor) => void;
 }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const hosts = useCluster((state) => state.hosts);
   const [query, setQuery] = useState('');
-  if (nodes.length <= mostWithoutFilter) return null;
+  if (nodes.length <= maxRowsWithoutFilter) return null;
   const invalidRowKeys = new Set([...errors.keys()].flatMap((place) => (place.includes('/') ? [place.split('/')[0]] : [])));
   const invalid = nodes.filter(({ key, name }) => hosts.get(name)?.state === 'failed' || invalidRowKeys.has(key));
-  const matches = query.trim() === '' ? [] : wanted(nodes, query, textIn);
+  const matches = query.trim() === '' ? [] : filterRows(nodes, query, toSearchText);
   /** Moves to the first candidate below the cursor, wrapping around. */
   const moveToNext = (candidates: readonly NodeDraft[]) => {
     const rows = candidates.map((node) => nodes.indexOf(node));

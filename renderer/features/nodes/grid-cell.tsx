@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import type { FieldProblems } from './field-problems.ts';
 import * as model from './grid-model.ts';
 import type { Cell } from './grid-model.ts';
@@ -13,11 +13,11 @@ interface GridCellProps {
   readonly column: model.GridColumn;
   readonly problems: ReturnType<FieldProblems['get']>;
   readonly active: boolean;
-  readonly chosen: boolean;
+  readonly isSelected: boolean;
   /** The text at the beginning of editing. */
   readonly editing: string | undefined;
-  readonly onChoose: (extend: boolean) => void;
-  readonly onBegin: () => void;
+  readonly onSelect: (extend: boolean) => void;
+  readonly onStartEditing: () => void;
   /**
    * Ends editing with the new text (undefined cancels). `to` is the cursor's offset; undefined if the focus has already moved
    * elsewhere, perhaps out of the table.
@@ -32,17 +32,17 @@ export function GridCell({
   column,
   problems,
   active,
-  chosen: isSelected,
+  isSelected,
   editing,
-  onChoose: onSelect,
-  onBegin: onStartEditing,
+  onSelect,
+  onStartEditing,
   onEnd,
 }: GridCellProps) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   const first = problems?.[0];
   const missing = first?.code === 'spec.missing';
-  const explanation = first && explainInWindow(first, language);
+  const explanation = first && explainForUi(first, language);
   const text = node && column === 'roles' ? messages.roles[node.roles] : model.cellText(node, column);
   const state = `${active ? ' active' : ''}${isSelected ? ' chosen' : ''}${missing ? ' missing' : first ? ' wrong' : ''}`;
   return (

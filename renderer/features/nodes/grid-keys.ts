@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import * as model from './grid-model.ts';
-import { blockOf, type Block, type Cell } from './grid-model.ts';
+import { blockBetween, type Block, type Cell } from './grid-model.ts';
 import type { NodeEdits } from './use-node-edits.ts';
 
 /** The cursor, and the opposite corner of the selection. */
@@ -9,27 +9,27 @@ export interface Cursor {
   readonly at: Cell;
   readonly anchor: Cell;
 }
-export const selected = ({ at, anchor }: Cursor): Block => blockOf(at, anchor);
+export const selectedBlock = ({ at, anchor }: Cursor): Block => blockBetween(at, anchor);
 
 /** The grid state and operations that key handling needs. */
-export interface KeyTools {
+export interface GridKeyContext {
   readonly cursor: Cursor;
   readonly nodes: readonly NodeDraft[];
   readonly edits: NodeEdits;
-  readonly go: (row: number, column: number, extend?: boolean) => void;
-  readonly begin: (text: string) => void;
-  readonly present: () => string;
+  readonly moveTo: (row: number, column: number, extend?: boolean) => void;
+  readonly startEditing: (text: string) => void;
+  readonly currentText: () => string;
   readonly move: (cursor: Cursor) => void;
   readonly columns: number;
 }
 
 /** Handles a key while no cell is being edited; returns whether it did anything. Tab leaves the table like any other control. */
-export function keyed(
+export function handleGridKey(
   event: KeyboardEvent,
-  { cursor, nodes, edits, go: moveTo, begin: startEditing, present: currentText, move, columns }: KeyTools,
+  { cursor, nodes, edits, moveTo, startEditing, currentText, move, columns }: GridKeyContext,
 ): boolean {
   const { row, column } = cursor.at;
-  const block = selected(cursor);
+  const block = selectedBlock(cursor);
   const extend = event.shiftKey;
   const command = event.ctrlKey || event.metaKey;
   const arrows: Readonly<Record<string, readonly [number, number]>> = {

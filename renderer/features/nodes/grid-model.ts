@@ -1,10 +1,10 @@
 import { emptyNode, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { limits } from '../../../shared/model/limits.ts';
-import { expand } from '../../../shared/spec/import/ranges.ts';
-import { rolesOf } from '../../../shared/spec/import/roles.ts';
-import { columnOf } from '../../../shared/spec/import/table/columns.ts';
-import { freeKeys, named } from '../../../shared/spec/import/rows.ts';
-import { readDelimited, separatorOf } from '../../../shared/spec/import/table/delimited.ts';
+import { expandRange } from '../../../shared/spec/import/ranges.ts';
+import { parseNodeRoles } from '../../../shared/spec/import/roles.ts';
+import { findColumn } from '../../../shared/spec/import/table/columns.ts';
+import { allocateRowKeys, withGeneratedNames } from '../../../shared/spec/import/rows.ts';
+import { readDelimited, detectSeparator } from '../../../shared/spec/import/table/delimited.ts';
 
 /** The columns of the table in their order; the first ones are always shown. */
 export const gridColumns = [
@@ -20,7 +20,7 @@ export const gridColumns = [
   'taints',
 ] as const;
 export type GridColumn = (typeof gridColumns)[number];
-export const firstColumns = 3;
+export const basicColumnCount = 3;
 
 export interface Cell {
   readonly row: number;
@@ -32,7 +32,7 @@ export interface Block {
   readonly to: Cell;
 }
 
-export const blockOf = (a: Cell, b: Cell): Block => ({
+export const blockBetween = (a: Cell, b: Cell): Block => ({
   from: { row: Math.min(a.row, b.row), column: Math.min(a.column, b.column) },
   to: { row: Math.max(a.row, b.row), column: Math.max(a.column, b.column) },
 });
@@ -49,13 +49,13 @@ export const cellText = (node: NodeDraft | undefined, column: GridColumn): strin
 /** A row with a new text in one cell. Invalid roles leave the roles unchanged. */
 function withText(node: NodeDraft, column: GridColumn, text: string): NodeDraft {
   if (column !== 'roles') return { ...node, [column]: text.trim().slice(0, 4096) };
-  return { ...node, roles: rolesOf(text) ?? node.roles };
+  return { ...node, roles: parseNodeRoles(text) ?? node.roles };
 }
 
 /** Appends empty rows until there are `rows` of them. */
 function padRows(nodes: Nodes, rows: number): NodeDraft[] {
   const missing = Math.min(rows, limits.nodes) - nodes.length;
-  return missing <= 0 ? [...nodes] : [...nodes, ...freeKeys(nodes, missing).map(emptyNode)];
+  return missing <= 0 ? [...nodes] : [...nodes, ...allocateRowKeys(nodes, missing).map(emptyNode)];
 }
 
 /** Changes the text of a cell. In the columns for names and addresses a range becomes several rows. */
@@ -66,12 +66,12 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
   if (!node) return all;
   const columnName = columnAt(column);
   const expanded =
-    columnName === 'name' || columnName === 'address' ? expand(text, limits.nodes - all.length + 1) : { all: [text] };
+    columnName === 'name' || columnName === 'address' ? expandRange(text, limits.nodes - all.length + 1) : { all: [text] };
   if ('wrong' in expanded || expanded.all.length < 2) all[row] = withText(node, columnName, text);
   else {
     // the rows for a range of addresses get names from the row's own range, or new ones
-    const names = columnName === 'address' ? expand(node.name, limits.nodes) : { all: [] };
-    const keys = freeKeys(all, expanded.all.length - 1);
+    const names = columnName === 'address' ? expandRange(node.name, limits.nodes) : { all: [] };
+    const keys = allocateRowKeys(all, expanded.all.length - 1);
     const rows = expanded.all.map((value, i): NodeDraft => {
       const name = 'all' in names && names.all.length === expanded.all.length ? (names.all[i] ?? '') : i === 0 ? node.name : '';
       const copy = { ...node, key: i === 0 ? node.key : (keys[i - 1] ?? node.key), name };
@@ -85,24 +85,24 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
 /** Names rows that have an address but no name. */
 export function withNames(nodes: Nodes): NodeDraft[] {
   const addressed = nodes.filter((node) => node.address.trim() !== '' && node.name === '');
-  const namedByKey = new Map(named(addressed, nodes).map((node) => [node.key, node]));
+  const namedByKey = new Map(withGeneratedNames(addressed, nodes).map((node) => [node.key, node]));
   return nodes.map((node) => namedByKey.get(node.key) ?? node);
 }
 
 const parseCells = (text: string): readonly (readonly string[])[] =>
-  readDelimited(text, text.includes('\t') ? '\t' : separatorOf(text)).map((line) => line.cells);
+  readDelimited(text, text.includes('\t') ? '\t' : detectSeparator(text)).map((line) => line.cells);
 
 /** Whether the first row of a pasted table names its columns, so that it is a list to import and not cells. */
 export function hasHeader(text: string): boolean {
   const [first = [], ...rows] = parseCells(text);
-  return rows.length > 0 && first.length > 1 && first.every((cell) => columnOf(cell) !== undefined);
+  return rows.length > 0 && first.length > 1 && first.every((cell) => findColumn(cell) !== undefined);
 }
 
 /** Returns the invalid roles that pasting a text at a cell would put into the roles column. */
-export function strangeRoles(start: Cell, text: string): string[] {
+export function findInvalidRoles(start: Cell, text: string): string[] {
   const column = gridColumns.indexOf('roles') - start.column;
   const values = parseCells(text).map((cells) => cells[column]?.trim() ?? '');
-  return [...new Set(values.filter((role) => role !== '' && rolesOf(role) === undefined))];
+  return [...new Set(values.filter((role) => role !== '' && parseNodeRoles(role) === undefined))];
 }
 
 /** Pastes cells at the cursor, and adds rows if necessary. */
@@ -154,13 +154,13 @@ export function fillDown(nodes: Nodes, { from, to }: Block): NodeDraft[] {
     if (row <= from.row || row > to.row) return node;
     return gridColumns.slice(from.column, to.column + 1).reduce((updated, column) => {
       const text = cellText(source, column);
-      return withText(updated, column, numbered.has(column) ? numberedOn(text, row - from.row) : text);
+      return withText(updated, column, numbered.has(column) ? incrementNumber(text, row - from.row) : text);
     }, node);
   });
 }
 
 /** `10.0.0.11` and 2 give `10.0.0.13`; `node09` and 1 give `node10`. */
-export const numberedOn = (text: string, by: number): string =>
+export const incrementNumber = (text: string, by: number): string =>
   text.replace(
     /(\d{1,9})(\D*)$/,
     (_, digits: string, rest: string) => String(Number(digits) + by).padStart(digits.length, '0') + rest,

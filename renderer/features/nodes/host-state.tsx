@@ -1,11 +1,11 @@
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
-import { bytes } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { formatByteSize } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import type { HostState } from '../../store/hosts.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
@@ -17,7 +17,7 @@ const findNic = ({ cards: nics, defaultRoute }: HostFacts, address: string) =>
 
 /** The state of a host's connection in a word, and its main properties once they are known. */
 export function HostChip({ node: { name, address, nodeAddress } }: { readonly node: NodeDraft }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   const host = useCluster((state) => state.hosts.get(name));
   if (host === undefined) return null;
@@ -33,14 +33,14 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
     <>
       <span className={`chip ${tones[host.state]}`}>{messages.states[host.state]}</span>
       {host.state === 'failed' && (
-        <TruncatedText text={host.problems.map((problem) => explainInWindow(problem, language).what)[0] ?? ''} />
+        <TruncatedText text={host.problems.map((problem) => explainForUi(problem, language).what)[0] ?? ''} />
       )}
       {host.state === 'known' && (
         <TruncatedText
           text={messages.facts(
             shortName(host.facts.os.name),
             host.facts.cpus,
-            bytes(host.facts.memoryBytes, language),
+            formatByteSize(host.facts.memoryBytes, language),
             findNic(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
           )}
         />
@@ -61,7 +61,7 @@ const shortName = (os: string): string => os.replace(' GNU/Linux', '').replace(/
 
 /** A host's facts, or why it is unreachable and what to do. */
 export function HostDetails({ host, retry }: { readonly host: HostState | undefined; readonly retry: () => void }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   if (host === undefined) return <p className="quiet">{messages.neverTried}</p>;
   if (host.state === 'known') return <Facts facts={host.facts} />;
   if (host.state !== 'failed') return <p role="status">{messages.states[host.state]}…</p>;
@@ -70,7 +70,7 @@ export function HostDetails({ host, retry }: { readonly host: HostState | undefi
       <div className="problems" role="alert">
         {host.problems.map((problem) => (
           <ProblemCard key={problem.code} problem={problem} retry={retry}>
-            {problem.code === 'ssh.host-key-changed' ? <HostRemedy problem={problem} mended={retry} /> : undefined}
+            {problem.code === 'ssh.host-key-changed' ? <HostRemedy problem={problem} onResolved={retry} /> : undefined}
           </ProblemCard>
         ))}
       </div>
@@ -79,7 +79,7 @@ export function HostDetails({ host, retry }: { readonly host: HostState | undefi
 }
 
 function Facts({ facts }: { readonly facts: HostFacts }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   return (
     <dl className="host-facts">
@@ -92,7 +92,7 @@ function Facts({ facts }: { readonly facts: HostFacts }) {
       <dt>{messages.cpus}</dt>
       <dd>{facts.cpus}</dd>
       <dt>{messages.memory}</dt>
-      <dd>{bytes(facts.memoryBytes, language)}</dd>
+      <dd>{formatByteSize(facts.memoryBytes, language)}</dd>
       <dt>{messages.columns.hostname}</dt>
       <dd>{facts.hostname}</dd>
       <dt>{messages.nics}</dt>

@@ -1,8 +1,14 @@
 import { Button, Menu, Modal, Textarea } from '@mantine/core';
 import { useMemo, useState } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { importText, importWorkbook, listTooLarge, refused, type WorkbookSheet } from '../../../shared/spec/import/nodes.ts';
-import { isEmpty, type Imported } from '../../../shared/spec/import/rows.ts';
+import {
+  importText,
+  importWorkbook,
+  listTooLarge,
+  rejectedImport,
+  type WorkbookSheet,
+} from '../../../shared/spec/import/nodes.ts';
+import { isEmptyImport, type Imported } from '../../../shared/spec/import/rows.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import type { FileKind } from '../../../shared/problems/file-kinds.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
@@ -10,36 +16,36 @@ import { useAction } from '../../api/use-action.ts';
 import { useChooseFile } from '../../components/choose-file.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveBytes } from '../../components/save-file.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
-import { shared } from '../../locales/shared.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { commonMessages } from '../../locales/shared.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { ImportPreview } from './import-preview.tsx';
 
 /** The input of an import: editable text with the encoding of its file, a workbook's sheets, or an unsupported file. */
-export type Given =
+export type ImportSource =
   | { readonly text: string; readonly encoding?: string }
   | { readonly sheets: readonly WorkbookSheet[] }
   | { readonly refused: FileKind };
 
 interface Props {
-  readonly taken: readonly NodeDraft[];
+  readonly existingNodes: readonly NodeDraft[];
   readonly add: (imported: Imported) => void;
   /** The dialog is open while this is set. */
-  readonly given: Given | undefined;
-  readonly give: (source: Given | undefined) => void;
+  readonly source: ImportSource | undefined;
+  readonly onSourceChange: (source: ImportSource | undefined) => void;
 }
 
-function importFromSource(source: Given, existingNodes: readonly NodeDraft[]): Imported {
-  if ('refused' in source) return refused(source.refused);
+function importFromSource(source: ImportSource, existingNodes: readonly NodeDraft[]): Imported {
+  if ('refused' in source) return rejectedImport(source.refused);
   return 'sheets' in source ? importWorkbook(source.sheets, existingNodes) : importText(source.text, existingNodes);
 }
 
 /** Imports nodes from pasted text, a file, or a workbook that the customer has filled in, with a preview. */
-export function ImportNodes({ taken: existingNodes, add, given: source, give: onSourceChange }: Props) {
-  const messages = useWords(nodesWords);
-  const common = useWords(shared);
+export function ImportNodes({ existingNodes, add, source, onSourceChange }: Props) {
+  const messages = useMessages(nodesMessages);
+  const common = useMessages(commonMessages);
   const language = useLanguage();
   const store = useClusterStore();
   const [withSettings, setWithSettings] = useState(true);
@@ -64,7 +70,7 @@ export function ImportNodes({ taken: existingNodes, add, given: source, give: on
     close();
   });
   const accept = '.xlsx,.csv,.tsv,.txt,.ini,.yaml,.yml,.json,.cfg,.conf';
-  const { choose, input } = useChooseFile({ label: messages.importFile, accept, take: openFile.run });
+  const { choose, input } = useChooseFile({ label: messages.importFile, accept, onFile: openFile.run });
   const count = imported.nodes.length;
   const isBlank = source !== undefined && 'text' in source && source.text.trim() === '';
   return (
@@ -103,14 +109,14 @@ export function ImportNodes({ taken: existingNodes, add, given: source, give: on
               onChange={(event) => onSourceChange({ text: event.currentTarget.value })}
             />
           )}
-          {!isBlank && <ImportPreview imported={parsed} withSettings={withSettings} takeSettings={setWithSettings} />}
+          {!isBlank && <ImportPreview imported={parsed} withSettings={withSettings} onWithSettingsChange={setWithSettings} />}
           <ProblemList problems={applyImport.problems} />
           <div className="dialog-actions">
             {imported.secrets.length > 0 && <span className="quiet">{messages.importSecrets(imported.secrets.length)}</span>}
             <Button variant="default" onClick={close}>
               {common.cancel}
             </Button>
-            <Button disabled={isBlank || isEmpty(imported)} loading={applyImport.busy} onClick={() => applyImport.run()}>
+            <Button disabled={isBlank || isEmptyImport(imported)} loading={applyImport.busy} onClick={() => applyImport.run()}>
               {messages.importSubmit(count)}
             </Button>
           </div>

@@ -1,18 +1,18 @@
 import { Checkbox } from '@mantine/core';
 import { Fragment } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { assumptions, type Assumed } from '../../../shared/spec/import/assumed.ts';
+import { assumptions, type Assumed } from '../../../shared/spec/import/assumptions.ts';
 import { clusterFields, type FoundSetting } from '../../../shared/spec/import/found.ts';
-import { codeOfLeft, reasons, subjects, type SkippedItem } from '../../../shared/spec/import/left.ts';
+import { skippedItemCode, reasons, skippedKinds, type SkippedItem } from '../../../shared/spec/import/skipped.ts';
 import type { Imported } from '../../../shared/spec/import/rows.ts';
 import type { ProblemText } from '../../../shared/problems/define.ts';
 import { fileKinds } from '../../../shared/problems/file-kinds.ts';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
-import { shared } from '../../locales/shared.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { commonMessages } from '../../locales/shared.ts';
 import { gridColumns } from './grid-model.ts';
 
 /** The maximum number of problems shown. */
@@ -23,15 +23,15 @@ const maxRows = 100;
 export function ImportPreview({
   imported,
   withSettings,
-  takeSettings: onWithSettingsChange,
+  onWithSettingsChange,
 }: {
   readonly imported: Imported;
   readonly withSettings: boolean;
-  readonly takeSettings: (checked: boolean) => void;
+  readonly onWithSettingsChange: (checked: boolean) => void;
 }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
-  const { kind, nodes, bastion, settings, assumed, left: skipped, problems } = imported;
+  const { kind, nodes, bastion, settings, assumed, skipped, problems } = imported;
   const hasContent = nodes.length + settings.length > 0 || bastion !== undefined;
   return (
     <>
@@ -43,9 +43,9 @@ export function ImportPreview({
             {nodes.length > 0 && <Nodes nodes={nodes} />}
             {assumed.length > 0 && <Assumptions assumed={assumed} />}
             {bastion && <p>{messages.importBastion(bastion.address)}</p>}
-            {settings.length > 0 && <Settings settings={settings} taken={withSettings} take={onWithSettingsChange} />}
+            {settings.length > 0 && <Settings settings={settings} isIncluded={withSettings} onChange={onWithSettingsChange} />}
           </div>
-          {skipped.length > 0 && <SkippedItems left={skipped} />}
+          {skipped.length > 0 && <SkippedItems skipped={skipped} />}
         </div>
       )}
     </>
@@ -57,12 +57,12 @@ export function ImportPreview({
  */
 function ImportProblems({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
-  const messages = useWords(shared);
+  const messages = useMessages(commonMessages);
   const [first] = problems;
   if (first === undefined) return null;
   if (problems.length === 1) return <ProblemCard problem={first} severity="warning" />;
   const kinds = new Map<string, { readonly text: ProblemText; readonly places: Set<string> }>();
-  for (const text of problems.slice(0, maxProblems).map((problem) => explainInWindow(problem, language))) {
+  for (const text of problems.slice(0, maxProblems).map((problem) => explainForUi(problem, language))) {
     const kind = `${text.what} ${text.expected}`;
     const existing = kinds.get(kind);
     if (existing) existing.places.add(text.found);
@@ -91,9 +91,9 @@ function ImportProblems({ problems }: { readonly problems: readonly Problem[] })
 
 /** The rows as they will be in the table, with every column that has content. */
 function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const columns = gridColumns.filter((column, i) => i < 3 || nodes.some((node) => node[column] !== ''));
-  const { shown: visibleRows, filter, more: showMore } = useLongList(nodes, { first: maxRows });
+  const { visibleRows, filter, showMore } = useLongList(nodes, { first: maxRows });
   return (
     <div className="found" tabIndex={0} role="region" aria-label={messages.table}>
       {filter}
@@ -125,14 +125,14 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
 /** The cluster's settings in the list. They are imported unless the user deselects them. */
 function Settings({
   settings,
-  taken: isIncluded,
-  take: onChange,
+  isIncluded,
+  onChange,
 }: {
   readonly settings: readonly FoundSetting[];
-  readonly taken: boolean;
-  readonly take: (checked: boolean) => void;
+  readonly isIncluded: boolean;
+  readonly onChange: (checked: boolean) => void;
 }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   return (
     <section className="stack">
@@ -151,7 +151,7 @@ function Settings({
 
 /** The roles and names that the list does not state. */
 function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   return (
     <section className="not-taken" tabIndex={0} aria-label={messages.importAssumed}>
@@ -169,8 +169,8 @@ function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
 }
 
 /** What will not be imported, grouped by reason. */
-function SkippedItems({ left: skipped }: { readonly left: readonly SkippedItem[] }) {
-  const messages = useWords(nodesWords);
+function SkippedItems({ skipped }: { readonly skipped: readonly SkippedItem[] }) {
+  const messages = useMessages(nodesMessages);
   const language = useLanguage();
   const skipReasons = [...new Set(skipped.map(({ why: reason }) => reason))];
   return (
@@ -183,8 +183,8 @@ function SkippedItems({ left: skipped }: { readonly left: readonly SkippedItem[]
             {skipped
               .filter((item) => item.why === reason)
               .map((item) => (
-                <dd key={`${item.what} ${item.name}`} title={codeOfLeft(item)}>
-                  {subjects[item.what][language]} <span className="mono">{item.name}</span>
+                <dd key={`${item.what} ${item.name}`} title={skippedItemCode(item)}>
+                  {skippedKinds[item.what][language]} <span className="mono">{item.name}</span>
                 </dd>
               ))}
           </Fragment>

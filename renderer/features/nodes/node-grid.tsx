@@ -1,12 +1,12 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Fragment, useDeferredValue, useEffect, useId, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
-import { useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import type { FieldProblems } from './field-problems.ts';
 import { GridCell } from './grid-cell.tsx';
-import { keyed, selected, type Cursor } from './grid-keys.ts';
+import { handleGridKey, selectedBlock, type Cursor } from './grid-keys.ts';
 import * as model from './grid-model.ts';
-import { firstColumns, gridColumns, inBlock } from './grid-model.ts';
+import { basicColumnCount, gridColumns, inBlock } from './grid-model.ts';
 import { HostChip } from './host-state.tsx';
 import type { NodeEdits } from './use-node-edits.ts';
 
@@ -14,28 +14,20 @@ const rowHeight = 32;
 
 interface GridProps {
   readonly edits: NodeEdits;
-  readonly wrong: FieldProblems;
+  readonly errors: FieldProblems;
   readonly cursor: Cursor;
   readonly move: (cursor: Cursor) => void;
   /** The number of visible columns. */
   readonly columns: number;
   /** Called with a pasted table that has a header row. */
-  readonly takeTable: (text: string) => void;
+  readonly onPasteTable: (text: string) => void;
   /** Called with the invalid roles that were typed or pasted. */
-  readonly tellStrange: (roles: readonly string[]) => void;
+  readonly onInvalidRoles: (roles: readonly string[]) => void;
 }
 
 /** The node table, edited like a spreadsheet; it always has an empty row at the end. */
-export function NodeGrid({
-  edits,
-  wrong: errors,
-  cursor,
-  move,
-  columns,
-  takeTable: onPasteTable,
-  tellStrange: onInvalidRoles,
-}: GridProps) {
-  const messages = useWords(nodesWords);
+export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, onInvalidRoles }: GridProps) {
+  const messages = useMessages(nodesMessages);
   const { nodes, change } = edits;
   const { at } = cursor;
   const id = useId();
@@ -51,7 +43,7 @@ export function NodeGrid({
   // rendering the page and the rows together takes more than one frame
   const hasRows = useDeferredValue(true, false);
   const visibleColumns = gridColumns.slice(0, columns);
-  const block = selected(cursor);
+  const block = selectedBlock(cursor);
 
   const canScrollRight = useCanScrollRight(scroller, columns);
 
@@ -70,7 +62,7 @@ export function NodeGrid({
       onPasteTable(text);
       return;
     }
-    onInvalidRoles(model.strangeRoles(block.from, text));
+    onInvalidRoles(model.findInvalidRoles(block.from, text));
     change((previous) => (isTable ? model.paste(previous, block.from, text) : model.typeInto(previous, at, text)));
   };
   const startEditing = (text: string) => setEditing(text);
@@ -90,13 +82,13 @@ export function NodeGrid({
 
   const handleKeyDown = (event: KeyboardEvent) => {
     if (editing !== undefined) return;
-    const isHandled = keyed(event, {
+    const isHandled = handleGridKey(event, {
       cursor,
       nodes,
       edits,
-      go: moveTo,
-      begin: startEditing,
-      present: currentText,
+      moveTo,
+      startEditing,
+      currentText,
       move,
       columns,
     });
@@ -138,7 +130,7 @@ export function NodeGrid({
                 <span role="columnheader" className={`c-${column}`}>
                   {messages.columns[column]}
                 </span>
-                {i === firstColumns - 1 && (
+                {i === basicColumnCount - 1 && (
                   <span role="columnheader" className="c-state">
                     {messages.state}
                   </span>
@@ -168,13 +160,13 @@ export function NodeGrid({
                         column={column}
                         problems={node ? errors.get(`${node.key}/${column}`) : undefined}
                         active={at.row === index && at.column === i}
-                        chosen={inBlock(block, index, i)}
+                        isSelected={inBlock(block, index, i)}
                         editing={at.row === index && at.column === i ? editing : undefined}
-                        onChoose={(extend) => select(index, i, extend)}
-                        onBegin={() => startEditing(model.cellText(node, column))}
+                        onSelect={(extend) => select(index, i, extend)}
+                        onStartEditing={() => startEditing(model.cellText(node, column))}
                         onEnd={stopEditing}
                       />
-                      {i === firstColumns - 1 && (
+                      {i === basicColumnCount - 1 && (
                         <span role="gridcell" className="c-state">
                           {node && <HostChip node={node} />}
                         </span>

@@ -1,62 +1,62 @@
 import { Button, Checkbox, CloseButton } from '@mantine/core';
 import { useState } from 'react';
-import { quorumOf } from '../../../shared/spec/draft/spec.ts';
+import { draftQuorum } from '../../../shared/spec/draft/to-spec.ts';
 import type { Imported } from '../../../shared/spec/import/rows.ts';
-import { withSettings } from '../../../shared/spec/import/with-settings.ts';
+import { applyImportedSettings } from '../../../shared/spec/import/with-settings.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
-import { shared } from '../../locales/shared.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { commonMessages } from '../../locales/shared.ts';
 import { useCluster, useDraft, useEdit } from '../../store/use-cluster.tsx';
-import type { Kept } from './access-fields.tsx';
+import type { StoredSecrets } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { FindNode } from './find-node.tsx';
-import { selected, type Cursor } from './grid-keys.ts';
-import { fillDown, firstColumns, gridColumns, withoutRows } from './grid-model.ts';
-import { type Given, ImportNodes } from './import-nodes.tsx';
+import { selectedBlock, type Cursor } from './grid-keys.ts';
+import { fillDown, basicColumnCount, gridColumns, withoutRows } from './grid-model.ts';
+import { type ImportSource, ImportNodes } from './import-nodes.tsx';
 import { NodeGrid } from './node-grid.tsx';
 import type { NodeEdits } from './use-node-edits.ts';
 
 /** The node table with its toolbar, and how many failures its masters survive. */
 export function NodeTable({
   edits,
-  wrong: errors,
+  errors,
   cursor,
   move,
-  kept: storedSecrets,
+  storedSecrets,
 }: {
   readonly edits: NodeEdits;
-  readonly wrong: FieldProblems;
+  readonly errors: FieldProblems;
   readonly cursor: Cursor;
   readonly move: (cursor: Cursor) => void;
-  readonly kept: Kept;
+  readonly storedSecrets: StoredSecrets;
 }) {
-  const messages = useWords(nodesWords);
-  const common = useWords(shared);
+  const messages = useMessages(nodesMessages);
+  const common = useMessages(commonMessages);
   const edit = useEdit();
   const isDeployed = useCluster(({ summary }) => summary.stands);
   const draft = useDraft((current) => current);
   const { nodes, change, undo, redo } = edits;
   const [wide, setWide] = useState(() =>
-    nodes.some((node) => gridColumns.slice(firstColumns).some((column) => node[column] !== '')),
+    nodes.some((node) => gridColumns.slice(basicColumnCount).some((column) => node[column] !== '')),
   );
-  const [importSource, setImportSource] = useState<Given | undefined>(undefined);
+  const [importSource, setImportSource] = useState<ImportSource | undefined>(undefined);
   const [invalidRoles, setInvalidRoles] = useState<readonly string[]>([]);
   // a link may lead to a column that is not shown
-  const isWide = wide || cursor.at.column >= firstColumns;
-  const quorum = quorumOf(draft);
+  const isWide = wide || cursor.at.column >= basicColumnCount;
+  const quorum = draftQuorum(draft);
   const add = ({ nodes: rows, access, bastion, settings }: Imported) => {
     change((previous) => [...previous, ...rows]);
-    edit((current) => ({ ...withSettings(current, settings), ...(access && { access }), ...(bastion && { bastion }) }));
-    storedSecrets.again();
+    edit((current) => ({ ...applyImportedSettings(current, settings), ...(access && { access }), ...(bastion && { bastion }) }));
+    storedSecrets.refresh();
   };
   return (
     <Panel
       flush
       title={messages.table}
-      aside={
+      headerExtra={
         <div className="grid-tools">
-          <FindNode nodes={nodes} wrong={errors} cursor={cursor} move={move} />
+          <FindNode nodes={nodes} errors={errors} cursor={cursor} move={move} />
           {/* for a deployed cluster, only the health check knows the quorum */}
           {nodes.length > 0 && draft.purpose !== 'survey' && !isDeployed && (
             <span className={`chip ${quorum.warning ? 'warn' : 'ok'}`} role="status">
@@ -75,7 +75,7 @@ export function NodeTable({
             size="xs"
             variant="default"
             disabled={nodes.length === 0}
-            onClick={() => change((previous) => fillDown(previous, selected(cursor)))}
+            onClick={() => change((previous) => fillDown(previous, selectedBlock(cursor)))}
           >
             {messages.fill}
           </Button>
@@ -83,11 +83,11 @@ export function NodeTable({
             size="xs"
             variant="default"
             disabled={cursor.at.row >= nodes.length}
-            onClick={() => change((previous) => withoutRows(previous, selected(cursor)))}
+            onClick={() => change((previous) => withoutRows(previous, selectedBlock(cursor)))}
           >
             {messages.remove}
           </Button>
-          <ImportNodes taken={nodes} add={add} given={importSource} give={setImportSource} />
+          <ImportNodes existingNodes={nodes} add={add} source={importSource} onSourceChange={setImportSource} />
         </div>
       }
     >
@@ -99,12 +99,12 @@ export function NodeTable({
       )}
       <NodeGrid
         edits={edits}
-        wrong={errors}
+        errors={errors}
         cursor={cursor}
         move={move}
-        columns={isWide ? gridColumns.length : firstColumns}
-        takeTable={(text) => setImportSource({ text })}
-        tellStrange={setInvalidRoles}
+        columns={isWide ? gridColumns.length : basicColumnCount}
+        onPasteTable={(text) => setImportSource({ text })}
+        onInvalidRoles={setInvalidRoles}
       />
     </Panel>
   );

@@ -3,47 +3,47 @@ import { useState } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
-import { shared } from '../../locales/shared.ts';
-import { shell } from '../../locales/shell.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { commonMessages } from '../../locales/shared.ts';
+import { shellMessages } from '../../locales/shell.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore, useDraft } from '../../store/use-cluster.tsx';
-import { useKeptSecrets } from '../../store/use-kept-secrets.ts';
-import type { Kept } from './access-fields.tsx';
-import { ChosenNode } from './chosen-node.tsx';
+import { useStoredSecrets } from '../../store/use-stored-secrets.ts';
+import type { StoredSecrets } from './access-fields.tsx';
+import { SelectedNodePanel } from './selected-node.tsx';
 import { CommonLogin } from './common-login.tsx';
 import { useDraftSpec } from './field-problems.ts';
 import type { Cursor } from './grid-keys.ts';
 import { NodeTable } from './node-table.tsx';
 import { RecoverCluster } from './recover-cluster.tsx';
-import { useAim } from './use-aim.ts';
+import { useSelectLinkedNode } from './use-linked-node.ts';
 import { useAutoSurvey } from './use-auto-survey.ts';
-import { useNeeded } from './secret-input.tsx';
+import { useRequiredSecrets } from './secret-input.tsx';
 import { useNodeEdits } from './use-node-edits.ts';
 import { WizardActions } from '../../components/wizard-actions.tsx';
-import { consoleWords } from '../../locales/console.ts';
+import { consoleMessages } from '../../locales/console.ts';
 
 const noSecrets: ReadonlySet<string> = new Set();
 
 /** The screen for nodes: the common login, the table, and the facts of each host as soon as it is connected. */
 export function Nodes() {
-  const messages = useWords(nodesWords);
-  const { steps } = useWords(shell);
-  const common = useWords(shared);
+  const messages = useMessages(nodesMessages);
+  const { steps } = useMessages(shellMessages);
+  const common = useMessages(commonMessages);
   const store = useClusterStore();
-  const { settingsPages } = useWords(consoleWords);
+  const { settingsPages } = useMessages(consoleMessages);
   const { dir, stands: isDeployed } = store.getState().summary;
   const edits = useNodeEdits();
-  const { wrong: errors } = useDraftSpec();
+  const { errors } = useDraftSpec();
   const hosts = useCluster((state) => state.hosts);
   const surveying = useCluster((state) => state.surveying);
   const surveyProblems = useCluster((state) => state.surveyProblems);
   const [cursor, setCursor] = useState<Cursor>({ at: { row: 0, column: 0 }, anchor: { row: 0, column: 0 } });
-  const [names = noSecrets, refetch] = useKeptSecrets();
-  const storedSecrets: Kept = {
+  const [names = noSecrets, refetch] = useStoredSecrets();
+  const storedSecrets: StoredSecrets = {
     names,
-    again: () => {
+    refresh: () => {
       refetch();
       // Failed hosts may be reachable with the new secret; a survey in progress may have started without it.
       const { hosts: latest, surveying: isSurveying, forgetHosts } = store.getState();
@@ -51,9 +51,9 @@ export function Nodes() {
       else forgetHosts([...latest].flatMap(([name, { state }]) => (state === 'known' ? [] : [name])));
     },
   };
-  const requiredSecrets = useNeeded();
+  const requiredSecrets = useRequiredSecrets();
   const { nodes } = edits;
-  useAim(nodes, setCursor);
+  useSelectLinkedNode(nodes, setCursor);
   const missingSecrets = requiredSecrets.filter(({ name }) => !storedSecrets.names.has(name)).length;
   const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'known').length;
   const errorCount = [...errors.keys()].filter((place) => place.includes('/')).length;
@@ -76,10 +76,10 @@ export function Nodes() {
           : messages.connectedOf(connectedCount, nodes.length);
   return (
     <Screen
-      takes="width"
+      layout="width"
       title={isDeployed ? settingsPages.nodes : steps.nodes}
       lead={messages.lead}
-      why={actionHint}
+      actionHint={actionHint}
       actions={
         <>
           <Button
@@ -100,11 +100,17 @@ export function Nodes() {
         </>
       }
     >
-      <CommonLogin kept={storedSecrets} wrong={errors} />
+      <CommonLogin storedSecrets={storedSecrets} errors={errors} />
       <ProblemList problems={surveyProblems} />
       <RecoverCluster />
-      <NodeTable edits={edits} wrong={errors} cursor={cursor} move={setCursor} kept={storedSecrets} />
-      <ChosenNode node={nodes[cursor.at.row]} kept={storedSecrets} wrong={errors} edits={edits} survey={survey} />
+      <NodeTable edits={edits} errors={errors} cursor={cursor} move={setCursor} storedSecrets={storedSecrets} />
+      <SelectedNodePanel
+        node={nodes[cursor.at.row]}
+        storedSecrets={storedSecrets}
+        errors={errors}
+        edits={edits}
+        survey={survey}
+      />
     </Screen>
   );
 }

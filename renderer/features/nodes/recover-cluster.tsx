@@ -5,22 +5,23 @@ import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { recoveryWords } from '../../locales/recovery.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { recoveryMessages } from '../../locales/recovery.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-import { wasBegun } from '../../store/cluster.ts';
+import { hasDeploymentStarted } from '../../store/cluster.ts';
 
 type Recovered = Extract<Output<'recovery.start'>, { type: 'recovered' }>;
 
 /** Offers to recover the workspace of the cluster that the hosts belong to; nothing where they belong to none. */
 export function RecoverCluster() {
-  const messages = useWords(recoveryWords);
+  const messages = useMessages(recoveryMessages);
   const [opened, setOpened] = useState(false);
   // this workspace has not deployed yet, so a host's marker is from another cluster or from a partial recovery
   const isOffered = useCluster(
     ({ summary, hosts }) =>
-      !wasBegun(summary) && [...hosts.values()].some((host) => host.state === 'known' && host.facts.cluster !== undefined),
+      !hasDeploymentStarted(summary) &&
+      [...hosts.values()].some((host) => host.state === 'known' && host.facts.cluster !== undefined),
   );
   if (!isOffered && !opened) return null;
   return (
@@ -38,7 +39,7 @@ export function RecoverCluster() {
 }
 
 function RecoverDialog({ close }: { readonly close: () => void }) {
-  const messages = useWords(recoveryWords);
+  const messages = useMessages(recoveryMessages);
   const store = useClusterStore();
   const { dir } = useCluster(({ summary }) => summary);
   const [path, setPath] = useState('');
@@ -54,16 +55,16 @@ function RecoverDialog({ close }: { readonly close: () => void }) {
     const copy = path.trim() === '' ? {} : { copy: { path: path.trim(), passphrase } };
     try {
       for await (const item of engine['recovery.start']({ dir, ...copy }, signal))
-        if (item.type === 'question') store.getState().ask(item.question);
+        if (item.type === 'question') store.getState().showQuestion(item.question);
         else setRecovered(item);
     } finally {
       // also after an abort: the engine may just have finished
-      await store.getState().catchUp();
+      await store.getState().reload();
     }
   });
   if (recovered !== undefined)
     return (
-      <FormDialog title={messages.title} does={recover} word={messages.toCluster} ready close={goToOverview}>
+      <FormDialog title={messages.title} action={recover} submitLabel={messages.toCluster} canSubmit close={goToOverview}>
         <p role="status">{messages.done(recovered.name, recovered.nodes)}</p>
         {recovered.warnings.map((problem, index) => (
           <ProblemCard key={index} problem={problem} severity="warning" />
@@ -71,7 +72,14 @@ function RecoverDialog({ close }: { readonly close: () => void }) {
       </FormDialog>
     );
   return (
-    <FormDialog title={messages.title} lead={messages.lead} does={recover} word={messages.recover} ready close={close}>
+    <FormDialog
+      title={messages.title}
+      lead={messages.lead}
+      action={recover}
+      submitLabel={messages.recover}
+      canSubmit
+      close={close}
+    >
       <div className="path-field">
         <TextInput
           label={messages.copy}
@@ -79,7 +87,7 @@ function RecoverDialog({ close }: { readonly close: () => void }) {
           value={path}
           onChange={(event) => setPath(event.currentTarget.value)}
         />
-        <BrowseButton title={messages.copy} wanted="file" choose={setPath} />
+        <BrowseButton title={messages.copy} target="file" onSelect={setPath} />
       </div>
       {path.trim() !== '' && (
         <PasswordInput

@@ -3,8 +3,8 @@ import { useState, useMemo } from 'react';
 import { secretNames, type NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 
 const labelKeys = { password: 'password', key: 'key', passphrase: 'passphrase', become: 'becomePassword' } as const;
@@ -12,17 +12,17 @@ const labelKeys = { password: 'password', key: 'key', passphrase: 'passphrase', 
 /** A field for a secret, which goes directly into the vault and is kept neither in the page nor in the draft. */
 export function SecretInput({
   secret,
-  kept: isStored,
-  at: fieldPath,
-  onKept: onSaved,
+  isStored,
+  fieldPath,
+  onSaved,
 }: {
   readonly secret: NeededSecret;
-  readonly kept: boolean;
+  readonly isStored: boolean;
   /** The field's path in the draft, if links lead to it. */
-  readonly at?: string;
-  readonly onKept: () => void;
+  readonly fieldPath?: string;
+  readonly onSaved: () => void;
 }) {
-  const messages = useWords(nodesWords);
+  const messages = useMessages(nodesMessages);
   const { dir } = useClusterStore().getState().summary;
   const [value, setValue] = useState('');
   const save = useAction(async (engine, signal) => {
@@ -67,7 +67,7 @@ export function SecretInput({
 }
 
 /** The secrets that the draft needs; computed again only if a login changes, not with every cell. */
-export function useNeeded(): readonly NeededSecret[] {
+export function useRequiredSecrets(): readonly NeededSecret[] {
   const draft = useDraft((draft) => draft);
   return useMemo(() => secretNames(draft), [draft]);
 }

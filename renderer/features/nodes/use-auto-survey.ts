@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { FieldProblems } from './field-problems.ts';
-import { reachable } from './reachable.ts';
+import { findConnectableNodes } from './connectable.ts';
 
 /** The pause after typing before hosts are connected. */
 const debounceMs = 1800;
@@ -22,7 +22,7 @@ export function useAutoSurvey(
   const surveying = useCluster((state) => state.surveying);
   // The hosts of a deployed cluster are only contacted on request.
   const isNew = useCluster((state) => state.summary.run === undefined);
-  const ready = isNew && !surveying ? reachable(nodes, hosts, errors, requiredSecrets, storedSecrets).join('\n') : '';
+  const ready = isNew && !surveying ? findConnectableNodes(nodes, hosts, errors, requiredSecrets, storedSecrets).join('\n') : '';
   const surveyRef = useRef(survey);
   useEffect(() => {
     surveyRef.current = survey;

@@ -2,24 +2,24 @@ import { Select, TextInput } from '@mantine/core';
 import { useMemo, useState } from 'react';
 import type { NewHost } from '../../../shared/contract/operations.ts';
 import { emptyNode, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
-import { freeKeys } from '../../../shared/spec/import/rows.ts';
+import { allocateRowKeys } from '../../../shared/spec/import/rows.ts';
 import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
-import { hashOf } from '../../router/route.ts';
+import { consoleMessages } from '../../locales/console.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { routeToHash } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 import { gridColumns, typeInto } from '../nodes/grid-model.ts';
-import { errorsIn, HostFields } from './host-fields.tsx';
+import { validateRows, HostFields } from './host-fields.tsx';
 
 const allRoles = ['worker', 'master', 'both'] as const;
 
 /** Prompts for new hosts, adds them to the draft, and opens the review. */
 export function AddNodesDialog({ close }: { readonly close: () => void }) {
-  const { add: messages } = useWords(consoleWords);
-  const nodesLabels = useWords(nodesWords);
+  const { add: messages } = useMessages(consoleMessages);
+  const nodesLabels = useMessages(nodesMessages);
   const language = useLanguage();
   const store = useClusterStore();
   const { dir } = store.getState().summary;
@@ -28,7 +28,7 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
   const [name, setName] = useState('');
   const [roles, setRoles] = useState<NodeDraft['roles']>('worker');
   const { nodes, added, errors } = useMemo(() => {
-    const row = { ...emptyNode(freeKeys(draft.nodes, 1)[0] ?? ''), ...host, name: name.trim(), roles };
+    const row = { ...emptyNode(allocateRowKeys(draft.nodes, 1)[0] ?? ''), ...host, name: name.trim(), roles };
     // as in the table: a range becomes several rows, and those without a name get one
     const all = typeInto(
       [...draft.nodes, row],
@@ -39,7 +39,7 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
     return {
       nodes: all,
       added: rows,
-      errors: errorsIn(
+      errors: validateRows(
         { ...draft, nodes: all },
         rows.map(({ key }) => key),
         language,
@@ -49,7 +49,7 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
   const review = useAction(async () => {
     close();
     store.getState().edit((previous) => ({ ...previous, nodes }));
-    await store.getState().askPending();
+    await store.getState().loadPendingChanges();
     goTo({ page: 'cluster', dir, step: 'confirm' });
   });
   const hasAddress = host.address.trim() !== '';
@@ -57,9 +57,9 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
     <FormDialog
       title={messages.title}
       lead={messages.lead}
-      does={review}
-      word={messages.review}
-      ready={hasAddress && errors.size === 0}
+      action={review}
+      submitLabel={messages.review}
+      canSubmit={hasAddress && errors.size === 0}
       close={close}
     >
       <HostFields host={host} change={setHost} errors={errors} hint={messages.range} />
@@ -79,7 +79,7 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
         />
       </div>
       {added.length > 1 && <p role="status">{messages.several(added.length)}</p>}
-      <a href={hashOf({ page: 'cluster', dir, step: 'nodes' })} onClick={close}>
+      <a href={routeToHash({ page: 'cluster', dir, step: 'nodes' })} onClick={close}>
         {messages.table}
       </a>
     </FormDialog>

@@ -1,18 +1,18 @@
 import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { useWords } from '../../locales/language.tsx';
-import { unapplied } from '../../store/pending.ts';
+import { consoleMessages } from '../../locales/console.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { listUnappliedChanges } from '../../store/pending.ts';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-import { RequestedChanges } from '../confirm/requested.tsx';
+import { RequestedChanges } from '../confirm/requested-changes.tsx';
 
 /** Shows the pending changes, and reverts the draft. */
 export function DiscardDialog({ close }: { readonly close: () => void }) {
-  const messages = useWords(consoleWords).pending;
+  const messages = useMessages(consoleMessages).pending;
   const store = useClusterStore();
-  const changes = unapplied(useCluster((state) => state));
+  const changes = listUnappliedChanges(useCluster((state) => state));
   const discard = useAction(async (engine, signal) => {
-    const { flush, catchUp: reload, summary } = store.getState();
+    const { flush, reload, summary } = store.getState();
     await flush();
     await engine['clusters.discard']({ dir: summary.dir }, signal);
     await reload();
@@ -22,10 +22,10 @@ export function DiscardDialog({ close }: { readonly close: () => void }) {
     <FormDialog
       title={messages.discardTitle}
       lead={messages.discardLead}
-      does={discard}
-      word={messages.doDiscard}
+      action={discard}
+      submitLabel={messages.doDiscard}
       dangerous
-      ready
+      canSubmit
       close={close}
     >
       <RequestedChanges changes={changes} />

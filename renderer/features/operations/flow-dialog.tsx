@@ -22,9 +22,13 @@ const isCustom = (flow: Flow): flow is Extract<Flow, { operation: CustomFlow }> 
 
 /** The dialog with which an operation begins. */
 export function FlowDialog({ flow }: { readonly flow: Flow }) {
-  const openDialog = useCluster((state) => state.begin);
+  const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);
-  return isCustom(flow) ? <CustomDialog<CustomFlow> flow={flow} close={close} /> : <OperationDialog order={flow} close={close} />;
+  return isCustom(flow) ? (
+    <CustomDialog<CustomFlow> flow={flow} close={close} />
+  ) : (
+    <OperationDialog request={flow} close={close} />
+  );
 }
 
 function CustomDialog<K extends CustomFlow>({ flow, close }: DialogProps<K>) {

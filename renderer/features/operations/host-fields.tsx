@@ -3,23 +3,23 @@ import { useEffect } from 'react';
 import type { NewHost } from '../../../shared/contract/operations.ts';
 import type { PracticeHost } from '../../../shared/contract/practice.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { usePracticeHosts } from '../../components/practice-hosts.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { useWords } from '../../locales/language.tsx';
-import { nodesWords } from '../../locales/nodes.ts';
+import { consoleMessages } from '../../locales/console.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
-import { specFrom } from '../../store/use-spec.ts';
+import { cachedSpec } from '../../store/use-spec.ts';
 
 /** The validation errors of some rows of a draft, by column. */
 export type RowErrors = ReadonlyMap<string, string>;
 
-export function errorsIn(draft: Draft, keys: readonly string[], language: Language): RowErrors {
-  const result = specFrom(draft);
+export function validateRows(draft: Draft, keys: readonly string[], language: Language): RowErrors {
+  const result = cachedSpec(draft);
   return new Map(
     ('problems' in result ? result.problems : []).flatMap(({ problem, places }) => {
-      const { what, expected } = explainInWindow(problem, language);
+      const { what, expected } = explainForUi(problem, language);
       const text = problem.code === 'spec.value' ? expected : what;
       return places.filter(({ node = '' }) => keys.includes(node)).map(({ field }) => [field, text] as const);
     }),
@@ -41,8 +41,8 @@ export function HostFields({
   /** Below the address. */
   readonly hint: string;
 }) {
-  const messages = useWords(consoleWords).newHost;
-  const { columns } = useWords(nodesWords);
+  const messages = useMessages(consoleMessages).newHost;
+  const { columns } = useMessages(nodesMessages);
   const rows = useDraft(({ nodes }) => nodes);
   const hosts = usePracticeHosts();
   const spares = hosts.filter(({ isSpare, nodeAddress }) => isSpare && !rows.some((row) => row.nodeAddress === nodeAddress));

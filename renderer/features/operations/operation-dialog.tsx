@@ -2,17 +2,17 @@ import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import { clusterOperationOf, type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
-import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import { changeRequest } from '../../../shared/reports/change-request.ts';
+import { stepLabel } from '../../../shared/operations/step-kinds.ts';
+import { renderChangeRequest } from '../../../shared/reports/change-request.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { saveText } from '../../components/save-file.ts';
 import { Loading } from '../../components/states.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { dialogOf, operationWords } from '../../locales/operations.ts';
-import { shared } from '../../locales/shared.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationDialogText, operationDialogMessages } from '../../locales/operations.ts';
+import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import type { Engine } from '../../api/engine.tsx';
@@ -21,7 +21,7 @@ import type { Input } from '../../../shared/contract/engine-api.ts';
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
 interface Props {
-  readonly order: OperationRequest;
+  readonly request: OperationRequest;
   readonly close: () => void;
   /** Fields above the plan, and whether they prevent the start. */
   readonly children?: ReactNode;
@@ -31,9 +31,9 @@ interface Props {
 }
 
 /** Shows what an operation would do to an existing cluster, and starts it. Then it is a run like any other. */
-export function OperationDialog({ order: initialRequest, close, children, isIncomplete = false, start }: Props) {
-  const messages = useWords(operationWords);
-  const common = useWords(shared);
+export function OperationDialog({ request: initialRequest, close, children, isIncomplete = false, start }: Props) {
+  const messages = useMessages(operationDialogMessages);
+  const common = useMessages(commonMessages);
   const store = useClusterStore();
   const { dir, name, practice } = useCluster(({ summary }) => summary);
   const [request, setRequest] = useState(initialRequest);
@@ -46,7 +46,7 @@ export function OperationDialog({ order: initialRequest, close, children, isInco
     (engine, signal) => engine['operations.preview']({ dir, order: request }, signal),
     (item) => {
       if (item.type === 'doing') setActivity(item.what);
-      else if (item.type === 'question') store.getState().ask(item.question);
+      else if (item.type === 'question') store.getState().showQuestion(item.question);
       else setPlan(item);
     },
   );
@@ -54,12 +54,12 @@ export function OperationDialog({ order: initialRequest, close, children, isInco
     const input = { dir, order: request };
     await store.getState().flush();
     await (start?.(engine, input, signal) ?? engine['operations.begin'](input, signal));
-    await store.getState().catchUp();
+    await store.getState().reload();
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const language = useLanguage();
-  const { title, lead, confirm: confirmLabel } = dialogOf(request, language);
+  const { title, lead, confirm: confirmLabel } = operationDialogText(request, language);
   const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   const { fields = [], isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
   const values: Readonly<Record<string, unknown>> = request;
@@ -98,7 +98,7 @@ export function OperationDialog({ order: initialRequest, close, children, isInco
             {messages.skipBackup}
           </Button>
         )}
-        {plan === undefined && preview.state !== 'failed' && <Loading what={`${messages.doing[activity]}…`} />}
+        {plan === undefined && preview.state !== 'failed' && <Loading label={`${messages.doing[activity]}…`} />}
         {plan !== undefined && plan.notes.length > 0 && (
           <ul>
             {plan.notes.map((note) => (
@@ -129,7 +129,7 @@ export function OperationDialog({ order: initialRequest, close, children, isInco
                 saveText(
                   `${name}-${request.operation}.md`,
                   'text/markdown',
-                  changeRequest({ ...plan, operation: request.operation, cluster: name, practice }),
+                  renderChangeRequest({ ...plan, operation: request.operation, cluster: name, practice }),
                 )
               }
             >
@@ -155,14 +155,14 @@ export function OperationDialog({ order: initialRequest, close, children, isInco
 
 /** The steps that would change something, each with its node. */
 export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
-  const messages = useWords(operationWords);
+  const messages = useMessages(operationDialogMessages);
   const language = useLanguage();
   const {
-    shown: visibleRows,
+    visibleRows,
     filter,
-    more: otherNodes,
+    showMore: otherNodes,
   } = useLongList(steps, {
-    textOf: ({ id, title }) => `${id} ${wordsOf(title, language)}`,
+    getSearchText: ({ id, title }) => `${id} ${stepLabel(title, language)}`,
   });
   if (steps.length === 0) return <p role="status">{messages.nothing}</p>;
   return (
@@ -172,7 +172,7 @@ export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
       <ol aria-label={messages.steps}>
         {visibleRows.map(({ id, title, risk }) => (
           <li key={id}>
-            <span className="mono">{id.slice(title.length + 1)}</span> {wordsOf(title, language)}{' '}
+            <span className="mono">{id.slice(title.length + 1)}</span> {stepLabel(title, language)}{' '}
             {risk === 'irreversible' && <span className="chip warn">{messages.irreversible}</span>}
           </li>
         ))}

@@ -1,7 +1,7 @@
 // The components that operations bring in their own folders. Pages and dialogs are loaded when first shown.
 import type { ComponentType } from 'react';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
-import { later } from '../../components/later.tsx';
+import { lazyScreen } from '../../components/lazy-screen.tsx';
 import { backUpRun } from '../backup/run.tsx';
 import { drillRun } from '../drill/run.tsx';
 import { repairRun } from '../repair/run.tsx';
@@ -10,13 +10,13 @@ import type { Dialogs, RunExtension } from './extensions.ts';
 
 /** Keyed by the page names in router/console-pages.ts. */
 export const operationPages = {
-  drill: later(async () => (await import('../drill/drill.tsx')).Drill),
-  upgrade: later(async () => (await import('../upgrade/upgrade.tsx')).Upgrade),
+  drill: lazyScreen(async () => (await import('../drill/drill.tsx')).Drill),
+  upgrade: lazyScreen(async () => (await import('../upgrade/upgrade.tsx')).Upgrade),
 };
 
 export const operationDialogs = {
-  renew: later(async () => (await import('../renew/renew-dialog.tsx')).RenewDialog),
-  repair: later(async () => (await import('../repair/repair-dialog.tsx')).RepairDialog),
+  renew: lazyScreen(async () => (await import('../renew/renew-dialog.tsx')).RenewDialog),
+  repair: lazyScreen(async () => (await import('../repair/repair-dialog.tsx')).RepairDialog),
 } satisfies Partial<Dialogs>;
 
 /** On the overview, while the cluster should be running and no run is in progress. */

@@ -1,24 +1,24 @@
 import { useState } from 'react';
 import type { NewHost } from '../../../shared/contract/operations.ts';
-import { consoleWords } from '../../locales/console.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { useDraft } from '../../store/use-cluster.tsx';
 import type { DialogProps } from './extensions.ts';
-import { errorsIn, HostFields } from './host-fields.tsx';
+import { validateRows, HostFields } from './host-fields.tsx';
 import { OperationDialog } from './operation-dialog.tsx';
 
 /** Prompts for the host that replaces a lost node. The engine then removes the node and joins that host. */
 export function ReplaceDialog({ flow: { node }, close }: DialogProps<'replace'>) {
-  const messages = useWords(consoleWords).newHost;
+  const messages = useMessages(consoleMessages).newHost;
   const language = useLanguage();
   const draft = useDraft((draft) => draft);
   const { key = '', address = '', port = '', nodeAddress = '' } = draft.nodes.find(({ name }) => name === node) ?? {};
   const [newHost, setHost] = useState<NewHost>({ address, port, nodeAddress });
   const nodes = draft.nodes.map((row) => (row.key === key ? { ...row, ...newHost } : row));
-  const errors = errorsIn({ ...draft, nodes }, [key], language);
+  const errors = validateRows({ ...draft, nodes }, [key], language);
   return (
     <OperationDialog
-      order={{ operation: 'leave', nodes: [node], gone: 'replaced' }}
+      request={{ operation: 'leave', nodes: [node], gone: 'replaced' }}
       close={close}
       isIncomplete={errors.size > 0}
       start={(engine, { dir, order: request }, signal) =>

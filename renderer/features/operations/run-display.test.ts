@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inferOperation, type NamedRun, nextPage, resultOf } from './run-display.ts';
+import { inferOperation, type NamedRun, nextPage, runResultDisplay } from './run-display.ts';
 
 const nodes = ['w1'];
 
@@ -20,8 +20,8 @@ test.each<[NamedRun, string]>([
 });
 
 test("a variant's note is not shown for other variants", () => {
-  expect(resultOf({ operation: 'node-maintenance', variant: 'drain' }).note?.en).toContain('cordoned');
-  expect(resultOf({ operation: 'node-maintenance', variant: 'uncordon' }).note).toBeUndefined();
+  expect(runResultDisplay({ operation: 'node-maintenance', variant: 'drain' }).note?.en).toContain('cordoned');
+  expect(runResultDisplay({ operation: 'node-maintenance', variant: 'uncordon' }).note).toBeUndefined();
 });
 
 test('a run stored without an operation is inferred from its first step, and defaults to a deployment', () => {

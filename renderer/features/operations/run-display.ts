@@ -13,11 +13,11 @@ export function inferOperation(firstStep = ''): RunOperation {
 }
 
 /** What a run's operation declares for its success. */
-export function resultOf({ operation, variant }: NamedRun): RunResult {
+export function runResultDisplay({ operation, variant }: NamedRun): RunResult {
   const { result, variantResults } = operationOf({ operation }).display ?? {};
   return (variant === undefined ? result : variantResults?.[variant]) ?? {};
 }
 
 /** The page that follows a successful run. */
 export const nextPage = (run: NamedRun): NonNullable<RunResult['next']> =>
-  resultOf(run).next ?? (run.nodes?.length ? 'node-status' : 'overview');
+  runResultDisplay(run).next ?? (run.nodes?.length ? 'node-status' : 'overview');

@@ -1,33 +1,33 @@
 import { Button, Checkbox, Modal, Select } from '@mantine/core';
 import { Fragment, useState } from 'react';
 import { leafGroups, type LeafGroup } from '../../../shared/cluster/certificates/leaf-groups.ts';
-import { unsurveyed } from '../../../shared/cluster/certificates/unsurveyed.ts';
-import { registryOf } from '../../../shared/components/chosen.ts';
+import { clusterFromSpec } from '../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { resolveRegistry } from '../../../shared/components/chosen.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { type Turn, renewalOutline } from '../../../shared/operations/renew/turns.ts';
+import { type RenewalHostGroup, renewalOutline } from '../../../shared/operations/renew/outline.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { clusterWords } from '../../locales/cluster.ts';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
+import { clusterMessages } from '../../locales/cluster.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
 import type { DialogProps } from '../operations/extensions.ts';
-import { renewWords } from './words.ts';
+import { renewDialogMessages } from './words.ts';
 
 /** Explains a renewal and lets the operator choose certificates. It is shown as a run like any other. */
-export function RenewDialog({ flow: { goesOn: isResume }, close }: DialogProps<'renew'>) {
-  const messages = useWords(renewWords);
-  const common = useWords(shared);
-  const { resumeRenewal } = useWords(clusterWords);
+export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>) {
+  const messages = useMessages(renewDialogMessages);
+  const common = useMessages(commonMessages);
+  const { resumeRenewal } = useMessages(clusterMessages);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const [selectedGroups, setSelectedGroups] = useState<readonly LeafGroup[]>(leafGroups);
   const [node, setNode] = useState<string | null>(null);
   const draftSpec = useSpec();
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
-  const offered = leafGroups.filter((group) => group !== 'registry' || registryOf(spec?.registry).serves !== undefined);
+  const offered = leafGroups.filter((group) => group !== 'registry' || resolveRegistry(spec?.registry).serves !== undefined);
   const steps = spec && outlineRenewal(spec, selectedGroups, node);
   const renew = useAction(async (engine, signal) => {
     const groups = selectedGroups.length < leafGroups.length ? { groups: [...selectedGroups] } : {};
@@ -68,7 +68,7 @@ export function RenewDialog({ flow: { goesOn: isResume }, close }: DialogProps<'
             </div>
           </fieldset>
         )}
-        {!isResume && steps !== undefined && <RenewalOutline turns={steps} />}
+        {!isResume && steps !== undefined && <RenewalOutline steps={steps} />}
         <ProblemList problems={renew.problems} />
         <div className="dialog-actions">
           <Button variant="default" onClick={close}>
@@ -87,8 +87,8 @@ export function RenewDialog({ flow: { goesOn: isResume }, close }: DialogProps<'
   );
 }
 
-const outlineRenewal = (spec: ClusterSpec, groups: readonly LeafGroup[], node: string | null): Turn[] =>
-  renewalOutline(unsurveyed(spec), { groups, nodes: node === null ? spec.nodes.map(({ name }) => name) : [node] });
+const outlineRenewal = (spec: ClusterSpec, groups: readonly LeafGroup[], node: string | null): RenewalHostGroup[] =>
+  renewalOutline(clusterFromSpec(spec), { groups, nodes: node === null ? spec.nodes.map(({ name }) => name) : [node] });
 
 /** The maximum number of host names that are listed. */
 const maxListedHosts = 4;
@@ -96,8 +96,8 @@ const abbreviate = (hosts: readonly string[]): readonly string[] =>
   hosts.length <= maxListedHosts ? hosts : [hosts[0] ?? '', '…', `${hosts.at(-1) ?? ''} (${hosts.length})`];
 
 /** What the renewal will change on each host, shown before it starts. */
-function RenewalOutline({ turns: steps }: { readonly turns: readonly Turn[] }) {
-  const messages = useWords(renewWords);
+function RenewalOutline({ steps }: { readonly steps: readonly RenewalHostGroup[] }) {
+  const messages = useMessages(renewDialogMessages);
   if (steps.length === 0) return <p role="status">{messages.nothingToRenew}</p>;
   return (
     <table className="plain" aria-label={messages.outline}>

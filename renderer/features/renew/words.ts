@@ -1,7 +1,7 @@
 import type { FoundCertificate } from '../../../shared/contract/certificates.ts';
 import { dictionary } from '../../locales/dictionary.ts';
 
-export const renewWords = dictionary({
+export const renewDialogMessages = dictionary({
   en: {
     title: 'Renew certificates',
     lead: 'The cluster’s own CAs sign new certificates. One master after the other is taken out of service, restarts with its new certificates, is tested, and returns. The API stays available. The CAs themselves are not renewed.',

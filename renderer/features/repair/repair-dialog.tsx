@@ -1,24 +1,24 @@
 import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
-import { faultsIn } from '../../../shared/cluster/health-report.ts';
+import { listFaults } from '../../../shared/cluster/health-report.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { Prose } from '../../components/prose.tsx';
-import { same } from '../../components/same.ts';
+import { groupByKey } from '../../components/group-by-key.ts';
 import { Loading } from '../../components/states.tsx';
-import { listed } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { operationWords } from '../../locales/operations.ts';
-import { shared } from '../../locales/shared.ts';
+import { formatNameList } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationDialogMessages } from '../../locales/operations.ts';
+import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-import { useLive } from '../../store/use-look.ts';
+import { useLiveStatus } from '../../store/use-live-status.ts';
 import { Steps } from '../operations/operation-dialog.tsx';
-import { repairWords } from './words.ts';
+import { repairDialogMessages } from './words.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
@@ -27,9 +27,9 @@ const isFinding = ({ code }: Problem): boolean => /^(health|drift|etcd)\./.test(
 
 /** Shows what a repair would do, with the manual edits that it keeps or discards, and starts it. */
 export function RepairDialog({ close }: { readonly close: () => void }) {
-  const messages = useWords(repairWords);
-  const stages = useWords(operationWords).doing;
-  const common = useWords(shared);
+  const messages = useMessages(repairDialogMessages);
+  const stages = useMessages(operationDialogMessages).doing;
+  const common = useMessages(commonMessages);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const [discardEdits, setDiscardEdits] = useState(false);
@@ -41,21 +41,21 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
     (engine, signal) => engine['repair.preview']({ dir, discardEdits }, signal),
     (item) => {
       if (item.type === 'doing') setActivity(item.what);
-      else if (item.type === 'question') store.getState().ask(item.question);
+      else if (item.type === 'question') store.getState().showQuestion(item.question);
       else setPlan(item);
     },
   );
   const startRepair = useAction(async (engine, signal) => {
     await store.getState().flush();
     await engine['repair.begin']({ dir, discardEdits }, signal);
-    await store.getState().catchUp();
+    await store.getState().reload();
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   const hasWork = pendingSteps.some(({ risk }) => risk !== 'read-only');
-  const health = useLive().seen?.status.health;
-  const needsManualFix = health !== undefined && faultsIn(health).length > 0;
+  const health = useLiveStatus().snapshot?.status.health;
+  const needsManualFix = health !== undefined && listFaults(health).length > 0;
   return (
     <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
@@ -70,7 +70,7 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
           }}
         />
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
-        {plan === undefined && preview.state !== 'failed' && <Loading what={`${stages[activity]}…`} />}
+        {plan === undefined && preview.state !== 'failed' && <Loading label={`${stages[activity]}…`} />}
         {plan !== undefined && <Warnings problems={plan.warnings.map(({ problem }) => problem)} discardEdits={discardEdits} />}
         {plan !== undefined &&
           (hasWork ? (
@@ -98,13 +98,13 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
 }
 
 function Warnings({ problems, discardEdits }: { readonly problems: readonly Problem[]; readonly discardEdits: boolean }) {
-  const messages = useWords(repairWords);
+  const messages = useMessages(repairDialogMessages);
   // the engine reports an edit twice: as a finding, and with its diff
-  const edits = same(problems.filter(isEdit), ({ host, params }) => [host, params]).map(
+  const edits = groupByKey(problems.filter(isEdit), ({ host, params }) => [host, params]).map(
     (group) => group.find(({ evidence }) => evidence !== undefined) ?? group[0],
   );
   const findings = problems.filter((one) => isFinding(one) && !isEdit(one));
-  const others = same(
+  const others = groupByKey(
     problems.filter((one) => !isFinding(one)),
     ({ code, params }) => [code, params],
   );
@@ -121,10 +121,10 @@ function Warnings({ problems, discardEdits }: { readonly problems: readonly Prob
 
 /** One line for all hosts with the same finding; an edit has its diff below. */
 function FindingList({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) {
-  const messages = useWords(repairWords);
+  const messages = useMessages(repairDialogMessages);
   const language = useLanguage();
-  const groups = same(problems, (one) => [one.code, one.params, isEdit(one) && one.evidence]);
-  const { shown: visibleRows, filter, more: showMore } = useLongList(groups, { first: 5 });
+  const groups = groupByKey(problems, (one) => [one.code, one.params, isEdit(one) && one.evidence]);
+  const { visibleRows, filter, showMore } = useLongList(groups, { first: 5 });
   if (groups.length === 0) return null;
   return (
     <>
@@ -133,12 +133,12 @@ function FindingList({ title, problems }: { readonly title: string; readonly pro
       <ul className="repair-found" aria-label={title}>
         {visibleRows.map((group, index) => {
           const [problem] = group;
-          const { what, found } = explainInWindow(problem, language);
+          const { what, found } = explainForUi(problem, language);
           const hosts = [...new Set(group.flatMap(({ host }) => host ?? []))];
           const diff = (problem.evidence ?? []).filter((line) => line !== '');
           return (
             <li key={index}>
-              <span className="mono">{listed(hosts, language)}</span>{' '}
+              <span className="mono">{formatNameList(hosts, language)}</span>{' '}
               {isEdit(problem) ? (
                 <>
                   <code>{found}</code>

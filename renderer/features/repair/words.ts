@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-export const repairWords = dictionary({
+export const repairDialogMessages = dictionary({
   en: {
     again: 'Repair again…',
     title: 'Repair the cluster',

@@ -3,18 +3,18 @@ import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
-import { surveyText } from '../../locales/survey.ts';
-import { hashOf, welcome } from '../../router/route.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import { surveyPageMessages } from '../../locales/survey.ts';
+import { routeToHash, welcomeRoute } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { NewCluster } from '../welcome/new-cluster.tsx';
 import { RecentClusters } from '../welcome/recent-clusters.tsx';
 
 /** Starts a site survey, of servers or of practice nodes, and lists earlier ones. */
 export function BeginSurvey() {
-  const messages = useWords(surveyText);
-  const common = useWords(shared);
+  const messages = useMessages(surveyPageMessages);
+  const common = useMessages(commonMessages);
   const [listing, refetch] = useCall('surveys', (engine, signal) => engine['clusters.list']({}, signal));
   const surveys = listing.state === 'answered' ? listing.answer.clusters.filter(({ stage }) => stage === 'survey') : [];
   const startPractice = useAction(async (engine, signal) => {
@@ -27,7 +27,7 @@ export function BeginSurvey() {
       title={messages.beginTitle}
       lead={messages.beginLead}
       actions={
-        <Button variant="default" component="a" href={hashOf(welcome)}>
+        <Button variant="default" component="a" href={routeToHash(welcomeRoute)}>
           {common.back}
         </Button>
       }
@@ -37,8 +37,8 @@ export function BeginSurvey() {
           title={messages.real}
           lead={messages.realLead}
           label={messages.name}
-          begin={messages.begin}
-          first="nodes"
+          submitLabel={messages.begin}
+          firstStep="nodes"
           purpose="survey"
         />
         <section className="panel choice practise" aria-labelledby="practise">
@@ -51,7 +51,7 @@ export function BeginSurvey() {
       </div>
       <ProblemList problems={startPractice.problems} />
       {surveys.length > 0 && (
-        <RecentClusters title={messages.earlier} clusters={{ state: 'answered', answer: surveys }} again={refetch} />
+        <RecentClusters title={messages.earlier} clusters={{ state: 'answered', answer: surveys }} refetch={refetch} />
       )}
     </Screen>
   );

@@ -1,17 +1,22 @@
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
-import { nicsOf, disksOf, occupantsOf, type Occupant } from '../../../shared/reports/survey/host.ts';
-import { surveyWords } from '../../../shared/reports/survey/words.ts';
-import { textIn } from '../../components/filter.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
+import {
+  listExternalNics,
+  listDataDisks,
+  findPotentialConflicts,
+  type PotentialConflict,
+} from '../../../shared/reports/survey/host.ts';
+import { surveyMessages } from '../../../shared/reports/survey/messages.ts';
+import { toSearchText } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { DiskMeter, usedPercent } from '../../components/meter.tsx';
-import { bytes, number } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
-import { nodesWords } from '../../locales/nodes.ts';
-import { surveyText } from '../../locales/survey.ts';
+import { formatByteSize, formatCount } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { surveyPageMessages } from '../../locales/survey.ts';
 import type { Hosts, HostState } from '../../store/hosts.ts';
 
 /** The maximum number of mount points that are shown; the documents have all of them. */
@@ -29,21 +34,17 @@ export function HostTable({
   readonly hosts: Hosts;
   readonly uid: string;
 }) {
-  const messages = useWords(surveyText);
-  const {
-    shown: visibleRows,
-    filter,
-    more: showMore,
-  } = useLongList(nodes, {
+  const messages = useMessages(surveyPageMessages);
+  const { visibleRows, filter, showMore } = useLongList(nodes, {
     first: nodes.length,
-    textOf: ({ name, address }) => textIn([name, address, hosts.get(name)]),
+    getSearchText: ({ name, address }) => toSearchText([name, address, hosts.get(name)]),
   });
   const headers = [
     ...[messages.host, messages.system, messages.kernel, messages.resources, messages.disks, messages.nics, messages.clock],
     messages.occupants,
   ];
   return (
-    <Panel title={messages.hosts} aside={filter} flush>
+    <Panel title={messages.hosts} headerExtra={filter} flush>
       <div className="surveyed" tabIndex={0} role="region" aria-label={messages.hosts}>
         <table className="plain">
           <thead>
@@ -68,7 +69,7 @@ export function HostTable({
 }
 
 function Row({ node, host, uid }: { readonly node: NodeDraft; readonly host: HostState | undefined; readonly uid: string }) {
-  const { roles } = useWords(nodesWords);
+  const { roles } = useMessages(nodesMessages);
   return (
     <tr>
       <th scope="row">
@@ -84,17 +85,17 @@ function Row({ node, host, uid }: { readonly node: NodeDraft; readonly host: Hos
 
 function Missing({ host }: { readonly host: HostState | undefined }) {
   const language = useLanguage();
-  const { states } = useWords(nodesWords);
-  const { notSeen } = surveyWords[language];
+  const { states } = useMessages(nodesMessages);
+  const { notChecked } = surveyMessages[language];
   const [problem] = host?.state === 'failed' ? host.problems : [];
   return (
     <td colSpan={7} className="quiet">
-      {problem ? explainInWindow(problem, language).what : host === undefined ? notSeen : states[host.state]}
+      {problem ? explainForUi(problem, language).what : host === undefined ? notChecked : states[host.state]}
     </td>
   );
 }
 
-const tones: Readonly<Record<Occupant['what'], string>> = {
+const tones: Readonly<Record<PotentialConflict['what'], string>> = {
   firewall: 'bad',
   runtime: 'warn',
   selinux: 'warn',
@@ -104,11 +105,11 @@ const tones: Readonly<Record<Occupant['what'], string>> = {
 };
 
 function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string }) {
-  const common = useWords(shared);
-  const messages = useWords(surveyText);
+  const common = useMessages(commonMessages);
+  const messages = useMessages(surveyPageMessages);
   const language = useLanguage();
-  const { occupant } = surveyWords[language];
-  const occupants = occupantsOf(facts, uid);
+  const { occupant } = surveyMessages[language];
+  const occupants = findPotentialConflicts(facts, uid);
   const { skewMs } = facts;
   return (
     <>
@@ -121,22 +122,22 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
         <small>cgroup {facts.cgroup}</small>
       </td>
       <td className="number">
-        {messages.cpus(number(facts.cpus, language))}
-        <small>{bytes(facts.memoryBytes, language)}</small>
+        {messages.cpus(formatCount(facts.cpus, language))}
+        <small>{formatByteSize(facts.memoryBytes, language)}</small>
       </td>
       <td className="number">
-        {disksOf(facts)
+        {listDataDisks(facts)
           .slice(0, maxDisks)
           .map(({ path, freeBytes, sizeBytes }) => (
             <div key={path}>
               <span className="mono">{path}</span>
               <DiskMeter free={freeBytes} size={sizeBytes} label={path} />
-              <small>{common.disk(usedPercent({ free: freeBytes, size: sizeBytes }), bytes(freeBytes, language))}</small>
+              <small>{common.disk(usedPercent({ free: freeBytes, size: sizeBytes }), formatByteSize(freeBytes, language))}</small>
             </div>
           ))}
       </td>
       <td>
-        {nicsOf(facts).map(({ name, addresses }) => (
+        {listExternalNics(facts).map(({ name, addresses }) => (
           <div key={name}>
             <span className="mono">{name}</span>
             {addresses.map(({ address, prefix }) => (
@@ -151,7 +152,7 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
         {Math.abs(skewMs) < maxSkewMs ? (
           messages.clockCorrect
         ) : (
-          <span className="chip warn">{`${skewMs > 0 ? '+' : '−'}${number(Math.round(Math.abs(skewMs) / 100) / 10, language)} s`}</span>
+          <span className="chip warn">{`${skewMs > 0 ? '+' : '−'}${formatCount(Math.round(Math.abs(skewMs) / 100) / 10, language)} s`}</span>
         )}
       </td>
       <td>

@@ -1,17 +1,17 @@
-import type { Newest } from '../../../shared/catalog/newest.ts';
-import { surveyWords } from '../../../shared/reports/survey/words.ts';
+import type { NewestSupported } from '../../../shared/catalog/newest.ts';
+import { surveyMessages } from '../../../shared/reports/survey/messages.ts';
 import { EndOfLife } from '../../components/end-of-life.tsx';
 import { Panel } from '../../components/panel.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { surveyText } from '../../locales/survey.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { surveyPageMessages } from '../../locales/survey.ts';
 
 /** More reasons are shown as a number. */
 const maxReasons = 4;
 
 /** The newest version for all hosts, and what prevents a newer one. */
-export function NewestKubernetes({ newest: { version, next } }: { readonly newest: Newest }) {
-  const messages = useWords(surveyText);
-  const { limit } = surveyWords[useLanguage()];
+export function NewestKubernetes({ newest: { version, next } }: { readonly newest: NewestSupported }) {
+  const messages = useMessages(surveyPageMessages);
+  const { limit } = surveyMessages[useLanguage()];
   const limits = next?.limits ?? [];
   return (
     <Panel title={messages.kubernetes}>

@@ -1,22 +1,22 @@
 import { Button } from '@mantine/core';
-import { inventoryText } from '../../../shared/needs/inventory.ts';
-import { surveyMarkdown, surveySheets, type ProbeResult, type Surveyed } from '../../../shared/reports/survey/document.ts';
+import { formatInventory } from '../../../shared/needs/inventory.ts';
+import { surveyMarkdown, surveySheets, type ProbeResult, type SurveyData } from '../../../shared/reports/survey/document.ts';
 import type { Survey } from '../../../shared/reports/survey/survey.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveBytes, saveText } from '../../components/save-file.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { surveyText } from '../../locales/survey.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { surveyPageMessages } from '../../locales/survey.ts';
 import type { HostState } from '../../store/hosts.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
 /** The files of a survey: the inventory for building a bundle, and documents. */
 export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; readonly disabled: boolean }) {
-  const messages = useWords(surveyText);
+  const messages = useMessages(surveyPageMessages);
   const language = useLanguage();
   const store = useClusterStore();
-  const collectResults = (): Surveyed => {
+  const collectResults = (): SurveyData => {
     const { draft, summary, hosts } = store.getState();
     const probeResults = new Map([...hosts].map(([name, host]) => [name, toProbeResult(host)]));
     return { ...survey, site: summary.name, cluster: summary.uid, nodes: draft.nodes, found: probeResults };
@@ -37,7 +37,7 @@ export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; rea
             variant="default"
             disabled={disabled || inventory === undefined}
             onClick={() => {
-              if (inventory) saveText(`${name}-inventory.json`, 'application/json', inventoryText(inventory));
+              if (inventory) saveText(`${name}-inventory.json`, 'application/json', formatInventory(inventory));
             }}
           >
             {messages.inventory}

@@ -1,21 +1,21 @@
 import { Button } from '@mantine/core';
 import { useDeferredValue, useMemo } from 'react';
 import type { HostFacts } from '../../../shared/model/facts.ts';
-import { seenAt } from '../../../shared/reports/survey/host.ts';
-import { surveyOf } from '../../../shared/reports/survey/survey.ts';
-import { Unreached } from '../../components/unreached.tsx';
+import { probedAt } from '../../../shared/reports/survey/host.ts';
+import { buildSurvey } from '../../../shared/reports/survey/survey.ts';
+import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { Blank } from '../../components/states.tsx';
-import { moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { shell } from '../../locales/shell.ts';
-import { steps } from '../../locales/steps.ts';
-import { surveyText } from '../../locales/survey.ts';
+import { EmptyState } from '../../components/states.tsx';
+import { formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { shellMessages } from '../../locales/shell.ts';
+import { wizardMessages } from '../../locales/wizard.ts';
+import { surveyPageMessages } from '../../locales/survey.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 import { FindingCard } from '../checks/finding-card.tsx';
-import { alike } from '../checks/group-findings.ts';
+import { groupIdenticalFindings } from '../checks/group-findings.ts';
 import { HostTable } from './host-table.tsx';
 import { NewestKubernetes } from './newest-kubernetes.tsx';
 import { SurveyFiles } from './survey-files.tsx';
@@ -25,9 +25,9 @@ import { SurveyFiles } from './survey-files.tsx';
  * new cluster.
  */
 export function Survey() {
-  const messages = useWords(surveyText);
-  const wizardLabels = useWords(steps);
-  const title = useWords(shell).steps.survey;
+  const messages = useMessages(surveyPageMessages);
+  const wizardLabels = useMessages(wizardMessages);
+  const title = useMessages(shellMessages).steps.survey;
   const language = useLanguage();
   const store = useClusterStore();
   const { dir, uid } = useCluster((state) => state.summary);
@@ -42,7 +42,7 @@ export function Survey() {
     for (const [name, host] of hosts) if (host.state === 'known') factsByHost.set(name, host.facts);
     return factsByHost;
   }, [hosts]);
-  const survey = useMemo(() => surveyOf(draft, facts, uid), [draft, facts, uid]);
+  const survey = useMemo(() => buildSurvey(draft, facts, uid), [draft, facts, uid]);
   const hostProblems = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
   const probedCount = nodes.filter(({ name }) => facts.has(name)).length;
   const areAllProbed = nodes.length > 0 && probedCount === nodes.length;
@@ -59,14 +59,14 @@ export function Survey() {
     void flush().then(refresh);
     goTo({ page: 'cluster', dir, step: 'package' });
   };
-  const cards = alike(survey.findings, []);
+  const cards = groupIdenticalFindings(survey.findings, []);
   const blockers = cards.filter(([{ severity }]) => severity === 'blocker').length;
   const warnings = cards.length - blockers;
   return (
     <Screen
       title={title}
       lead={messages.lead}
-      why={nodes.length > 0 && !areAllProbed ? messages.notAll : undefined}
+      actionHint={nodes.length > 0 && !areAllProbed ? messages.notAll : undefined}
       actions={
         nodes.length === 0 ? (
           <Button onClick={toNodes}>{messages.toNodes}</Button>
@@ -84,7 +84,7 @@ export function Survey() {
     >
       <ProblemList problems={surveyProblems} />
       {probedCount === 0 && hostProblems.length === 0 && (
-        <Blank title={surveying ? wizardLabels.checking : messages.empty} lead={messages.emptyLead} />
+        <EmptyState title={surveying ? wizardLabels.checking : messages.empty} lead={messages.emptyLead} />
       )}
       {probedCount > 0 && (
         <>
@@ -92,7 +92,9 @@ export function Survey() {
             <span className={areAllProbed ? 'chip ok' : 'chip warn'}>{messages.probedCount(probedCount, nodes.length)}</span>
             <span className={blockers > 0 ? 'chip bad' : 'chip'}>{wizardLabels.blockers(blockers)}</span>
             <span className={warnings > 0 ? 'chip warn' : 'chip'}>{wizardLabels.warnings(warnings)}</span>
-            <span className="quiet">{messages.probedAt(moment(Math.max(...[...facts.values()].map(seenAt)), language))}</span>
+            <span className="quiet">
+              {messages.probedAt(formatDayAndTime(Math.max(...[...facts.values()].map(probedAt)), language))}
+            </span>
           </div>
           <div className="halves even">
             <NewestKubernetes newest={survey.newest} />
@@ -101,16 +103,16 @@ export function Survey() {
           <HostTable nodes={nodes} hosts={hosts} uid={uid} />
         </>
       )}
-      <Unreached problems={hostProblems} again={probe} looking={surveying} />
+      <UnreachableHosts problems={hostProblems} onRetry={probe} isRetrying={surveying} />
       {probedCount > 0 && (
         <section className="problems" aria-label={messages.findings}>
           <h2>{messages.findings}</h2>
           {!nodes.some(({ roles }) => roles !== 'worker') && <p className="quiet">{messages.noMaster}</p>}
-          {survey.findings.length === 0 && <Blank title={messages.clean} lead={messages.cleanLead} />}
+          {survey.findings.length === 0 && <EmptyState title={messages.clean} lead={messages.cleanLead} />}
           {cards.map((card) => (
             <FindingCard
               key={JSON.stringify([card[0].check, card[0].problem.code, card[0].problem.host, card[0].problem.params])}
-              alike={card}
+              group={card}
               surveying={surveying}
               survey={probe}
             />

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { entriesIn } from './entries.ts';
+import { listEntries } from './entries.ts';
 
-const entry = (id: string) => entriesIn('en').find((one) => one.id === id);
+const entry = (id: string) => listEntries('en').find((one) => one.id === id);
 
 test('a problem entry includes the example that its remedies refer to', () => {
-  expect(entry('bundle.untrusted')?.todo.join()).toContain('the one above');
+  expect(entry('bundle.untrusted')?.remedies.join()).toContain('the one above');
   expect(entry('bundle.untrusted')?.example?.found).toContain('ed25519:');
 });
 

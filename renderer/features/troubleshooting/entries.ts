@@ -1,18 +1,18 @@
 import { knownCauses } from '../../../shared/causes/causes.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { sentencesFor } from '../../../shared/model/sentence.ts';
-import { explainInWindow, problemCodes } from '../../../shared/problems/problem.ts';
+import { selectMessages } from '../../../shared/model/front-end-message.ts';
+import { explainForUi, problemCodes } from '../../../shared/problems/problem.ts';
 import { problemSamples } from '../../../shared/problems/samples.ts';
 
 /** An entry of the troubleshooting page: a problem or a known cause. */
 export interface Entry {
   readonly id: string;
-  readonly what: string;
+  readonly title: string;
   /** Where it comes from: Barque itself, or the output of another program. */
-  readonly of: 'barque' | 'others';
+  readonly source: 'barque' | 'others';
   /** For a problem: example values of what was found and expected. */
   readonly example?: { readonly found: string; readonly expected: string };
-  readonly todo: readonly string[];
+  readonly remedies: readonly string[];
   /** For a cause: the commands to run on the host. */
   readonly commands: readonly string[];
 }
@@ -21,19 +21,19 @@ export interface Entry {
 const placeholder = '…';
 
 /** Every problem that Barque reports and every cause that it recognises, with example values. */
-export const entriesIn = (language: Language): readonly Entry[] => [
+export const listEntries = (language: Language): readonly Entry[] => [
   ...problemCodes.map((code): Entry => {
     const [params = {}] = problemSamples[code];
-    const { what, found, expected, remedies } = explainInWindow({ code, params }, language);
-    return { id: code, what, of: 'barque', example: { found, expected }, todo: remedies, commands: [] };
+    const { what: title, found, expected, remedies } = explainForUi({ code, params }, language);
+    return { id: code, title, source: 'barque', example: { found, expected }, remedies, commands: [] };
   }),
-  ...knownCauses.map(({ id, words, commands }): Entry => {
-    const { what, todo } = words[language](placeholder, placeholder, placeholder);
+  ...knownCauses.map(({ id, messages, commands }): Entry => {
+    const { what: title, todo } = messages[language](placeholder, placeholder, placeholder);
     return {
       id,
-      what,
-      of: 'others',
-      todo: sentencesFor('window', todo),
+      title,
+      source: 'others',
+      remedies: selectMessages('window', todo),
       commands: commands?.(placeholder, placeholder, placeholder) ?? [],
     };
   }),

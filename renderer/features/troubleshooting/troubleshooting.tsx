@@ -1,16 +1,16 @@
 import { Textarea } from '@mantine/core';
 import { useDeferredValue, useMemo, useState } from 'react';
-import { causesIn } from '../../../shared/causes/recognise.ts';
+import { findCauses } from '../../../shared/causes/recognise.ts';
 import { Commands } from '../../components/copy-button.tsx';
-import { textIn, wanted } from '../../components/filter.ts';
+import { toSearchText, filterRows } from '../../components/filter.ts';
 import { KnownCause } from '../../components/known-cause.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Prose } from '../../components/prose.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { troubleshooting } from '../../locales/troubleshooting.ts';
-import { entriesIn, type Entry } from './entries.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { troubleshootingMessages } from '../../locales/troubleshooting.ts';
+import { listEntries, type Entry } from './entries.ts';
 import './troubleshooting.css';
 
 const placeholder = 'dial tcp 10.0.0.10:6443: connect: no route to host';
@@ -19,14 +19,14 @@ const maxLines = 5000;
 
 /** The troubleshooting page: recognises known causes in pasted output, and searches Barque's messages. It contacts no host. */
 export function Troubleshooting() {
-  const messages = useWords(troubleshooting);
+  const messages = useMessages(troubleshootingMessages);
   const language = useLanguage();
   const [query, setQuery] = useState('');
   const deferredQuery = useDeferredValue(query);
-  const recognised = useMemo(() => causesIn(deferredQuery.split('\n').slice(-maxLines)), [deferredQuery]);
-  const entries = useMemo(() => entriesIn(language), [language]);
-  const matches = useMemo(() => wanted(entries, deferredQuery, textIn), [entries, deferredQuery]);
-  const matchesFrom = (source: Entry['of']) => matches.filter((entry) => entry.of === source);
+  const recognised = useMemo(() => findCauses(deferredQuery.split('\n').slice(-maxLines)), [deferredQuery]);
+  const entries = useMemo(() => listEntries(language), [language]);
+  const matches = useMemo(() => filterRows(entries, deferredQuery, toSearchText), [entries, deferredQuery]);
+  const matchesFrom = (source: Entry['source']) => matches.filter((entry) => entry.source === source);
   return (
     <Screen title={messages.title} lead={messages.lead}>
       <Textarea
@@ -61,16 +61,16 @@ export function Troubleshooting() {
 }
 
 function Entries({ title, entries }: { readonly title: string; readonly entries: readonly Entry[] }) {
-  const messages = useWords(troubleshooting);
-  const { shown: visibleRows, more: showMore } = useLongList(entries);
+  const messages = useMessages(troubleshootingMessages);
+  const { visibleRows, showMore } = useLongList(entries);
   if (entries.length === 0) return null;
   return (
-    <Panel title={title} aside={<span className="chip number">{entries.length}</span>}>
+    <Panel title={title} headerExtra={<span className="chip number">{entries.length}</span>}>
       <div className="entries">
-        {visibleRows.map(({ id, what, example, todo: remedies, commands }) => (
+        {visibleRows.map(({ id, title, example, remedies, commands }) => (
           <details key={id} className="disclosure">
             <summary>
-              <Prose text={what} /> <code>{id}</code>
+              <Prose text={title} /> <code>{id}</code>
             </summary>
             {example && (
               <p className="quiet">

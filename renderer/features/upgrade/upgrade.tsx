@@ -1,25 +1,25 @@
 import { TextInput } from '@mantine/core';
 import { useState } from 'react';
-import { upgradeBundleOf } from '../../../shared/bundle/practice/practice.ts';
-import { type ClusterStatus, supportOf } from '../../../shared/cluster/status.ts';
+import { practiceUpgradeBundlePath } from '../../../shared/bundle/practice/practice.ts';
+import { type ClusterStatus, findUpstreamSupport } from '../../../shared/cluster/status.ts';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { offerOf } from '../../locales/operations.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationButtonLabel } from '../../locales/operations.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { consoleWords } from '../../locales/console.ts';
-import { FlowButton } from '../console/flow-button.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { OperationButton } from '../console/operation-button.tsx';
 import { ResumeUpgrade } from '../console/resume-upgrade.tsx';
 import { WithStatus } from '../console/with-status.tsx';
-import { areServices, ServicesInput } from '../../components/services-input.tsx';
+import { areValidServiceNames, ServicesInput } from '../../components/services-input.tsx';
 import { upgradePage } from './page.ts';
-import { upgradeWords } from './words.ts';
+import { upgradePageMessages } from './words.ts';
 
 /** The versions that the nodes run, how long they are supported, and the bundle to upgrade them with. */
 export function Upgrade() {
-  const title = useWords(upgradePage.title);
-  const messages = useWords(consoleWords);
+  const title = useMessages(upgradePage.title);
+  const messages = useMessages(consoleMessages);
   const isPaused = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   return (
     <Screen title={title}>
@@ -36,8 +36,8 @@ export function Upgrade() {
 }
 
 function Versions({ status }: { readonly status: ClusterStatus }) {
-  const messages = useWords(upgradeWords);
-  const support = supportOf(status);
+  const messages = useMessages(upgradePageMessages);
+  const support = findUpstreamSupport(status);
   const countVersions = (versions: readonly string[]): string =>
     [...new Set(versions)].map((version) => `${version} × ${versions.filter((one) => one === version).length}`).join(', ') || '–';
   return (
@@ -62,11 +62,11 @@ function Versions({ status }: { readonly status: ClusterStatus }) {
 }
 
 function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
-  const messages = useWords(upgradeWords);
+  const messages = useMessages(upgradePageMessages);
   const language = useLanguage();
   const practice = useCluster(({ summary }) => summary.practice);
   const currentBundle = useDraft((draft) => draft.bundle);
-  const [bundle, setBundle] = useState(practice ? upgradeBundleOf(currentBundle) : '');
+  const [bundle, setBundle] = useState(practice ? practiceUpgradeBundlePath(currentBundle) : '');
   const [services, setServices] = useState<string[]>([]);
   return (
     <Panel title={messages.target}>
@@ -79,14 +79,14 @@ function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
         />
         {!practice && <ServicesInput value={services} onChange={setServices} />}
         <div className="buttons">
-          <BrowseButton size="xs" title={messages.bundle} wanted="bundle" choose={setBundle} />
-          <FlowButton
+          <BrowseButton size="xs" title={messages.bundle} target="bundle" onSelect={setBundle} />
+          <OperationButton
             variant={variant}
-            disabled={bundle.trim() === '' || !areServices(services)}
+            disabled={bundle.trim() === '' || !areValidServiceNames(services)}
             flow={() => ({ operation: 'upgrade', bundle: bundle.trim(), accepted: [], services })}
           >
-            {offerOf('upgrade', language)}
-          </FlowButton>
+            {operationButtonLabel('upgrade', language)}
+          </OperationButton>
         </div>
       </div>
     </Panel>

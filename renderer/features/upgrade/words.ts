@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-export const upgradeWords = dictionary({
+export const upgradePageMessages = dictionary({
   en: {
     versions: 'Running versions',
     target: 'Target',

@@ -2,17 +2,17 @@ import { Button } from '@mantine/core';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
+import { useMessages } from '../../locales/language.tsx';
 import { goTo } from '../../router/use-route.tsx';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 import type { RunExtension } from '../operations/extensions.ts';
-import { verifyWords } from './words.ts';
+import { verifyPanelMessages } from './words.ts';
 
 export const verifyRun: RunExtension = { restart: (engine, input, signal) => engine['runs.verify'](input, signal) };
 
 /** Starts a run with every test of the cluster, which finds more than its status shows. */
 export function VerifyPanel() {
-  const messages = useWords(verifyWords);
+  const messages = useMessages(verifyPanelMessages);
   const store = useClusterStore();
   const verify = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;
@@ -23,7 +23,7 @@ export function VerifyPanel() {
   return (
     <Panel
       title={messages.title}
-      aside={
+      headerExtra={
         <Button size="xs" variant="default" loading={verify.busy} onClick={() => verify.run()}>
           {messages.start}
         </Button>

@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-export const verifyWords = dictionary({
+export const verifyPanelMessages = dictionary({
   en: {
     title: 'Verification',
     start: 'Verify now',

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { clusterName } from './cluster-name.ts';
+import { parseClusterName } from './cluster-name.ts';
 
 test.each([
   ['prod', 'prod'],
   ['  Prod-1 ', 'prod-1'],
   ['ｄｅｍｏ－１', 'demo-1'],
 ])('normalises the cluster name %j to %s', (text, name) => {
-  expect(clusterName(text)).toBe(name);
+  expect(parseClusterName(text)).toBe(name);
 });
 
 test.each(['', ' ', '　', 'a_b', '-a', 'a-', '../../x', '集群', 'x'.repeat(64)])('rejects the cluster name %j', (text) => {
-  expect(clusterName(text)).toBeUndefined();
+  expect(parseClusterName(text)).toBeUndefined();
 });

@@ -1,8 +1,8 @@
 import { CloseButton } from '@mantine/core';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useAction } from '../../api/use-action.ts';
-import { useWords } from '../../locales/language.tsx';
-import { welcome } from '../../locales/welcome.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { welcomeMessages } from '../../locales/welcome.ts';
 
 /** Removes a cluster from the list of known clusters; its workspace stays. Errors are shown below the list. */
 export function useForget(onChanged: () => void): readonly [forget: (dir: string) => void, problems: readonly Problem[]] {
@@ -15,7 +15,7 @@ export function useForget(onChanged: () => void): readonly [forget: (dir: string
 
 /** The last cell of a list's row. */
 export function ForgetCell({ name, forget }: { readonly name: string; readonly forget: () => void }) {
-  const messages = useWords(welcome);
+  const messages = useMessages(welcomeMessages);
   return (
     <td className="right">
       <CloseButton size="sm" aria-label={messages.forgetName(name)} title={messages.forget} onClick={forget} />

@@ -3,39 +3,39 @@ import { useId, useState, type SubmitEvent } from 'react';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { welcome } from '../../locales/welcome.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { welcomeMessages } from '../../locales/welcome.ts';
 import type { StepName } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
-import { clusterName } from './cluster-name.ts';
+import { parseClusterName } from './cluster-name.ts';
 
 /** Creates a cluster, which only needs a name, with its workspace and vault. */
 export function NewCluster({
   title,
   lead,
   label,
-  begin: submitLabel,
-  first: firstStep,
+  submitLabel,
+  firstStep,
   purpose,
   bundle,
-  taken: existingNames = [],
-  isNext: isPrimary = true,
+  existingNames = [],
+  isPrimary = true,
 }: {
   readonly title: string;
   readonly lead: string;
   readonly label: string;
-  readonly begin: string;
+  readonly submitLabel: string;
   /** The first step to open. */
-  readonly first: StepName;
+  readonly firstStep: StepName;
   readonly purpose?: Draft['purpose'];
   /** The path of its bundle. */
   readonly bundle?: string | undefined;
   /** The names of other clusters. */
-  readonly taken?: readonly string[];
+  readonly existingNames?: readonly string[];
   /** Whether it is the screen's primary action. */
-  readonly isNext?: boolean;
+  readonly isPrimary?: boolean;
 }) {
-  const messages = useWords(welcome);
+  const messages = useMessages(welcomeMessages);
   const heading = useId();
   const [name, setName] = useState('');
   const [isSubmitted, setSubmitted] = useState(false);
@@ -43,7 +43,7 @@ export function NewCluster({
     const { dir } = await engine['clusters.create']({ name: validName, purpose, bundle }, signal);
     goTo({ page: 'cluster', dir, step: firstStep });
   });
-  const normalised = clusterName(name);
+  const normalised = parseClusterName(name);
   const isTaken = normalised !== undefined && existingNames.includes(normalised);
   const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();

@@ -5,21 +5,21 @@ import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
-import { hashOf, welcome } from '../../router/route.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import { routeToHash, welcomeRoute } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
-import { whereLeft } from './recent-clusters.tsx';
-import { startWords } from './words.ts';
+import { continueRoute } from './recent-clusters.tsx';
+import { startMessages } from './words.ts';
 
 /** Opens a workspace that is not in the list: from another computer, or from the command line. */
-export function Open() {
-  const messages = useWords(startWords);
-  const common = useWords(shared);
+export function OpenWorkspacePage() {
+  const messages = useMessages(startMessages);
+  const common = useMessages(commonMessages);
   const formId = useId();
   const [path, setPath] = useState('');
   const open = useAction(async (engine, signal, dir: string) => {
-    goTo(whereLeft(await engine['clusters.open']({ dir }, signal)));
+    goTo(continueRoute(await engine['clusters.open']({ dir }, signal)));
   });
   const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
@@ -31,7 +31,7 @@ export function Open() {
       lead={messages.openIntro}
       actions={
         <>
-          <Button variant="default" component="a" href={hashOf(welcome)}>
+          <Button variant="default" component="a" href={routeToHash(welcomeRoute)}>
             {common.back}
           </Button>
           <Button type="submit" form={formId} disabled={path.trim() === ''} loading={open.busy}>
@@ -43,7 +43,7 @@ export function Open() {
       <Panel>
         <form id={formId} onSubmit={handleSubmit} className="path-field">
           <TextInput label={messages.openFolder} value={path} onChange={(event) => setPath(event.currentTarget.value)} />
-          <BrowseButton title={messages.openTitle} wanted="workspace" choose={setPath} />
+          <BrowseButton title={messages.openTitle} target="workspace" onSelect={setPath} />
         </form>
       </Panel>
       <ProblemList problems={open.problems} />

@@ -6,12 +6,12 @@ import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { Topology } from '../../components/topology.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { shared } from '../../locales/shared.ts';
-import { welcome } from '../../locales/welcome.ts';
-import { hashOf, welcome as welcomeRoute } from '../../router/route.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import { welcomeMessages } from '../../locales/welcome.ts';
+import { routeToHash, welcomeRoute } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
-import { startWords } from './words.ts';
+import { startMessages } from './words.ts';
 
 const workerCounts = ['0', '1', '2', '3', '5', '10', '30', '97'];
 type Speed = '1' | '10' | '50';
@@ -27,9 +27,9 @@ const diagramNodes = (role: 'master' | 'worker', count: string): DrawnNode[] =>
 
 /** Starts simulated nodes in the engine's process, and opens the same steps as for real ones. */
 export function Practice() {
-  const messages = useWords(startWords);
-  const { practiseDo } = useWords(welcome);
-  const common = useWords(shared);
+  const messages = useMessages(startMessages);
+  const { practiseDo } = useMessages(welcomeMessages);
+  const common = useMessages(commonMessages);
   const [masters, setMasters] = useState('3');
   const [workers, setWorkers] = useState('2');
   const [speed, setSpeed] = useState<Speed>('10');
@@ -43,10 +43,10 @@ export function Practice() {
     <Screen
       title={messages.practiceTitle}
       lead={messages.practiceLead}
-      why={messages.from}
+      actionHint={messages.from}
       actions={
         <>
-          <Button variant="default" component="a" href={hashOf(welcomeRoute)}>
+          <Button variant="default" component="a" href={routeToHash(welcomeRoute)}>
             {common.back}
           </Button>
           <Button onClick={() => start.run()} loading={start.busy}>

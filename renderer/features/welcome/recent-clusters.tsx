@@ -1,19 +1,19 @@
 import { Button } from '@mantine/core';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
-import type { Asked } from '../../api/use-call.ts';
+import type { QueryState } from '../../api/use-call.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { StageChips } from '../../components/stage-chips.tsx';
-import { Answer, Blank } from '../../components/states.tsx';
-import { day, moment } from '../../locales/format.ts';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { welcome } from '../../locales/welcome.ts';
-import { hashOf, type Route } from '../../router/route.ts';
+import { QueryResult, EmptyState } from '../../components/states.tsx';
+import { formatDay, formatDayAndTime } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { welcomeMessages } from '../../locales/welcome.ts';
+import { routeToHash, type Route } from '../../router/route.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** Returns the route at which the operator continues with a cluster. */
-export function whereLeft({ dir, stage, stands: isDeployed, condition }: ClusterSummary): Route {
+export function continueRoute({ dir, stage, stands: isDeployed, condition }: ClusterSummary): Route {
   if (stage === 'draft' ? condition !== undefined : isDeployed && stage === 'failed') return { page: 'cluster', dir };
   switch (stage) {
     case 'survey':
@@ -40,37 +40,37 @@ const needsResume = ({ stage, run }: ClusterSummary): boolean => stage === 'inte
 /** A banner for each unfinished run; the first that waits for the operator has the primary button. */
 export function UnfinishedClusters({ clusters }: { readonly clusters: Clusters }) {
   const first = clusters.find(needsResume);
-  return clusters.map((cluster) => <Unfinished key={cluster.dir} cluster={cluster} isNext={cluster === first} />);
+  return clusters.map((cluster) => <Unfinished key={cluster.dir} cluster={cluster} isPrimary={cluster === first} />);
 }
 
 /** The clusters known on the operator's machine. */
 export function RecentClusters({
   clusters,
-  again: refetch,
+  refetch,
   title,
 }: {
-  readonly clusters: Asked<Clusters>;
-  readonly again: () => void;
+  readonly clusters: QueryState<Clusters>;
+  readonly refetch: () => void;
   readonly title?: string;
 }) {
-  const messages = useWords(welcome);
+  const messages = useMessages(welcomeMessages);
   return (
     <Panel title={title ?? messages.recent} flush>
-      <Answer of={clusters} again={refetch}>
+      <QueryResult query={clusters} onRetry={refetch}>
         {(list) =>
           list.length === 0 ? (
-            <Blank title={messages.none} lead={messages.noneLead} />
+            <EmptyState title={messages.none} lead={messages.noneLead} />
           ) : (
-            <ClusterList list={list} changed={refetch} />
+            <ClusterList list={list} onChanged={refetch} />
           )
         }
-      </Answer>
+      </QueryResult>
     </Panel>
   );
 }
 
-function Unfinished({ cluster, isNext: isPrimary }: { readonly cluster: ClusterSummary; readonly isNext: boolean }) {
-  const messages = useWords(welcome);
+function Unfinished({ cluster, isPrimary }: { readonly cluster: ClusterSummary; readonly isPrimary: boolean }) {
+  const messages = useMessages(welcomeMessages);
   const { stage, stands: isDeployed, run } = cluster;
   const stopped = run?.outcome === 'cancelled' ? 'cancelled' : 'interrupted';
   const runState = stage === 'interrupted' ? stopped : run?.paused === true ? 'paused' : 'running';
@@ -86,18 +86,18 @@ function Unfinished({ cluster, isNext: isPrimary }: { readonly cluster: ClusterS
         <strong>{title(cluster.name)}</strong>
         <p>{lead}</p>
       </div>
-      <Button component="a" href={hashOf(whereLeft(cluster))} variant={isPrimary ? 'filled' : 'default'}>
+      <Button component="a" href={routeToHash(continueRoute(cluster))} variant={isPrimary ? 'filled' : 'default'}>
         {needsResume(cluster) ? messages.resume : messages.view}
       </Button>
     </div>
   );
 }
 
-function ClusterList({ list, changed: onChanged }: { readonly list: Clusters; readonly changed: () => void }) {
-  const messages = useWords(welcome);
+function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly onChanged: () => void }) {
+  const messages = useMessages(welcomeMessages);
   const language = useLanguage();
   const [forget, problems] = useForget(onChanged);
-  const { shown: visibleRows, filter, more: showMore } = useLongList(list, { first: list.length });
+  const { visibleRows, filter, showMore } = useLongList(list, { first: list.length });
   return (
     <>
       {filter && <div className="note">{filter}</div>}
@@ -119,16 +119,16 @@ function ClusterList({ list, changed: onChanged }: { readonly list: Clusters; re
           {visibleRows.map((cluster) => (
             <tr key={cluster.dir}>
               <td>
-                <a href={hashOf(whereLeft(cluster))}>{cluster.name}</a>
+                <a href={routeToHash(continueRoute(cluster))}>{cluster.name}</a>
                 {cluster.practice && <span className="chip practise">{messages.practice}</span>}
                 <div className="mono quiet" title={cluster.dir}>
                   {cluster.dir}
                 </div>
               </td>
               <td>
-                <StageChips of={cluster} />
+                <StageChips cluster={cluster} />
                 {cluster.health && (
-                  <div className="quiet checked-at">{messages.checked(moment(cluster.health.at, language))}</div>
+                  <div className="quiet checked-at">{messages.checked(formatDayAndTime(cluster.health.at, language))}</div>
                 )}
               </td>
               <HealthCells health={cluster.health} />
@@ -150,8 +150,8 @@ function HealthCells({ health }: Pick<ClusterSummary, 'health'>) {
   const cells = [
     version,
     nodes && `${nodes.ready} / ${nodes.all}`,
-    backedUp && day(backedUp, language),
-    expires && day(expires, language),
+    backedUp && formatDay(backedUp, language),
+    expires && formatDay(expires, language),
   ];
   return cells.map((text, index) => (
     <td key={index} className="number">

@@ -1,20 +1,20 @@
 import type { UnusableCluster } from '../../../shared/contract/clusters.ts';
-import { explainInWindow } from '../../../shared/problems/problem.ts';
+import { explainForUi } from '../../../shared/problems/problem.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
-import { welcome } from '../../locales/welcome.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { welcomeMessages } from '../../locales/welcome.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** Known workspaces that cannot be shown any more, and why: the medium was removed, or the directory was moved or damaged. */
 export function UnusableClusters({
   list,
-  changed: onChanged,
+  onChanged,
 }: {
   readonly list: readonly UnusableCluster[];
-  readonly changed: () => void;
+  readonly onChanged: () => void;
 }) {
-  const messages = useWords(welcome);
+  const messages = useMessages(welcomeMessages);
   const language = useLanguage();
   const [forget, problems] = useForget(onChanged);
   if (list.length === 0) return null;
@@ -36,7 +36,7 @@ export function UnusableClusters({
               <td className="mono" title={dir}>
                 {dir}
               </td>
-              <td>{first && explainInWindow(first, language).what}</td>
+              <td>{first && explainForUi(first, language).what}</td>
               <ForgetCell name={dir} forget={() => forget(dir)} />
             </tr>
           ))}

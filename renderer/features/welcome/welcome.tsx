@@ -2,9 +2,9 @@ import { Button } from '@mantine/core';
 import { useEffect } from 'react';
 import { useCall } from '../../api/use-call.ts';
 import { Screen } from '../../components/screen.tsx';
-import { useWords } from '../../locales/language.tsx';
-import { welcome } from '../../locales/welcome.ts';
-import { hashOf, type PageName } from '../../router/route.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { welcomeMessages } from '../../locales/welcome.ts';
+import { routeToHash, type PageName } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
 import { NewCluster } from './new-cluster.tsx';
 import { isUnfinished, RecentClusters, UnfinishedClusters } from './recent-clusters.tsx';
@@ -17,7 +17,7 @@ const refreshMs = 5000;
 export function Welcome() {
   const route = useRoute();
   const bundle = route.page === 'welcome' ? route.bundle : undefined;
-  const messages = useWords(welcome);
+  const messages = useMessages(welcomeMessages);
   const [listing, refetch] = useCall('clusters', (engine, signal) => engine['clusters.list']({}, signal));
   const [info] = useCall('info', (engine, signal) => engine['application.info']({}, signal));
   const clusters = listing.state === 'answered' ? { ...listing, answer: listing.answer.clusters } : listing;
@@ -43,30 +43,30 @@ export function Welcome() {
           title={messages.deploy}
           lead={bundle === undefined ? messages.deployLead : messages.deployWith(bundle.replace(/^.*[/\\]/, ''))}
           label={messages.deployName}
-          begin={messages.deployDo}
-          first="package"
+          submitLabel={messages.deployDo}
+          firstStep="package"
           bundle={bundle}
-          taken={clusters.state === 'answered' ? clusters.answer.map(({ name }) => name) : []}
-          isNext={unfinished.length === 0}
+          existingNames={clusters.state === 'answered' ? clusters.answer.map(({ name }) => name) : []}
+          isPrimary={unfinished.length === 0}
         />
         <section className="panel choice practise" aria-labelledby="practise">
           <h2 id="practise">{messages.practise}</h2>
           <p className="quiet">{messages.practiseLead}</p>
-          <Button variant="default" component="a" href={hashOf({ page: 'practice' })}>
+          <Button variant="default" component="a" href={routeToHash({ page: 'practice' })}>
             {messages.practiseDo}
           </Button>
         </section>
       </div>
       <nav className="others" aria-label={messages.more}>
         {otherPages.map(([page, name, lead]) => (
-          <a key={page} href={hashOf({ page })}>
+          <a key={page} href={routeToHash({ page })}>
             <strong>{name}</strong>
             <span className="quiet">{lead}</span>
           </a>
         ))}
       </nav>
-      <RecentClusters clusters={clusters} again={refetch} />
-      {listing.state === 'answered' && <UnusableClusters list={listing.answer.unusable} changed={refetch} />}
+      <RecentClusters clusters={clusters} refetch={refetch} />
+      {listing.state === 'answered' && <UnusableClusters list={listing.answer.unusable} onChanged={refetch} />}
       {info.state === 'answered' && (
         <small className="quiet">
           {messages.about(info.answer.version)} <code>{info.answer.home}</code>

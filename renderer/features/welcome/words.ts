@@ -1,7 +1,7 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
 /** The pages that start a practice and open a cluster, which are not in the initial load. */
-export const startWords = dictionary({
+export const startMessages = dictionary({
   en: {
     practiceTitle: 'Practice mode',
     practiceLead: 'Simulated servers inside this program. You see every screen of a deployment, and can inject faults.',

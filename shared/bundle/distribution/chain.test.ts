@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Chain, chainOf, type Held, operatorBytes, type ChainTopology, type Shipment } from './chain.ts';
+import { type Chain, buildChain, type BlobProgress, operatorBytes, type ChainTopology, type BlobDistribution } from './chain.ts';
 
 const hosts = ['m1', 'm2', 'm3', 'w1', 'w2'];
 const sizes = new Map([1, 0, 7, 300, 20, 4].map((size, i) => [`blob${i}`, size]));
@@ -14,7 +14,7 @@ const hostBlobs = fc
   .map(
     (each) =>
       new Map(
-        digests.map((digest, i): [string, Held] => {
+        digests.map((digest, i): [string, BlobProgress] => {
           const { part, complete } = each[i] ?? { part: 0, complete: false };
           const size = sizes.get(digest) ?? 0;
           return [digest, { bytes: complete ? size : Math.floor(part * size), complete }];
@@ -27,14 +27,14 @@ const anyTopology: fc.Arbitrary<ChainTopology> = fc.record({
   receivers: fc.subarray(hosts).map((some) => new Set(some)),
   blocked: fc.array(fc.tuple(fc.constantFrom(...hosts), fc.constantFrom(...hosts)), { maxLength: 6 }),
 });
-const anyShipment: fc.Arbitrary<Shipment> = fc.record({ wants, held, sizes: fc.constant(sizes) });
+const anyShipment: fc.Arbitrary<BlobDistribution> = fc.record({ wants, held, sizes: fc.constant(sizes) });
 const fullMesh: ChainTopology = { senders: new Set(hosts), receivers: new Set(hosts), blocked: [] };
 
-const missingDigests = ({ wants: all, held: heldByHost }: Shipment, host: string): string[] =>
+const missingDigests = ({ wants: all, held: heldByHost }: BlobDistribution, host: string): string[] =>
   (all.get(host) ?? []).filter((digest) => !heldByHost.get(host)?.get(digest)?.complete);
 
 /** Simulates a chain and returns each host's blobs afterwards. Fails if a host waits for data that no host sends. */
-function simulateChain(shipment: Shipment, { links }: Chain): Map<string, Map<string, Held>> {
+function simulateChain(shipment: BlobDistribution, { links }: Chain): Map<string, Map<string, BlobProgress>> {
   const after = new Map(hosts.map((host) => [host, new Map(shipment.held.get(host))]));
   for (const [i, { host, items }] of links.entries()) {
     const sent = links[i - 1]?.items.filter(({ onward }) => onward).map(({ digest, from }) => `${digest} ${from}`);
@@ -54,7 +54,7 @@ function simulateChain(shipment: Shipment, { links }: Chain): Map<string, Map<st
 test('each host receives exactly what the previous one sends, in the same order, and sends only what it has', () => {
   fc.assert(
     fc.property(anyShipment, anyTopology, (shipment, topology) => {
-      const chain = chainOf(shipment, topology);
+      const chain = buildChain(shipment, topology);
       if (chain) simulateChain(shipment, chain);
     }),
   );
@@ -63,7 +63,7 @@ test('each host receives exactly what the previous one sends, in the same order,
 test('if every host can forward, one chain is enough, and the operator sends each missing blob once', () => {
   fc.assert(
     fc.property(anyShipment, (shipment) => {
-      const chain = chainOf(shipment, fullMesh);
+      const chain = buildChain(shipment, fullMesh);
       const incompleteHosts = hosts.filter((host) => missingDigests(shipment, host).length > 0);
       if (!chain) {
         expect(incompleteHosts).toEqual([]);
@@ -83,7 +83,7 @@ test('if every host can forward, one chain is enough, and the operator sends eac
 test('links only hosts that can send and receive, and never a pair that failed before', () => {
   fc.assert(
     fc.property(anyShipment, anyTopology, (shipment, topology) => {
-      const order = chainOf(shipment, topology)?.links.map(({ host }) => host) ?? [];
+      const order = buildChain(shipment, topology)?.links.map(({ host }) => host) ?? [];
       for (const [i, host] of order.slice(0, -1).entries()) {
         expect(topology.senders.has(host)).toBe(true);
         expect(topology.receivers.has(order[i + 1] ?? '')).toBe(true);
@@ -98,7 +98,7 @@ const nothingHeld = { held: new Map(), sizes };
 const hostOrder = (chain: Chain | undefined) => chain?.links.map(({ host }) => host);
 
 test('the first master comes first, and its first blobs are sent first', () => {
-  const chain = chainOf(
+  const chain = buildChain(
     {
       ...nothingHeld,
       wants: new Map([
@@ -117,9 +117,11 @@ test('the first master comes first, and its first blobs are sent first', () => {
 });
 
 test('after a host in the middle failed, the hosts before it send its blobs, and the operator sends nothing again', () => {
-  const all = new Map(digests.map((digest): [string, Held] => [digest, { bytes: sizes.get(digest) ?? 0, complete: true }]));
-  const half = new Map<string, Held>([['blob3', { bytes: 150, complete: false }]]);
-  const chain = chainOf(
+  const all = new Map(
+    digests.map((digest): [string, BlobProgress] => [digest, { bytes: sizes.get(digest) ?? 0, complete: true }]),
+  );
+  const half = new Map<string, BlobProgress>([['blob3', { bytes: 150, complete: false }]]);
+  const chain = buildChain(
     {
       sizes,
       wants: new Map([
@@ -147,10 +149,10 @@ test('after a host in the middle failed, the hosts before it send its blobs, and
 test('hosts that cannot forward come last', () => {
   const topology = { ...fullMesh, senders: new Set(['m2', 'w1']) };
   expect(
-    hostOrder(chainOf({ ...nothingHeld, wants: new Map(['m1', 'm2', 'w1'].map((host) => [host, digests])) }, topology)),
+    hostOrder(buildChain({ ...nothingHeld, wants: new Map(['m1', 'm2', 'w1'].map((host) => [host, digests])) }, topology)),
   ).toEqual(['m2', 'w1', 'm1']);
 });
 
 test('builds no chain if no blob is missing', () => {
-  expect(chainOf({ ...nothingHeld, wants: new Map([['m1', []]]) }, fullMesh)).toBeUndefined();
+  expect(buildChain({ ...nothingHeld, wants: new Map([['m1', []]]) }, fullMesh)).toBeUndefined();
 });

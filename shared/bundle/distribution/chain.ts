@@ -1,17 +1,17 @@
 /** How much of a blob a host has. `complete` means that its digest was verified. */
-export interface Held {
+export interface BlobProgress {
   readonly bytes: number;
   readonly complete: boolean;
 }
 
 /** The blobs to distribute, their target hosts, and what each host already has. */
-export interface Shipment {
+export interface BlobDistribution {
   /** The digests that each host needs, the most urgent first; the most important hosts first. */
   readonly wants: ReadonlyMap<string, readonly string[]>;
   /** Sizes in bytes. */
   readonly sizes: ReadonlyMap<string, number>;
   /** By host and digest. */
-  readonly held: ReadonlyMap<string, ReadonlyMap<string, Held>>;
+  readonly held: ReadonlyMap<string, ReadonlyMap<string, BlobProgress>>;
 }
 
 /** The hosts that can take part in a chain, and the pairs that cannot connect. */
@@ -25,7 +25,7 @@ export interface ChainTopology {
 }
 
 /** The transfer of one blob on one host of a chain. */
-export interface Item {
+export interface ChainTransfer {
   readonly digest: string;
   /** The transfer starts after this many bytes. */
   readonly from: number;
@@ -40,14 +40,14 @@ export interface Item {
 
 /** A sequence of hosts, each of which forwards data while receiving it. */
 export interface Chain {
-  readonly links: readonly { readonly host: string; readonly items: readonly Item[] }[];
+  readonly links: readonly { readonly host: string; readonly items: readonly ChainTransfer[] }[];
 }
 
 /**
  * Builds a chain with as many hosts as possible. The operator sends each blob once, and only if no earlier host in the chain has
  * it. Hosts that do not fit are served by the next chain or directly. Undefined if a chain cannot help.
  */
-export function chainOf(shipment: Shipment, topology: ChainTopology): Chain | undefined {
+export function buildChain(shipment: BlobDistribution, topology: ChainTopology): Chain | undefined {
   const missingByHost = new Map(
     [...shipment.wants].map(([host, digests]) => [host, digests.filter((digest) => !isComplete(shipment, host, digest))]),
   );
@@ -56,7 +56,7 @@ export function chainOf(shipment: Shipment, topology: ChainTopology): Chain | un
   const order = hosts.slice(0, last + 1);
   const digests = new Set(order.flatMap((host) => missingByHost.get(host) ?? []));
   if (digests.size === 0) return undefined;
-  const items = order.map((): Item[] => []);
+  const items = order.map((): ChainTransfer[] => []);
   for (const digest of digests) {
     const needsBlob = order.map((host) => missingByHost.get(host)?.includes(digest) ?? false);
     const [first, end] = [needsBlob.indexOf(true), needsBlob.lastIndexOf(true)];
@@ -80,8 +80,9 @@ export function chainOf(shipment: Shipment, topology: ChainTopology): Chain | un
 export const operatorBytes = ({ links: [head] }: Chain): number =>
   (head?.items ?? []).reduce((sum, { source, size, from }) => sum + (source === 'wire' ? size - from : 0), 0);
 
-const isComplete = ({ held }: Shipment, host: string, digest: string): boolean => held.get(host)?.get(digest)?.complete ?? false;
-const receivedBytes = ({ held }: Shipment, host: string, digest: string, size: number): number =>
+const isComplete = ({ held }: BlobDistribution, host: string, digest: string): boolean =>
+  held.get(host)?.get(digest)?.complete ?? false;
+const receivedBytes = ({ held }: BlobDistribution, host: string, digest: string, size: number): number =>
   Math.min(held.get(host)?.get(digest)?.bytes ?? 0, size);
 
 /**
@@ -89,7 +90,7 @@ const receivedBytes = ({ held }: Shipment, host: string, digest: string, size: n
  * cannot forward come last.
  */
 function orderHosts(
-  shipment: Shipment,
+  shipment: BlobDistribution,
   missingByHost: ReadonlyMap<string, readonly string[]>,
   topology: ChainTopology,
 ): string[] {

@@ -22,7 +22,7 @@ function* parseParagraphs(text: string): Generator<ReadonlyMap<string, string>> 
 }
 
 /** The SHA-256 sums of a Release file: digest and size by path. */
-export function releaseFiles(release: string): ReadonlyMap<string, { readonly digest: string; readonly size: number }> {
+export function parseReleaseFiles(release: string): ReadonlyMap<string, { readonly digest: string; readonly size: number }> {
   const [fields] = parseParagraphs(release);
   const lines = (fields?.get('sha256') ?? '').split('\n').map((line) => /^([0-9a-f]{64})\s+(\d+)\s+(\S+)$/.exec(line));
   return new Map(
@@ -31,7 +31,7 @@ export function releaseFiles(release: string): ReadonlyMap<string, { readonly di
 }
 
 /** Parses a Release file's Date and Valid-Until, in ms since the epoch; undefined for a missing field. */
-export function releaseTimes(release: string): { readonly made: number | undefined; readonly until: number | undefined } {
+export function parseReleaseTimes(release: string): { readonly made: number | undefined; readonly until: number | undefined } {
   const [fields] = parseParagraphs(release);
   const time = (name: string) => {
     const parsed = Date.parse(fields?.get(name) ?? '');
@@ -44,7 +44,7 @@ export function releaseTimes(release: string): { readonly made: number | undefin
  * Whether a Release file belongs to a suite. An updates or security file names its pocket in Suite (Ubuntu) or Codename (Debian).
  * The main suite's file could be served in its place: it is validly signed too, and never expires.
  */
-export function isOfSuite(release: string, suite: string): boolean {
+export function isReleaseOfSuite(release: string, suite: string): boolean {
   const [pocket] = /-(updates|security)$/.exec(suite) ?? [];
   const [fields] = parseParagraphs(release);
   const names = ['suite', 'codename'].flatMap((name) => fields?.get(name) ?? []);
@@ -52,21 +52,21 @@ export function isOfSuite(release: string, suite: string): boolean {
 }
 
 /** The components that a Release file names (main, contrib). */
-export function releaseComponents(release: string): string[] {
+export function parseReleaseComponents(release: string): string[] {
   const [fields] = parseParagraphs(release);
-  return (fields?.get('components') ?? '').split(/\s+/).filter(isPlainPath);
+  return (fields?.get('components') ?? '').split(/\s+/).filter(isSafeRelativePath);
 }
 
 const archs: Readonly<Record<string, RepositoryPackage['arch']>> = { amd64: 'amd64', arm64: 'arm64', all: 'any' };
 
 /** Parses a Packages file, skipping packages of other architectures or without a SHA-256. */
-export function* debianPackages(text: string): Generator<RepositoryPackage> {
+export function* parseDebianPackages(text: string): Generator<RepositoryPackage> {
   for (const fields of parseParagraphs(text)) {
     const field = (name: string) => fields.get(name) ?? '';
     const arch = archs[field('architecture')];
     const sha256 = digest.safeParse(`sha256:${field('sha256')}`).data;
     const path = field('filename');
-    if (arch === undefined || sha256 === undefined || !isPlainPath(path) || !/^\d{1,15}$/.test(field('size'))) continue;
+    if (arch === undefined || sha256 === undefined || !isSafeRelativePath(path) || !/^\d{1,15}$/.test(field('size'))) continue;
     yield {
       name: field('package'),
       version: field('version'),
@@ -82,7 +82,7 @@ export function* debianPackages(text: string): Generator<RepositoryPackage> {
 }
 
 /** Whether a path is relative and cannot escape the repository. */
-export const isPlainPath = (path: string): boolean =>
+export const isSafeRelativePath = (path: string): boolean =>
   /^(?!.*(?:^|\/)\.\.?(?:\/|$))(?!.*\/\/)[A-Za-z0-9][A-Za-z0-9._+~:%\/-]*$/.test(path);
 
 const relations: Readonly<Record<string, Relation>> = { '<<': '<', '<=': '<=', '=': '=', '>=': '>=', '>>': '>' };

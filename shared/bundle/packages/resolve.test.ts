@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { debianPackages, isPlainPath, releaseFiles } from './debian.ts';
+import { parseDebianPackages, isSafeRelativePath, parseReleaseFiles } from './debian.ts';
 import { resolvePackages } from './resolve.ts';
-import { primaryOf, rpmPackageReader } from './rpm.ts';
+import { parseRepomd, rpmPackageReader } from './rpm.ts';
 import { compareDebian, compareRpm } from './versions.ts';
 
 const hex = 'a'.repeat(64);
@@ -16,7 +16,7 @@ const stanza = (fields: Record<string, string>) =>
   })
     .map(([name, value]) => `${name}: ${value}`)
     .join('\n');
-const debian = (...stanzas: Record<string, string>[]) => [...debianPackages(stanzas.map(stanza).join('\n\n'))];
+const debian = (...stanzas: Record<string, string>[]) => [...parseDebianPackages(stanzas.map(stanza).join('\n\n'))];
 const names = (wanted: string[], available: ReturnType<typeof debian>) => {
   const { packages, missing } = resolvePackages(wanted, available, compareDebian);
   return [packages.map(({ name, version }) => `${name} ${version}`), missing];
@@ -74,13 +74,14 @@ describe('Debian packages', () => {
         { Package: 'c', Architecture: 's390x' },
       ),
     ).toEqual([]);
-    for (const path of ['/etc/passwd', 'a/../b', './a', 'a/..', '', 'a\\b', 'http://x']) expect(isPlainPath(path)).toBe(false);
-    expect(isPlainPath('pool/main/g/g++/g++_1%3a2~3-1_amd64.deb')).toBe(true);
+    for (const path of ['/etc/passwd', 'a/../b', './a', 'a/..', '', 'a\\b', 'http://x'])
+      expect(isSafeRelativePath(path)).toBe(false);
+    expect(isSafeRelativePath('pool/main/g/g++/g++_1%3a2~3-1_amd64.deb')).toBe(true);
   });
 
   it('have their digests in the Release file', () => {
     const text = `Origin: Debian\nMD5Sum:\n ${'b'.repeat(32)} 5 main/x\nSHA256:\n ${hex} 17 main/binary-amd64/Packages.gz\n`;
-    expect(releaseFiles(text)).toEqual(new Map([['main/binary-amd64/Packages.gz', { digest: `sha256:${hex}`, size: 17 }]]));
+    expect(parseReleaseFiles(text)).toEqual(new Map([['main/binary-amd64/Packages.gz', { digest: `sha256:${hex}`, size: 17 }]]));
   });
 });
 
@@ -146,9 +147,9 @@ describe('RPM packages', () => {
     const repomd = (href: string) =>
       `<repomd><data type="other"><checksum type="sha256">${hex}</checksum><location href="x"/></data>
        <data type="primary"><checksum type="sha256">${hex}</checksum><location href="${href}"/><size>12</size></data></repomd>`;
-    expect(primaryOf(repomd('repodata/p.xml.gz'))).toEqual({ path: 'repodata/p.xml.gz', digest: `sha256:${hex}`, size: 12 });
-    expect(primaryOf(repomd('../p.xml'))).toBeUndefined();
-    expect(primaryOf('<html/>')).toBeUndefined();
+    expect(parseRepomd(repomd('repodata/p.xml.gz'))).toEqual({ path: 'repodata/p.xml.gz', digest: `sha256:${hex}`, size: 12 });
+    expect(parseRepomd(repomd('../p.xml'))).toBeUndefined();
+    expect(parseRepomd('<html/>')).toBeUndefined();
     expect(rpmPackages('<html/>')).toEqual([]);
   });
 

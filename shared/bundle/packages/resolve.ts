@@ -28,7 +28,7 @@ export interface RepositoryPackage {
   readonly essential: boolean;
 }
 
-export interface Resolved<P> {
+export interface ResolvedPackages<P> {
   readonly packages: readonly P[];
   /** For each package, the names of the packages that it depends on. */
   readonly needs: ReadonlyMap<P, readonly string[]>;
@@ -44,7 +44,7 @@ export function resolvePackages<P extends RepositoryPackage>(
   names: readonly string[],
   available: readonly P[],
   compare: CompareVersions,
-): Resolved<P> {
+): ResolvedPackages<P> {
   const byName = new Map<string, { readonly by: P; readonly version: string | undefined; readonly own: boolean }[]>();
   const addProvider = (name: string, provider: P, version: string | undefined, isOwnName: boolean) => {
     const providers = byName.get(name);

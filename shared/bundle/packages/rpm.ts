@@ -1,7 +1,7 @@
 import { XMLParser } from 'fast-xml-parser';
 import { z } from 'zod';
 import { digest } from '../../model/scalars.ts';
-import { isPlainPath } from './debian.ts';
+import { isSafeRelativePath } from './debian.ts';
 import type { Capability, Relation, RepositoryPackage } from './resolve.ts';
 
 // Facts: createrepo_c's repomd.xml and primary.xml, https://rpm-software-management.github.io/rpm/manual/dependencies.html
@@ -31,7 +31,7 @@ const repomd = z.object({
 /**
  * Parses repomd.xml for the path, digest, size and timestamp (`made`, in ms) of primary.xml; undefined if it has no valid entry.
  */
-export function primaryOf(
+export function parseRepomd(
   xml: string,
 ):
   | { readonly path: string; readonly digest: string; readonly size: number | undefined; readonly made: number | undefined }
@@ -40,7 +40,7 @@ export function primaryOf(
   const primary = data?.repomd.data.find((one) => one['@type'] === 'primary');
   const sha256 = digest.safeParse(`sha256:${primary?.checksum['#text'] ?? ''}`).data;
   const path = primary?.location['@href'] ?? '';
-  return sha256 !== undefined && isPlainPath(path)
+  return sha256 !== undefined && isSafeRelativePath(path)
     ? { path, digest: sha256, size: primary?.size, made: primary?.timestamp && primary.timestamp * 1000 }
     : undefined;
 }
@@ -119,7 +119,7 @@ export function rpmPackageReader(): (chunk: string) => RepositoryPackage[] {
 function toRepositoryPackage(raw: z.infer<typeof rpmPackage>): RepositoryPackage | undefined {
   const arch = archs[raw.arch];
   const sha256 = digest.safeParse(`sha256:${raw.checksum['#text']}`).data;
-  if (typeof arch !== 'string' || sha256 === undefined || !isPlainPath(raw.location['@href'])) return undefined;
+  if (typeof arch !== 'string' || sha256 === undefined || !isSafeRelativePath(raw.location['@href'])) return undefined;
   const files = (raw.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
   // the extra modules are requested for one kernel, by their full name
   const fullName = raw.name.endsWith('-modules-extra')

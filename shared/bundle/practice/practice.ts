@@ -1,6 +1,6 @@
 import type { BundleManifest, BundlePart } from '../../model/bundle.ts';
 import type { HostFacts } from '../../model/facts.ts';
-import { practiceMark } from './network-manifests.ts';
+import { practiceMarker } from './manifests.ts';
 
 /** The kernel version of every practice host, which identifies it. */
 export const practiceKernel = '6.1.0-28-practice-amd64';
@@ -16,9 +16,9 @@ export const isPracticeBundle = ({ parts }: Pick<BundleManifest, 'parts'>): bool
 
 function isForPractice(part: BundlePart): boolean {
   if (part.kind === 'binary' || part.kind === 'chart') return part.version.endsWith(practiceVersion);
-  if (part.kind === 'file') return part.text?.startsWith(practiceMark) ?? false;
+  if (part.kind === 'file') return part.text?.startsWith(practiceMarker) ?? false;
   return part.kind === 'image';
 }
 
 /** The path of the upgrade bundle that is stored beside a practice bundle. */
-export const upgradeBundleOf = (bundle: string): string => bundle.replace(/(-upgrade)?$/, '-upgrade');
+export const practiceUpgradeBundlePath = (bundle: string): string => bundle.replace(/(-upgrade)?$/, '-upgrade');

@@ -1,5 +1,5 @@
 import { kind, list } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 
 const mebibytes = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
 const valuesFile = (chart: string): string => `${chart.replace(/\.(tgz|tar\.gz)$/, '')}.values.yaml`;
@@ -24,7 +24,7 @@ export const bundleApplicationProblems = {
     retry: false,
     en: (p) => ({
       what: 'A manifest cannot be read',
-      found: `${p.path}, line ${p.line}: ${because(p.reason, 'en')}`,
+      found: `${p.path}, line ${p.line}: ${describeReason(p.reason, 'en')}`,
       expected: 'YAML or JSON that kubectl can apply',
       remedies: [
         'Correct the file at or near this line',
@@ -33,7 +33,7 @@ export const bundleApplicationProblems = {
     }),
     zh: (p) => ({
       what: '清单无法读取',
-      found: `${p.path} 第 ${p.line} 行：${because(p.reason, 'zh')}`,
+      found: `${p.path} 第 ${p.line} 行：${describeReason(p.reason, 'zh')}`,
       expected: 'kubectl 可以应用的 YAML 或 JSON',
       remedies: ['更正该行或其附近的内容', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
     }),
@@ -60,7 +60,7 @@ export const bundleApplicationProblems = {
     retry: false,
     en: (p) => ({
       what: 'A chart cannot be rendered, so its images are not known',
-      found: `${p.path} (${p.where}): ${because(p.reason, 'en')}`,
+      found: `${p.path} (${p.where}): ${describeReason(p.reason, 'en')}`,
       expected: 'a chart that Helm renders to Kubernetes objects',
       remedies: [
         `If it needs values, put them into ${valuesFile(p.path)}. That file is not bundled, and a placeholder will do for a password`,
@@ -69,7 +69,7 @@ export const bundleApplicationProblems = {
     }),
     zh: (p) => ({
       what: 'Chart 无法渲染，因此无法识别其镜像',
-      found: `${p.path}（${p.where}）：${because(p.reason, 'zh')}`,
+      found: `${p.path}（${p.where}）：${describeReason(p.reason, 'zh')}`,
       expected: 'Helm 能渲染为 Kubernetes 对象的 chart',
       remedies: [
         `如果它需要 values，请写入 ${valuesFile(p.path)}。该文件不会放入离线包，密码可以用占位值`,

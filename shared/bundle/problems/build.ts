@@ -1,6 +1,6 @@
 import { bundleApplicationProblems } from './applications.ts';
 import { kind } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 import { repositoryProblems } from './repositories.ts';
 
 const mirrorRemedy = {
@@ -141,7 +141,7 @@ export const bundleBuildProblems = {
     retry: false,
     en: (p) => ({
       what: 'A file for the bundle cannot be read',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a file that this user may read',
       remedies: [
         p.reason.includes('SHA-256') ? 'Give a file with whole SHA-256 sums, as sha256sum prints them' : 'Check the path',
@@ -149,7 +149,7 @@ export const bundleBuildProblems = {
     }),
     zh: (p) => ({
       what: '要放入离线包的文件无法读取',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '当前用户可读的文件',
       remedies: [p.reason.includes('SHA-256') ? '请提供包含完整 SHA-256 校验值的文件，格式同 sha256sum 的输出' : '检查路径'],
     }),
@@ -158,7 +158,7 @@ export const bundleBuildProblems = {
     retry: true,
     en: (p) => ({
       what: 'A download failed',
-      found: `${p.url}: ${because(p.reason, 'en')}`,
+      found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: 'a stable connection',
       remedies: [
         'Start again: the download continues where it stopped',
@@ -169,7 +169,7 @@ export const bundleBuildProblems = {
     }),
     zh: (p) => ({
       what: '下载未完成',
-      found: `${p.url}：${because(p.reason, 'zh')}`,
+      found: `${p.url}：${describeReason(p.reason, 'zh')}`,
       expected: '稳定的网络连接',
       remedies: [
         '再次执行即可：已下载的部分会保留，从中断处继续',
@@ -201,7 +201,7 @@ export const bundleBuildProblems = {
     retry: true,
     en: (p) => ({
       what: 'Debian has replaced a package of the Keepalived image, and the download from its snapshot archive failed',
-      found: `${p.url} answers ${p.status}; ${p.snapshot}: ${because(p.reason, 'en')}`,
+      found: `${p.url} answers ${p.status}; ${p.snapshot}: ${describeReason(p.reason, 'en')}`,
       expected: 'the pinned version of the package at one of these addresses',
       remedies: [
         'Try again later: snapshot.debian.org limits downloads, and finished downloads stay in the cache',
@@ -214,7 +214,7 @@ export const bundleBuildProblems = {
     }),
     zh: (p) => ({
       what: 'Debian 已更新 Keepalived 镜像所需的软件包，从其快照归档下载也失败了',
-      found: `${p.url} 返回 ${p.status}；${p.snapshot}：${because(p.reason, 'zh')}`,
+      found: `${p.url} 返回 ${p.status}；${p.snapshot}：${describeReason(p.reason, 'zh')}`,
       expected: '其中一个地址提供固定版本的软件包',
       remedies: [
         '稍后重试：snapshot.debian.org 会限流，已下载的内容会保留',
@@ -330,13 +330,13 @@ export const bundleBuildProblems = {
     retry: false,
     en: (p) => ({
       what: 'A download has the wrong format',
-      found: `${p.url}: ${because(p.reason, 'en')}`,
+      found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: 'the format that the catalogue or the protocol defines',
       remedies: ['Check what this address returns', mirrorRemedy.en],
     }),
     zh: (p) => ({
       what: '下载内容的格式不符合要求',
-      found: `${p.url}：${because(p.reason, 'zh')}`,
+      found: `${p.url}：${describeReason(p.reason, 'zh')}`,
       expected: '符合目录或协议的格式',
       remedies: ['检查该地址提供的内容', mirrorRemedy.zh],
     }),

@@ -1,7 +1,7 @@
 import { bundleBuildProblems } from './build.ts';
 import { bundleSignatureProblems } from './signature.ts';
 import { kind, list } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 
 const copyAgain = {
   en: 'Copy the bundle again from where it was made, and compare the two copies',
@@ -130,13 +130,13 @@ export const bundleProblems = {
     retry: true,
     en: (p) => ({
       what: 'A file of the bundle cannot be read',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a bundle that this user may read, on an intact medium',
       remedies: ['Check the permissions, and that the medium is still connected', copyAgain.en],
     }),
     zh: (p) => ({
       what: '无法读取离线包中的文件',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '当前用户可读、存储介质无故障的离线包',
       remedies: ['检查权限，以及存储介质是否仍然连接', copyAgain.zh],
     }),
@@ -145,7 +145,7 @@ export const bundleProblems = {
     retry: true,
     en: (p) => ({
       what: 'The bundle cannot be written',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a directory that this user may write to, with enough space',
       remedies: [
         { cli: 'Free some space, or choose another place with -o', window: 'Free some space, or choose another file' },
@@ -157,7 +157,7 @@ export const bundleProblems = {
     }),
     zh: (p) => ({
       what: '无法写入离线包',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '当前用户可写、空间足够的目录',
       remedies: [
         { cli: '腾出空间，或用 -o 指定其他位置', window: '腾出空间，或选择其他位置' },
@@ -253,13 +253,13 @@ export const bundleProblems = {
     retry: false,
     en: (p) => ({
       what: 'An image of the bundle does not match the manifest',
-      found: `${p.image} in ${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.image} in ${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'an image manifest whose configuration and layers are all listed, with their sizes',
       remedies: ['Do not use this bundle: its manifest is wrong', 'Make the bundle again'],
     }),
     zh: (p) => ({
       what: '离线包中的镜像与清单不符',
-      found: `${p.path} 中的 ${p.image}：${because(p.reason, 'zh')}`,
+      found: `${p.path} 中的 ${p.image}：${describeReason(p.reason, 'zh')}`,
       expected: '镜像清单所引用的配置和各层均已列出，且大小一致',
       remedies: ['不要使用该离线包：其清单有误', '重新制作离线包'],
     }),

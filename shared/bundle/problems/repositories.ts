@@ -1,5 +1,5 @@
 import { kind } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 
 /** Problems with repositories of OS packages, on the network and in ISO images, while a bundle is built. */
 export const repositoryProblems = {
@@ -7,7 +7,7 @@ export const repositoryProblems = {
     retry: false,
     en: (p) => ({
       what: 'A package repository cannot be trusted',
-      found: `${p.url}: ${because(p.reason, 'en')}`,
+      found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: {
         cli: 'current metadata (or rpm packages) signed by a key in --repository-keys, and files with the digests listed there',
         window: 'current metadata (or rpm packages) signed by one of its keys, and files with the digests listed there',
@@ -26,7 +26,7 @@ export const repositoryProblems = {
     }),
     zh: (p) => ({
       what: '软件仓库不可信',
-      found: `${p.url}：${because(p.reason, 'zh')}`,
+      found: `${p.url}：${describeReason(p.reason, 'zh')}`,
       expected: {
         cli: '元数据未过期，且元数据或 rpm 软件包由 --repository-keys 中的密钥签名，内容与其摘要一致',
         window: '元数据未过期，且元数据或 rpm 软件包由其密钥签名，内容与其摘要一致',
@@ -45,13 +45,13 @@ export const repositoryProblems = {
     retry: false,
     en: (p) => ({
       what: 'An ISO image cannot be read',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a complete ISO 9660 image, as the distribution publishes it',
       remedies: ['Compare its SHA-256 with the published one', 'Download or copy it again'],
     }),
     zh: (p) => ({
       what: '无法读取 ISO 映像',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '发行版发布的完整 ISO 9660 映像',
       remedies: ['将其 SHA-256 与发布值比对', '重新下载或拷贝'],
     }),

@@ -1,5 +1,5 @@
 import { kind } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 
 /** Problems with a bundle's signature, and with signing keys and trusted keys. */
 export const bundleSignatureProblems = {
@@ -80,13 +80,13 @@ export const bundleSignatureProblems = {
     retry: false,
     en: (p) => ({
       what: 'A key file cannot be used',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a private Ed25519 key (NAME.key) or a file of public keys (NAME.pub)',
       remedies: [{ cli: 'Create a key pair: barque bundle keygen NAME' }, 'Check the path and what is in the file'],
     }),
     zh: (p) => ({
       what: '密钥文件无法使用',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: 'Ed25519 私钥（名称.key）或公钥文件（名称.pub）',
       remedies: [{ cli: '生成一对密钥：barque bundle keygen 名称' }, '检查路径和文件内容'],
     }),

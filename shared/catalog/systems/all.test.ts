@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { moreModulesOf, systemOf, systems } from './all.ts';
+import { extraModulesPackage, systemId, systems } from './all.ts';
 
 test.each([
   ['debian', '12', 'Debian 12'],
@@ -19,7 +19,7 @@ test.each([
   ['anolis', '8.8', 'Anolis OS 8'],
   ['uos', '20', 'UOS 20'],
 ])('%s %s of /etc/os-release is %s', (id, version, name) => {
-  expect(systems[systemOf({ os: { id, version } })]?.name).toBe(name);
+  expect(systems[systemId({ os: { id, version } })]?.name).toBe(name);
 });
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
   ['ol', '9.5', '5.14.0-503.11.1.el9_5.x86_64', 'kernel-modules-extra'],
   ['ubuntu', '26.04', '7.0.0-15-generic', 'linux-modules'],
 ])('%s %s with the kernel %s has its modules in %s', (id, version, kernel, name) => {
-  expect(moreModulesOf({ os: { id, version }, kernel })).toBe(name);
+  expect(extraModulesPackage({ os: { id, version }, kernel })).toBe(name);
 });
 
 test('only Kylin V10 overrides the cgroup driver, since a change would restart the pods of existing clusters', () => {

@@ -25,15 +25,15 @@ export const systems: Readonly<Record<string, System>> = {
 };
 
 /** A system's name in a bundle: debian12, rocky9, openeuler22.03. Rebuilds of Red Hat share packages by major version. */
-export function systemOf({ os }: { readonly os: { readonly id: string; readonly version: string } }): string {
+export function systemId({ os }: { readonly os: { readonly id: string; readonly version: string } }): string {
   const usesFullVersion = ['ubuntu', 'openeuler'].includes(os.id.toLowerCase());
   return `${os.id.toLowerCase()}${usesFullVersion ? os.version : (os.version.split('.')[0] ?? '')}`;
 }
 
 /** The name of the package with the extra modules for a host's kind of kernel, without the version. */
-export function moreModulesOf(
-  host: Parameters<typeof systemOf>[0] & { readonly kernel?: string | undefined },
+export function extraModulesPackage(
+  host: Parameters<typeof systemId>[0] & { readonly kernel?: string | undefined },
 ): string | undefined {
-  const { moreModules, otherKernel } = systems[systemOf(host)] ?? {};
+  const { moreModules, otherKernel } = systems[systemId(host)] ?? {};
   return otherKernel && host.kernel?.includes(otherKernel.mark) === true ? otherKernel.moreModules : moreModules;
 }

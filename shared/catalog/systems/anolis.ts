@@ -1,7 +1,7 @@
-import { versions } from './system.ts';
+import { defineVersions } from './system.ts';
 
 /** Anolis OS 8 has cgroup v1. Packages come from the ISO image. */
-export const anolis = versions('anolis', [8, 23], (version) => ({
+export const anolis = defineVersions('anolis', [8, 23], (version) => ({
   name: `Anolis OS ${version}`,
   repositories: [],
 }));

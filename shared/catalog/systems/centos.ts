@@ -1,17 +1,17 @@
-import { relative } from './red-hat.ts';
+import { rhelDerivative } from './red-hat.ts';
 import { rpm } from './repository.ts';
-import { versions } from './system.ts';
+import { defineVersions } from './system.ts';
 
 /**
  * CentOS 7 has kernel 3.10, which Kubernetes 1.32 and later refuse, systemd 219 and cgroup v1. Its packages are in an archive.
  * Current runc is untested on that kernel.
  */
-export const centos = versions('centos', [7], () => ({
+export const centos = defineVersions('centos', [7], () => ({
   name: 'CentOS 7',
   repositories: ['os', 'updates'].map((part) => rpm(`https://vault.centos.org/7.9.2009/${part}/{arch}`)),
 }));
 
 /** CentOS Stream has the same ID in os-release. */
-export const centosStream = versions('centos', [9, 10], (version) =>
-  relative('CentOS Stream', version, (part) => `https://mirror.stream.centos.org/${version}-stream/${part}/{arch}/os`),
+export const centosStream = defineVersions('centos', [9, 10], (version) =>
+  rhelDerivative('CentOS Stream', version, (part) => `https://mirror.stream.centos.org/${version}-stream/${part}/{arch}/os`),
 );

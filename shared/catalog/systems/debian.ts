@@ -1,5 +1,5 @@
 import { deb } from './repository.ts';
-import { versions } from './system.ts';
+import { defineVersions } from './system.ts';
 
 const suites = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' } as const;
 
@@ -13,7 +13,7 @@ export function endOfSupport(suite: string): number | undefined {
 }
 
 /** Debian 13 no longer boots with cgroup v1, and does not read /etc/sysctl.conf. */
-export const debian = versions('debian', [12, 13, 11] as const, (version) => {
+export const debian = defineVersions('debian', [12, 13, 11] as const, (version) => {
   const suite = suites[version];
   const [main, security] = suite in supportEndDates ? ['archive', 'archive'] : ['deb', 'security'];
   return {

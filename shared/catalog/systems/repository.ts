@@ -30,7 +30,7 @@ export function repositoryUrl(url: string, arch: Arch): string {
 }
 
 /** Reads `deb URL SUITE COMPONENT...`, `rpm URL` or the path of an ISO image (`*.iso`); undefined for anything else. */
-export function readRepository(text: string): RepositorySource | undefined {
+export function parseRepositorySource(text: string): RepositorySource | undefined {
   if (/^(?!(?:deb|rpm)\s).+\.iso$/i.test(text.trim())) return { kind: 'iso', path: text.trim() };
   const [kind, url = '', suite, ...components] = text.trim().split(/\s+/);
   if (!/^https?:\/\/[^\s]+$/.test(url)) return undefined;

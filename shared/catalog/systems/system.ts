@@ -17,7 +17,7 @@ export interface System {
 }
 
 /** Defines one system for each version, keyed by its name in a bundle: rocky8, rocky9. */
-export const versions = <V extends string | number>(
+export const defineVersions = <V extends string | number>(
   id: string,
   all: readonly V[],
   define: (version: V) => System,

@@ -1,10 +1,10 @@
 import { deb } from './repository.ts';
-import { versions } from './system.ts';
+import { defineVersions } from './system.ts';
 
 const suites = { '20.04': 'focal', '22.04': 'jammy', '24.04': 'noble', '26.04': 'resolute' } as const;
 
 /** Ubuntu 20.04 has cgroup v1. The kernels of Ubuntu's cloud and minimal images have no vxlan module. */
-export const ubuntu = versions('ubuntu', ['20.04', '22.04', '24.04', '26.04'] as const, (version) => ({
+export const ubuntu = defineVersions('ubuntu', ['20.04', '22.04', '24.04', '26.04'] as const, (version) => ({
   name: `Ubuntu ${version}`,
   // the first suite never changes after its release
   repositories: ['', '-updates', '-security'].map((pocket) =>

@@ -1,4 +1,4 @@
-import { versions } from './system.ts';
+import { defineVersions } from './system.ts';
 
 /** UOS has kernel 4.19 and cgroup v1, and may have no vxlan module. Packages come from its ISO image. */
-export const uos = versions('uos', [20], () => ({ name: 'UOS 20', repositories: [] }));
+export const uos = defineVersions('uos', [20], () => ({ name: 'UOS 20', repositories: [] }));

@@ -7,14 +7,14 @@ import { digest } from '../../model/scalars.ts';
 export const backupName = z.string().regex(/^\d{8}-\d{6}(-\d{3})?$/);
 
 /** The name of a backup that is requested now. */
-export const nameAt = (now: Date): string =>
+export const formatBackupName = (now: Date): string =>
   now
     .toISOString()
     .replace(/\D/g, '')
     .replace(/^(\d{8})(\d{6})(\d{3})$/, '$1-$2-$3');
 
 /** When a backup with that name was requested, in ms since the epoch. */
-export const timeOf = (name: string): number =>
+export const parseBackupTime = (name: string): number =>
   Date.parse(
     name.replace(
       /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)(?:-(\d{3}))?$/,
@@ -77,12 +77,12 @@ export type Backup = z.infer<typeof backup>;
  * recorded its starting version in all of them, so each counts as one minor version later than the previous one, such as `1.36`.
  * @param all the backups of the workspace
  */
-export function kubernetesOf({ schema, name, kubernetes = [], record }: Backup, all: readonly Backup[]): string {
+export function inferBackupVersion({ schema, name, kubernetes = [], record }: Backup, all: readonly Backup[]): string {
   const { version } = record.spec.kubernetes;
   if (schema === 'barque-backup/v3') return kubernetes.at(-1) ?? version;
-  const times = new Set(all.map((one) => timeOf(one.name)));
+  const times = new Set(all.map((one) => parseBackupTime(one.name)));
   let hops = 0;
-  while (times.has(timeOf(name) - hops - 1)) hops++;
+  while (times.has(parseBackupTime(name) - hops - 1)) hops++;
   return hops === 0 ? version : `1.${minorOf(version) + hops}`;
 }
 
@@ -90,4 +90,4 @@ export function kubernetesOf({ schema, name, kubernetes = [], record }: Backup, 
 export const isScheduled = (name: string): boolean => !/-\d{3}$/.test(name);
 
 /** The timeout for processing a snapshot, in seconds. It assumes 2 MB/s, which a slow disk may give a lowest-priority process. */
-export const secondsFor = (size: number, baseSeconds: number): number => baseSeconds + Math.ceil(size / 2_000_000);
+export const snapshotTimeoutSeconds = (size: number, baseSeconds: number): number => baseSeconds + Math.ceil(size / 2_000_000);

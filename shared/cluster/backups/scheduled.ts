@@ -1,4 +1,4 @@
-import { timeOf } from './backup.ts';
+import { parseBackupTime } from './backup.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
 /** Lists the scheduled snapshots on a master. */
@@ -12,10 +12,10 @@ export interface ScheduledBackup {
   readonly name: string;
 }
 
-export const pathOfScheduled = ({ name }: ScheduledBackup): string => `${barqueFiles.backups}/${name}.db`;
+export const scheduledBackupPath = ({ name }: ScheduledBackup): string => `${barqueFiles.backups}/${name}.db`;
 
 /** The scheduled snapshots found on the masters. */
-export interface Scheduled {
+export interface ScheduledSnapshots {
   readonly newest: ScheduledBackup | undefined;
   /** The masters that could not be queried. */
   readonly unknown: readonly string[];
@@ -33,13 +33,13 @@ const missingDirectoryStatus = 2;
  * @param listings each master's output of `scheduledQuery`; undefined if it was unreachable
  * @param now in ms since the epoch
  */
-export function scheduledIn(listings: ReadonlyMap<string, Listing | undefined>, now: number): Scheduled {
+export function findNewestSnapshot(listings: ReadonlyMap<string, Listing | undefined>, now: number): ScheduledSnapshots {
   const [newest] = [...listings]
     .flatMap(([host, answer]) =>
       [...(answer?.output ?? '').matchAll(/^(\d{8}-\d{6})\.db$/gm)].map(([, name = '']) => ({ host, name })),
     )
-    .filter(({ name }) => timeOf(name) <= now + maxSkewMs)
-    .sort((a, b) => timeOf(b.name) - timeOf(a.name));
+    .filter(({ name }) => parseBackupTime(name) <= now + maxSkewMs)
+    .sort((a, b) => parseBackupTime(b.name) - parseBackupTime(a.name));
   const unknown = [...listings]
     .filter(([, answer]) => answer?.status !== 0 && answer?.status !== missingDirectoryStatus)
     .map(([host]) => host);

@@ -1,26 +1,29 @@
 import { describe, expect, test } from 'vitest';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { resolveNode, withHostname } from '../../spec/resolve.ts';
 import {
-  byExpiry,
+  sortByExpiry,
   daysLeft,
-  entryOf,
+  buildInventoryEntry,
   type InventoryEntry,
   needsAttention,
-  type Place,
-  placesOf,
-  type SeenCertificate,
+  type CertificateLocation,
+  listCertificateLocations,
+  type ParsedCertificate,
 } from './inventory.ts';
 
-const spec = specOf();
-const locations = placesOf({ spec, nodes: spec.nodes.map((node) => withHostname(resolveNode(spec, node), node.name)) });
-const locationAt = (path: string, host = 'm1'): Place => {
+const spec = buildTestSpec();
+const locations = listCertificateLocations({
+  spec,
+  nodes: spec.nodes.map((node) => withHostname(resolveNode(spec, node), node.name)),
+});
+const locationAt = (path: string, host = 'm1'): CertificateLocation => {
   const found = locations.find((one) => one.host === host && one.path === path);
   if (!found) throw new Error(`no certificate location ${path}`);
   return found;
 };
 const at = Date.parse('2026-06-01T00:00:00Z');
-const parsedCertificate = (change: Partial<SeenCertificate> = {}): SeenCertificate => ({
+const parsedCertificate = (change: Partial<ParsedCertificate> = {}): ParsedCertificate => ({
   subject: 'CN=m1',
   issuer: 'CN=etcd-ca',
   signer: 'etcd',
@@ -34,7 +37,7 @@ const parsedCertificate = (change: Partial<SeenCertificate> = {}): SeenCertifica
 });
 const server = locationAt('/etc/etcd/pki/server.crt');
 const kubelet = locationAt('/var/lib/kubelet/pki/kubelet-client-current.pem', 'w1');
-const [serverName = '', kubeletName = ''] = [server.kept[0], kubelet.kept[0]];
+const [serverName = '', kubeletName = ''] = [server.storedNames[0], kubelet.storedNames[0]];
 
 describe('certificate locations', () => {
   test('on a worker are the Kubernetes CA and the kubelet’s two certificates', () => {
@@ -55,36 +58,38 @@ describe('certificate locations', () => {
 
 describe('comparing a certificate on a node with the stored copy', () => {
   test('reports whether it matches, differs, is missing or has no stored copy', () => {
-    expect(entryOf(server, parsedCertificate(), new Map([[serverName, 'AA']])).match).toBe('same');
-    expect(entryOf(server, parsedCertificate(), new Map([[serverName, 'BB']])).match).toBe('other');
-    expect(entryOf(server, parsedCertificate(), new Map()).match).toBe('not-kept');
-    expect(entryOf(server, 'missing', new Map()).match).toBe('missing');
+    expect(buildInventoryEntry(server, parsedCertificate(), new Map([[serverName, 'AA']])).match).toBe('same');
+    expect(buildInventoryEntry(server, parsedCertificate(), new Map([[serverName, 'BB']])).match).toBe('other');
+    expect(buildInventoryEntry(server, parsedCertificate(), new Map()).match).toBe('not-kept');
+    expect(buildInventoryEntry(server, 'missing', new Map()).match).toBe('missing');
     for (const signer of ['unknown', 'itself', 'kubernetes'] as const)
-      expect(entryOf(server, parsedCertificate({ signer }), new Map()).match, `signed by ${signer}`).toBe('other');
+      expect(buildInventoryEntry(server, parsedCertificate({ signer }), new Map()).match, `signed by ${signer}`).toBe('other');
   });
 
   test('accepts a self-signed certificate only as a kubelet’s serving certificate', () => {
     const kubeletServing = locationAt('/var/lib/kubelet/pki/kubelet.crt');
-    expect(entryOf(kubeletServing, parsedCertificate({ signer: 'itself' }), new Map()).match).toBe('not-kept');
-    expect(entryOf(kubelet, parsedCertificate({ signer: 'itself' }), new Map()).match).toBe('other');
+    expect(buildInventoryEntry(kubeletServing, parsedCertificate({ signer: 'itself' }), new Map()).match).toBe('not-kept');
+    expect(buildInventoryEntry(kubelet, parsedCertificate({ signer: 'itself' }), new Map()).match).toBe('other');
   });
 
   test('compares a CA by its fingerprint, whatever its signer', () => {
     const anchor = locationAt('/etc/kubernetes/pki/ca.crt');
     const storedFingerprints = new Map([['pki.kubernetes-ca.crt', 'AA']]);
-    expect(entryOf(anchor, parsedCertificate({ signer: 'unknown' }), storedFingerprints).match).toBe('same');
-    expect(entryOf(anchor, parsedCertificate({ signer: 'itself', fingerprint: 'BB' }), storedFingerprints).match).toBe('other');
+    expect(buildInventoryEntry(anchor, parsedCertificate({ signer: 'unknown' }), storedFingerprints).match).toBe('same');
+    expect(
+      buildInventoryEntry(anchor, parsedCertificate({ signer: 'itself', fingerprint: 'BB' }), storedFingerprints).match,
+    ).toBe('other');
   });
 
   test('accepts a rotated kubelet certificate if the cluster’s CA signed it', () => {
     const storedFingerprints = new Map([[kubeletName, 'BB']]);
-    expect(entryOf(kubelet, parsedCertificate({ signer: 'kubernetes' }), storedFingerprints).match).toBe('rotated');
-    expect(entryOf(kubelet, parsedCertificate({ signer: 'unknown' }), storedFingerprints).match).toBe('other');
+    expect(buildInventoryEntry(kubelet, parsedCertificate({ signer: 'kubernetes' }), storedFingerprints).match).toBe('rotated');
+    expect(buildInventoryEntry(kubelet, parsedCertificate({ signer: 'unknown' }), storedFingerprints).match).toBe('other');
   });
 });
 
 describe('the certificate inventory', () => {
-  const entry = (certificate: SeenCertificate, match: InventoryEntry['match'] = 'same') =>
+  const entry = (certificate: ParsedCertificate, match: InventoryEntry['match'] = 'same') =>
     ({ path: 'x', group: 'etcd', certificate, match }) as const;
 
   test('flags a certificate that expires within the given days, and not a day earlier', () => {
@@ -109,6 +114,6 @@ describe('the certificate inventory', () => {
       entry(parsedCertificate({ notAfter: '2026-06-02T00:00:00.000Z' })),
       { path: 'y', group: 'etcd', match: 'missing' } as const,
     ];
-    expect(byExpiry([late, none, soon])).toEqual([none, soon, late]);
+    expect(sortByExpiry([late, none, soon])).toEqual([none, soon, late]);
   });
 });

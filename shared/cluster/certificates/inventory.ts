@@ -1,46 +1,46 @@
 import { type CertificateName, kubernetesAnchor, pkiNames } from '../../model/pki-names.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
-import type { Length } from './validity.ts';
-import { isAutoRenewed, type LeafCluster, type LeafGroup, leavesOf, type Signer } from './leaves.ts';
+import type { ValidityMatch } from './validity.ts';
+import { isAutoRenewed, type LeafCluster, type LeafGroup, listLeafCertificates, type Signer } from './leaves.ts';
 
 /** The location of a certificate on a node: a PEM file, or a kubeconfig that embeds it. */
-export interface Place {
+export interface CertificateLocation {
   /** The spec's name of the node. */
   readonly host: string;
   readonly path: string;
   readonly as: 'pem' | 'kubeconfig';
   readonly group: LeafGroup | 'authority';
   /** The names under which the workspace may store this certificate. */
-  readonly kept: readonly CertificateName[];
+  readonly storedNames: readonly CertificateName[];
   /** The accepted signers of a certificate without a stored copy: one that was issued on the node, or rotated by the kubelet. */
-  readonly signers: readonly SeenCertificate['signer'][];
+  readonly signers: readonly ParsedCertificate['signer'][];
   /** Whether the node rotates it, so that it may differ from the stored copy. */
   readonly rotates: boolean;
 }
 
 /** Lists the location of every certificate in a cluster. */
-export function placesOf(cluster: LeafCluster): Place[] {
-  const leaves = leavesOf(cluster).flatMap(({ on, group, names, signer }): Place[] => {
+export function listCertificateLocations(cluster: LeafCluster): CertificateLocation[] {
+  const leaves = listLeafCertificates(cluster).flatMap(({ on, group, names, signer }): CertificateLocation[] => {
     if (on === undefined) return [];
-    const { lies: storage } = on;
+    const { storage } = on;
     const path = storage.as === 'pair' ? storage.certificate : storage.path;
     const as = storage.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
     // a kubelet without a serving certificate generates a self-signed one
-    const signers: Place['signers'] = group === 'kubelet' && storage.as === 'pair' ? [signer, 'itself'] : [signer];
+    const signers: CertificateLocation['signers'] = group === 'kubelet' && storage.as === 'pair' ? [signer, 'itself'] : [signer];
     const rotates = storage.as === 'bundle' || isAutoRenewed(cluster.spec, { on, group });
-    return [{ host: on.host, path, as, group, kept: [names.certificate], signers, rotates }];
+    return [{ host: on.host, path, as, group, storedNames: [names.certificate], signers, rotates }];
   });
   return [...cluster.nodes.flatMap((node) => caLocations(cluster, node)), ...leaves];
 }
 
-function caLocations({ spec }: LeafCluster, { name: host, master, layout }: NamedNode): Place[] {
-  const location = (path: string, ...storedNames: CertificateName[]): Place => ({
+function caLocations({ spec }: LeafCluster, { name: host, master, layout }: NamedNode): CertificateLocation[] {
+  const location = (path: string, ...storedNames: CertificateName[]): CertificateLocation => ({
     host,
     path,
     as: 'pem',
     group: 'authority',
-    kept: storedNames,
+    storedNames,
     signers: [],
     rotates: false,
   });
@@ -58,7 +58,7 @@ function caLocations({ spec }: LeafCluster, { name: host, master, layout }: Name
 }
 
 /** The fields of a certificate, and who signed it as far as the workspace knows. */
-export interface SeenCertificate {
+export interface ParsedCertificate {
   readonly subject: string;
   readonly issuer: string;
   readonly signer: Signer | 'itself' | 'unknown';
@@ -66,7 +66,7 @@ export interface SeenCertificate {
   readonly notBefore: string;
   readonly notAfter: string;
   /** Its validity period, compared with the spec. */
-  readonly length: Length;
+  readonly length: ValidityMatch;
   readonly names: readonly string[];
   readonly serial: string;
   /** SHA-256, hexadecimal with colons. */
@@ -89,29 +89,29 @@ export interface InventoryEntry {
   readonly path: string;
   /** The workspace's name for it, from which its purpose follows (cluster/certificates/purpose.ts). */
   readonly name?: string | undefined;
-  readonly group: Place['group'];
-  readonly certificate?: SeenCertificate | undefined;
+  readonly group: CertificateLocation['group'];
+  readonly certificate?: ParsedCertificate | undefined;
   readonly match: Match;
 }
 
 /** Compares the certificate found at a location with the stored ones; `storedFingerprints` is keyed by name. */
-export function entryOf(
-  location: Place,
-  found: SeenCertificate | 'missing' | 'unreadable',
+export function buildInventoryEntry(
+  location: CertificateLocation,
+  found: ParsedCertificate | 'missing' | 'unreadable',
   storedFingerprints: ReadonlyMap<string, string>,
 ): InventoryEntry {
   const { host, path, group } = location;
-  const identity = { host, path, name: location.kept[0], group };
+  const identity = { host, path, name: location.storedNames[0], group };
   if (typeof found === 'string') return { ...identity, match: found };
-  const fingerprints = location.kept
+  const fingerprints = location.storedNames
     .map((name) => storedFingerprints.get(name))
     .filter((fingerprint) => fingerprint !== undefined);
   return { ...identity, certificate: found, match: compareWithStored(location, found, fingerprints) };
 }
 
 function compareWithStored(
-  { signers, rotates }: Place,
-  { fingerprint, signer }: SeenCertificate,
+  { signers, rotates }: CertificateLocation,
+  { fingerprint, signer }: ParsedCertificate,
   fingerprints: readonly string[],
 ): Match {
   if (fingerprints.includes(fingerprint)) return 'same';
@@ -121,7 +121,7 @@ function compareWithStored(
 }
 
 /** Sorts by expiry, the soonest first; entries without a certificate come before all others. */
-export const byExpiry = (entries: readonly InventoryEntry[]): InventoryEntry[] => {
+export const sortByExpiry = (entries: readonly InventoryEntry[]): InventoryEntry[] => {
   const key = ({ certificate, host = '', path }: InventoryEntry) => `${certificate?.notAfter ?? ''} ${host} ${path}`;
   return [...entries].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 };
@@ -129,7 +129,7 @@ export const byExpiry = (entries: readonly InventoryEntry[]): InventoryEntry[] =
 const DAY = 86_400_000;
 
 /** Whole days until it expires, counted from a time in ms since the epoch; negative if it has expired. */
-export const daysLeft = ({ notAfter }: Pick<SeenCertificate, 'notAfter'>, at: number): number =>
+export const daysLeft = ({ notAfter }: Pick<ParsedCertificate, 'notAfter'>, at: number): number =>
   Math.floor((Date.parse(notAfter) - at) / DAY);
 
 /** Whether the certificate is missing or wrong, has another validity period than the spec, or expires within `days`. */

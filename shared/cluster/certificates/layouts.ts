@@ -1,6 +1,6 @@
 import { layout } from '../../model/layout.ts';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
-import { type Leaf, type LeafCluster, leavesOf } from './leaves.ts';
+import { type Leaf, type LeafCluster, listLeafCertificates } from './leaves.ts';
 
 /** An exported certificate or key: its path on the master, and the name under which the workspace stores its content. */
 export interface LayoutFile {
@@ -32,22 +32,22 @@ export function kubeadmLayout(cluster: LeafCluster): LayoutFile[] {
     ...pairFiles(name, `${pki}/sa`, pkiNames.serviceAccount, ['.pub', '.key']),
     ...pairFiles(name, `${pki}/etcd/ca`, pkiNames.etcdAuthority),
   ]);
-  return [...authorities, ...leavesOf(cluster).flatMap(leafFiles)];
+  return [...authorities, ...listLeafCertificates(cluster).flatMap(leafFiles)];
 }
 
 function leafFiles({ on, names }: Leaf): LayoutFile[] {
-  if (on === undefined || on.lies.as === 'bundle') return [];
-  if (on.lies.as === 'kubeconfig')
-    return names.kubeconfig === undefined ? [] : [{ host: on.host, path: on.lies.path, of: { secret: names.kubeconfig } }];
+  if (on === undefined || on.storage.as === 'bundle') return [];
+  if (on.storage.as === 'kubeconfig')
+    return names.kubeconfig === undefined ? [] : [{ host: on.host, path: on.storage.path, of: { secret: names.kubeconfig } }];
   const pki = layout.kubernetesPki;
   if (names === pkiNames.etcdClient) return pairFiles(on.host, `${pki}/apiserver-etcd-client`, names);
   // the members of an external etcd may have their certificates elsewhere
-  const [, member] = /\/(server|peer)\.(crt|pem)$/.exec(on.lies.certificate) ?? [];
-  return pairFiles(on.host, member === undefined ? on.lies.certificate.replace(/\.crt$/, '') : `${pki}/etcd/${member}`, names);
+  const [, member] = /\/(server|peer)\.(crt|pem)$/.exec(on.storage.certificate) ?? [];
+  return pairFiles(on.host, member === undefined ? on.storage.certificate.replace(/\.crt$/, '') : `${pki}/etcd/${member}`, names);
 }
 
 /** The classic layout: etcd's certificates with the names that cfssl gives them. Only for an external etcd. */
-export function paperLayout(cluster: LeafCluster): LayoutFile[] {
+export function cfsslLayout(cluster: LeafCluster): LayoutFile[] {
   if (cluster.spec.etcd.topology !== 'external') return [];
   const directory = `${layout.kubernetesPki}/etcd`;
   const pem: Extensions = ['.pem', '-key.pem'];

@@ -1,21 +1,23 @@
 import { describe, expect, test } from 'vitest';
-import { specOf, type FixtureOptions } from '../../../test/fixtures/site.ts';
+import { buildTestSpec, type FixtureOptions } from '../../../test/fixtures/site.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
 import { resolveNode, withHostname } from '../../spec/resolve.ts';
-import { kubeadmLayout, paperLayout } from './layouts.ts';
-import { type LeafCluster, leafGroups, leavesInPlace, leavesOf } from './leaves.ts';
+import { kubeadmLayout, cfsslLayout } from './layouts.ts';
+import { type LeafCluster, leafGroups, listPreinstalledLeaves, listLeafCertificates } from './leaves.ts';
 
 function clusterOf(options: FixtureOptions = {}, change: object = {}): LeafCluster {
-  const spec = clusterSpec.parse({ ...specOf(options), ...change });
+  const spec = clusterSpec.parse({ ...buildTestSpec(options), ...change });
   return { spec, nodes: spec.nodes.map((node) => withHostname(resolveNode(spec, node), `host-${node.name}`)) };
 }
 const leafAt = (cluster: LeafCluster, host: string, path: string) =>
-  leavesOf(cluster).find(({ on }) => on?.host === host && (on.lies.as === 'pair' ? on.lies.certificate : on.lies.path) === path);
+  listLeafCertificates(cluster).find(
+    ({ on }) => on?.host === host && (on.storage.as === 'pair' ? on.storage.certificate : on.storage.path) === path,
+  );
 
 describe('the leaf certificates of a cluster', () => {
   test('cover every group, each at a distinct location', () => {
     for (const topology of ['external', 'stacked'] as const) {
-      const leaves = leavesOf(clusterOf({ topology }, { registry: { kind: 'cluster' } }));
+      const leaves = listLeafCertificates(clusterOf({ topology }, { registry: { kind: 'cluster' } }));
       expect(new Set(leaves.map((leaf) => leaf.group))).toEqual(new Set(leafGroups));
       const places = leaves.map(({ on }) => JSON.stringify(on));
       expect(new Set(places).size).toBe(places.length);
@@ -24,20 +26,20 @@ describe('the leaf certificates of a cluster', () => {
 
   test('include a registry certificate for the master and the endpoint, installed with kubeadm’s certificates', () => {
     const cluster = clusterOf({}, { registry: { kind: 'cluster' } });
-    const [leaf] = leavesInPlace(cluster).filter(({ group, on }) => group === 'registry' && on.host === 'm2');
+    const [leaf] = listPreinstalledLeaves(cluster).filter(({ group, on }) => group === 'registry' && on.host === 'm2');
     expect(leaf?.identity).toEqual({
       commonName: 'registry',
       organizations: [],
       sans: { dns: ['host-m2', 'localhost'], ip: ['10.0.0.12', '10.0.0.5', '127.0.0.1'] },
       purposes: ['server'],
     });
-    expect(leavesInPlace(clusterOf()).some(({ group }) => group === 'registry')).toBe(false);
+    expect(listPreinstalledLeaves(clusterOf()).some(({ group }) => group === 'registry')).toBe(false);
   });
 
   test('have the paths that kubeadm and etcd use on a master', () => {
     const paths = (topology: 'external' | 'stacked') =>
-      leavesOf(clusterOf({ topology }))
-        .flatMap(({ on }) => (on?.host === 'm2' ? [on.lies.as === 'pair' ? on.lies.certificate : on.lies.path] : []))
+      listLeafCertificates(clusterOf({ topology }))
+        .flatMap(({ on }) => (on?.host === 'm2' ? [on.storage.as === 'pair' ? on.storage.certificate : on.storage.path] : []))
         .sort();
     const both = [
       '/etc/kubernetes/admin.conf',
@@ -76,7 +78,7 @@ describe('the leaf certificates of a cluster', () => {
 
   test('contain the group system:masters only for kubeadm before 1.29', () => {
     const groups = (version: string) =>
-      new Set(leavesOf(clusterOf({}, { kubernetes: { version } })).flatMap((leaf) => leaf.identity.organizations));
+      new Set(listLeafCertificates(clusterOf({}, { kubernetes: { version } })).flatMap((leaf) => leaf.identity.organizations));
     expect(groups('1.34.4')).not.toContain('system:masters');
     expect(groups('1.28.9')).toContain('system:masters');
   });
@@ -100,10 +102,10 @@ describe('exporting certificates', () => {
 
   test('uses cfssl’s file names for etcd in the classic layout', () => {
     const names = ['ca', 'client', 'server', 'peer'].flatMap((name) => [`${name}-key.pem`, `${name}.pem`]).sort();
-    const files = paperLayout(clusterOf())
+    const files = cfsslLayout(clusterOf())
       .filter((file) => file.host === 'm3')
       .map((file) => file.path);
     expect(files.sort()).toEqual(names.map((name) => `/etc/kubernetes/pki/etcd/${name}`));
-    expect(paperLayout(clusterOf({ topology: 'stacked' }))).toEqual([]);
+    expect(cfsslLayout(clusterOf({ topology: 'stacked' }))).toEqual([]);
   });
 });

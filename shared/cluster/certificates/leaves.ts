@@ -1,4 +1,4 @@
-import { endpointNames, registryOf } from '../../components/chosen.ts';
+import { endpointNames, resolveRegistry } from '../../components/chosen.ts';
 import ipaddr from 'ipaddr.js';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -37,7 +37,7 @@ export interface Leaf {
   readonly signer: Signer;
   readonly identity: LeafIdentity;
   /** The node (by its name in the spec) and the location on it; undefined for the operator's certificate. */
-  readonly on: { readonly host: string; readonly lies: LeafStorage } | undefined;
+  readonly on: { readonly host: string; readonly storage: LeafStorage } | undefined;
 }
 
 /** What the leaf certificates of a cluster are derived from. */
@@ -47,10 +47,10 @@ export interface LeafCluster {
 }
 
 /** The kubelet's client certificate: a link to the latest one, with a name that the kubelet chose. */
-export const kubeletClient = ({ kubeletPki }: HostLayout): string => `${kubeletPki}/kubelet-client-current.pem`;
+export const kubeletClientCertPath = ({ kubeletPki }: HostLayout): string => `${kubeletPki}/kubelet-client-current.pem`;
 
 /** Every certificate of a cluster except CAs: first those of the masters, then the kubelets', then the operator's. */
-export function leavesOf(cluster: LeafCluster): Leaf[] {
+export function listLeafCertificates(cluster: LeafCluster): Leaf[] {
   const masters = cluster.nodes.filter((node) => node.master);
   return [
     ...masters.flatMap((node) => [
@@ -76,7 +76,9 @@ export const isAutoRenewed = ({ certificates }: ClusterSpec, { on, group }: Pick
   certificates.autoRenew === true && on !== undefined && group !== 'kubelet';
 
 /** A leaf certificate that is stored beside its key. */
-export type PlacedLeaf = Leaf & { readonly on: { readonly host: string; readonly lies: Extract<LeafStorage, { as: 'pair' }> } };
+export type KeyPairLeaf = Leaf & {
+  readonly on: { readonly host: string; readonly storage: Extract<LeafStorage, { as: 'pair' }> };
+};
 
 /** A leaf certificate on a node. */
 type LeafOnNode = Leaf & { readonly on: NonNullable<Leaf['on']> };
@@ -85,17 +87,17 @@ type LeafOnNode = Leaf & { readonly on: NonNullable<Leaf['on']> };
  * The certificates that kubeadm would generate in a master's PKI directory if they were missing. Excludes those of an external
  * etcd.
  */
-export const leavesOfMasters = (cluster: LeafCluster): PlacedLeaf[] =>
-  leavesOf(cluster).flatMap((leaf): PlacedLeaf[] => {
+export const listKubeadmLeaves = (cluster: LeafCluster): KeyPairLeaf[] =>
+  listLeafCertificates(cluster).flatMap((leaf): KeyPairLeaf[] => {
     const { on, group } = leaf;
     const isKubeadmManaged =
       group === 'etcd' ? cluster.spec.etcd.topology === 'stacked' : group === 'apiserver' || group === 'front-proxy';
-    return isKubeadmManaged && on?.lies.as === 'pair' ? [{ ...leaf, on: { host: on.host, lies: on.lies } }] : [];
+    return isKubeadmManaged && on?.storage.as === 'pair' ? [{ ...leaf, on: { host: on.host, storage: on.storage } }] : [];
   });
 
 /** The certificates that an apply installs once and that are then changed only by a renewal: kubeadm's and the registry's. */
-export const leavesInPlace = (cluster: LeafCluster): PlacedLeaf[] => [
-  ...leavesOfMasters(cluster),
+export const listPreinstalledLeaves = (cluster: LeafCluster): KeyPairLeaf[] => [
+  ...listKubeadmLeaves(cluster),
   ...cluster.nodes.filter((node) => node.master).flatMap((node) => registryLeaves(cluster, node)),
 ];
 
@@ -104,11 +106,11 @@ export const leavesInPlace = (cluster: LeafCluster): PlacedLeaf[] => [
  * Generated ones are valid for 365 days, which only kubeadm 1.31 and later can change. So Barque issues them if the spec has
  * another validity period; otherwise the list is empty.
  */
-export const leavesInstead = (cluster: LeafCluster): LeafOnNode[] =>
+export const listCustomValidityLeaves = (cluster: LeafCluster): LeafOnNode[] =>
   cluster.spec.certificates.validity.leaves === 365
     ? []
-    : leavesOf(cluster).flatMap(({ on, ...leaf }): LeafOnNode[] =>
-        on !== undefined && (leaf.group === 'kubeconfigs' || (leaf.group === 'kubelet' && on.lies.as === 'pair'))
+    : listLeafCertificates(cluster).flatMap(({ on, ...leaf }): LeafOnNode[] =>
+        on !== undefined && (leaf.group === 'kubeconfigs' || (leaf.group === 'kubelet' && on.storage.as === 'pair'))
           ? [{ ...leaf, on }]
           : [],
       );
@@ -143,12 +145,12 @@ function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout
     sans: splitSans([hostname, 'localhost', nodeAddress, '127.0.0.1', ...(external ? [] : ['::1']), ...spec.etcd.extraSans]),
     purposes: ['server', 'client'],
   };
-  const leaf = (names: PairNames, identity: LeafIdentity, lies: LeafStorage): Leaf => ({
+  const leaf = (names: PairNames, identity: LeafIdentity, storage: LeafStorage): Leaf => ({
     group: 'etcd',
     names,
     signer: 'etcd',
     identity,
-    on: { host: name, lies },
+    on: { host: name, storage },
   });
   const apiServer = client('kube-apiserver-etcd-client');
   if (external) {
@@ -175,7 +177,7 @@ function apiServerLeaves(cluster: LeafCluster, node: NamedNode): Leaf[] {
     names,
     signer,
     identity,
-    on: { host: node.name, lies: pair(`${node.layout.kubernetesPki}/${file}`) },
+    on: { host: node.name, storage: pair(`${node.layout.kubernetesPki}/${file}`) },
   });
   const server: LeafIdentity = {
     commonName: 'kube-apiserver',
@@ -198,7 +200,7 @@ function kubeconfigs({ spec }: LeafCluster, node: NamedNode): Leaf[] {
     names,
     signer: 'kubernetes',
     identity,
-    on: { host: node.name, lies: { as: 'kubeconfig', path, server } },
+    on: { host: node.name, storage: { as: 'kubeconfig', path, server } },
   });
   return [
     leaf(
@@ -213,8 +215,8 @@ function kubeconfigs({ spec }: LeafCluster, node: NamedNode): Leaf[] {
 }
 
 /** The registry on a master serves under the master's names and the endpoint's. */
-function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, master }: NamedNode): PlacedLeaf[] {
-  const { serves } = registryOf(spec.registry);
+function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, master }: NamedNode): KeyPairLeaf[] {
+  const { serves } = resolveRegistry(spec.registry);
   if (serves === undefined || !master) return [];
   const { endpoint } = spec;
   const sans = splitSans([hostname, nodeAddress, 'localhost', '127.0.0.1', endpoint.address, ...endpointNames(endpoint)]);
@@ -224,7 +226,7 @@ function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, ma
       names: pkiNames.registry(name),
       signer: 'kubernetes',
       identity: { commonName: 'registry', organizations: [], sans, purposes: ['server'] },
-      on: { host: name, lies: { as: 'pair', certificate: serves.certificate, key: serves.key } },
+      on: { host: name, storage: { as: 'pair', certificate: serves.certificate, key: serves.key } },
     },
   ];
 }
@@ -242,7 +244,7 @@ const kubeletLeaves = ({ name, hostname, nodeAddress, layout }: NamedNode): Leaf
       names: pkiNames.kubelet(name),
       signer: 'kubernetes',
       identity: client(user, 'system:nodes'),
-      on: { host: name, lies: { as: 'bundle', path: kubeletClient(layout) } },
+      on: { host: name, storage: { as: 'bundle', path: kubeletClientCertPath(layout) } },
     },
     {
       group: 'kubelet',
@@ -251,7 +253,7 @@ const kubeletLeaves = ({ name, hostname, nodeAddress, layout }: NamedNode): Leaf
       identity: serving,
       on: {
         host: name,
-        lies: { as: 'pair', certificate: `${layout.kubeletPki}/kubelet.crt`, key: `${layout.kubeletPki}/kubelet.key` },
+        storage: { as: 'pair', certificate: `${layout.kubeletPki}/kubelet.crt`, key: `${layout.kubeletPki}/kubelet.key` },
       },
     },
   ];

@@ -24,7 +24,7 @@ const purposes = [
 ] as const;
 
 /** The purpose of the certificate that a workspace stores as `NAME.crt`; undefined for unknown names. */
-export function purposeOf(file: string): Purpose | undefined {
+export function findCertificatePurpose(file: string): Purpose | undefined {
   const name = file.replace(/\.crt$/, '');
   return purposes.find(([, pattern]) => pattern.test(name))?.[0];
 }

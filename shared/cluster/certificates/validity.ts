@@ -7,24 +7,27 @@ type Validity = CertificatesSpec['validity'];
  * The validity presets that the wizard offers, in days, for the CAs and the leaf certificates. With `years-10` and `years-100`
  * everything expires on the same day, so nothing needs renewing before then.
  */
-export const terms = {
+export const validityPresets = {
   'year-1': { authorities: 3650, leaves: 365 },
   'years-10': { authorities: 3650, leaves: 3650 },
   'years-100': { authorities: 36_500, leaves: 36_500 },
 } as const satisfies Readonly<Record<string, Validity>>;
-export type Term = keyof typeof terms;
-const presetIds = ['year-1', 'years-10', 'years-100'] as const satisfies readonly Term[];
+export type ValidityPreset = keyof typeof validityPresets;
+const presetIds = ['year-1', 'years-10', 'years-100'] as const satisfies readonly ValidityPreset[];
 
 /** The preset with this validity, if there is one. */
-export const termOf = ({ authorities, leaves }: Validity): Term | undefined =>
-  presetIds.find((id) => terms[id].authorities === authorities && terms[id].leaves === leaves);
+export const findValidityPreset = ({ authorities, leaves }: Validity): ValidityPreset | undefined =>
+  presetIds.find((id) => validityPresets[id].authorities === authorities && validityPresets[id].leaves === leaves);
 
 /** A certificate's validity period, compared with the spec. */
-export const lengths = ['as-specified', 'shorter', 'longer'] as const;
-export type Length = (typeof lengths)[number];
+export const validityMatches = ['as-specified', 'shorter', 'longer'] as const;
+export type ValidityMatch = (typeof validityMatches)[number];
 
 /** The expected validity in days; undefined for an intermediate CA under a company CA, which may expire earlier. */
-export const daysFor = (group: LeafGroup | 'authority', { validity, parent }: CertificatesSpec): number | undefined => {
+export const expectedValidityDays = (
+  group: LeafGroup | 'authority',
+  { validity, parent }: CertificatesSpec,
+): number | undefined => {
   if (group !== 'authority') return validity.leaves;
   return parent === undefined ? validity.authorities : undefined;
 };
@@ -42,7 +45,11 @@ const DAY = 24 * HOUR;
  * Compares a certificate's validity period with the expected days. Any period matches if `days` is undefined.
  * @param signer the issuing CA, unless it is self-signed: a certificate may expire together with its CA
  */
-export function lengthOf({ notBefore, notAfter }: ValidityPeriod, days: number | undefined, signer?: ValidityPeriod): Length {
+export function compareValidity(
+  { notBefore, notAfter }: ValidityPeriod,
+  days: number | undefined,
+  signer?: ValidityPeriod,
+): ValidityMatch {
   if (days === undefined) return 'as-specified';
   const end = Date.parse(notAfter);
   const expectedEnd = Date.parse(notBefore) + days * DAY;

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { specOf } from '../../../test/fixtures/site.ts';
-import { unsurveyed } from './unsurveyed.ts';
-import { type LeafStage, wantedLeaves } from './wanted-leaves.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import { clusterFromSpec } from './cluster-from-spec.ts';
+import { type LeafStage, selectLeavesToIssue } from './wanted-leaves.ts';
 
 const reissuePolicies = (
   topology: 'external' | 'stacked',
   joining: readonly string[],
   stage: LeafStage,
-  certificates = specOf().certificates,
+  certificates = buildTestSpec().certificates,
 ) =>
   Object.fromEntries(
-    wantedLeaves(unsurveyed({ ...specOf({ topology }), certificates }), new Set(joining), stage).map(
-      ({ names, anew: reissue }) => [names.certificate.replace(/^pki\.|\.crt$/g, ''), reissue],
+    selectLeavesToIssue(clusterFromSpec({ ...buildTestSpec({ topology }), certificates }), new Set(joining), stage).map(
+      ({ names, reissue }) => [names.certificate.replace(/^pki\.|\.crt$/g, ''), reissue],
     ),
   );
 const namesMatching = (policies: Readonly<Record<string, string>>, pattern: RegExp) =>
@@ -36,7 +36,7 @@ describe('choosing the leaf certificates that a deployment issues', () => {
   });
 
   test('includes those that kubeadm and the kubelets would generate if the validity is not one year', () => {
-    const certificates = { ...specOf().certificates, validity: { authorities: 3650, leaves: 3650 } };
+    const certificates = { ...buildTestSpec().certificates, validity: { authorities: 3650, leaves: 3650 } };
     const selfIssued = (joining: readonly string[], stage: LeafStage) => {
       const all = reissuePolicies('external', joining, stage, certificates);
       return namesMatching(all, /^(scheduler|kubelet-server)/).map((name) => `${name} ${all[name] ?? ''}`);

@@ -1,11 +1,18 @@
-import { type Leaf, type LeafCluster, type LeafGroup, leavesInPlace, leavesInstead, leavesOf } from './leaves.ts';
+import {
+  type Leaf,
+  type LeafCluster,
+  type LeafGroup,
+  listPreinstalledLeaves,
+  listCustomValidityLeaves,
+  listLeafCertificates,
+} from './leaves.ts';
 
 /**
  * A leaf certificate that a deployment needs, and when an existing one is reissued: before it expires (`in-time`), only after it
  * has expired (`when-ended`), or never.
  */
 export type WantedLeaf = Pick<Leaf, 'names' | 'signer' | 'identity' | 'on'> & {
-  readonly anew: 'in-time' | 'when-ended' | 'never';
+  readonly reissue: 'in-time' | 'when-ended' | 'never';
 };
 
 /** The deployment stage: before `kubeadm init` (`preparing`), after it has started (`founding`), or finished (`standing`). */
@@ -16,16 +23,16 @@ export type LeafStage = 'preparing' | 'founding' | 'standing';
  * @param joining the nodes that will join, by their names in the spec
  * @param newGroups the groups that are being added to an existing cluster; stored certificates of these are outdated
  */
-export function wantedLeaves(
+export function selectLeavesToIssue(
   cluster: LeafCluster,
   joining: ReadonlySet<string>,
   stage: LeafStage,
   newGroups: readonly LeafGroup[] = [],
 ): WantedLeaf[] {
-  const installedOnce = new Set(leavesInPlace(cluster).map(({ names }) => names.certificate));
-  const customValidity = new Set(leavesInstead(cluster).map(({ names }) => names.certificate));
+  const installedOnce = new Set(listPreinstalledLeaves(cluster).map(({ names }) => names.certificate));
+  const customValidity = new Set(listCustomValidityLeaves(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
-  const chooseReissuePolicy = ({ group, names, on }: Leaf): WantedLeaf['anew'] | undefined => {
+  const chooseReissuePolicy = ({ group, names, on }: Leaf): WantedLeaf['reissue'] | undefined => {
     if (on === undefined || newGroups.includes(group)) return 'in-time';
     // once installed, it is renewed on its node, and the workspace stores a copy
     if (installedOnce.has(names.certificate)) return stage === 'preparing' || joining.has(on.host) ? 'in-time' : 'never';
@@ -36,17 +43,17 @@ export function wantedLeaves(
     // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
     if (group === 'etcd') return stage === 'standing' && !joining.has(on.host) ? undefined : 'when-ended';
     // installed before the kubelet first starts
-    if (group === 'kubelet' && on.lies.as === 'pair' && cluster.spec.hardening !== undefined)
+    if (group === 'kubelet' && on.storage.as === 'pair' && cluster.spec.hardening !== undefined)
       return stage !== 'standing' || joining.has(on.host) ? 'in-time' : undefined;
     // the kubelet of a joining master starts the API server that it talks to, so it cannot request a certificate from it
-    const kubeletClient = group === 'kubelet' && on.lies.as === 'bundle';
+    const kubeletClient = group === 'kubelet' && on.storage.as === 'bundle';
     return kubeletClient && masters.has(on.host) && joining.has(on.host) ? 'in-time' : undefined;
   };
   const wanted = new Map<string, WantedLeaf>();
-  for (const leaf of leavesOf(cluster)) {
+  for (const leaf of listLeafCertificates(cluster)) {
     const reissue = chooseReissuePolicy(leaf);
     const { names, signer, identity, on } = leaf;
-    if (reissue !== undefined) wanted.set(names.certificate, { names, signer, identity, on, anew: reissue });
+    if (reissue !== undefined) wanted.set(names.certificate, { names, signer, identity, on, reissue });
   }
   return [...wanted.values()];
 }

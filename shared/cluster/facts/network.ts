@@ -1,6 +1,6 @@
 import ipaddr from 'ipaddr.js';
 import type { Nic, HostFacts } from '../../model/facts.ts';
-import { linesOf, oneLine, wholeNumber, type Sections } from './sections.ts';
+import { sectionLines, oneLine, wholeNumber, type Sections } from './sections.ts';
 
 type Addresses = ReadonlyMap<string, Nic['addresses']>;
 
@@ -12,12 +12,12 @@ const fromHex = (hex: string): string =>
     .join('.');
 
 /** The NICs; loopback only if it has an additional address (the VIP with LVS). */
-export function nicsOf(sections: Sections): Nic[] {
+export function parseNics(sections: Sections): Nic[] {
   const routes = parseRoutes(sections);
   const fromIp = parseIpAddrOutput(sections);
   // without iproute2 the kernel's own tables are used
   const addresses = fromIp.size > 0 ? fromIp : parseFibAddresses(sections, routes);
-  return linesOf(sections, 'cards').flatMap((line): Nic[] => {
+  return sectionLines(sections, 'cards').flatMap((line): Nic[] => {
     const [name = '', flags = '', mtu = '', mac = '', state = '', driver = '-'] = line.split(' ').map(oneLine);
     const own = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
     if (name === '' || (name === 'lo' && own.length === 0)) return [];
@@ -30,7 +30,7 @@ export function nicsOf(sections: Sections): Nic[] {
 /** `2: eth0    inet 10.0.0.11/24 brd ...` */
 function parseIpAddrOutput(sections: Sections): Addresses {
   const found = new Map<string, Nic['addresses']>();
-  for (const line of linesOf(sections, 'addresses')) {
+  for (const line of sectionLines(sections, 'addresses')) {
     const [, name, address = '', prefix] =
       /^\d+:\s+([^\s@:]{1,64})\S{0,64}\s+inet ([\d.]+)(?: peer [\d.]+)?\/(\d+)/.exec(line) ?? [];
     if (name !== undefined) addAddress(found, name, address, wholeNumber(prefix));
@@ -46,7 +46,7 @@ function parseFibAddresses(sections: Sections, routes: readonly Route[]): Addres
   const connected = routes.filter((r) => r.gateway === '0.0.0.0' && r.prefix > 0).sort((a, b) => b.prefix - a.prefix);
   const own = new Set<string>();
   let last = '';
-  for (const line of linesOf(sections, 'fib')) {
+  for (const line of sectionLines(sections, 'fib')) {
     last = /\|-- ([\d.]+)$/.exec(line)?.[1] ?? last;
     if (line.trim() === '/32 host LOCAL') own.add(last);
   }
@@ -77,7 +77,7 @@ export const routedNetworks = (sections: Sections): string[] =>
 
 /** /proc/net/route: Iface Destination Gateway Flags RefCnt Use Metric Mask */
 function parseRoutes(sections: Sections): Route[] {
-  return linesOf(sections, 'route').flatMap((line) => {
+  return sectionLines(sections, 'route').flatMap((line) => {
     const [nic = '', network = '', gateway = '', , , , metric, mask = ''] = line.trim().split(/\s+/);
     if (![network, gateway, mask].every((hex) => /^[0-9A-F]{8}$/i.test(hex))) return [];
     const prefix = parseInt(mask, 16).toString(2).replaceAll('0', '').length;
@@ -86,7 +86,7 @@ function parseRoutes(sections: Sections): Route[] {
 }
 
 /** The default route with the lowest metric. */
-export function defaultRouteOf(sections: Sections): HostFacts['defaultRoute'] {
+export function parseDefaultRoute(sections: Sections): HostFacts['defaultRoute'] {
   const [best] = parseRoutes(sections)
     .filter((r) => r.prefix === 0 && r.network === '0.0.0.0' && r.gateway !== '0.0.0.0')
     .sort((a, b) => a.metric - b.metric);
@@ -94,7 +94,7 @@ export function defaultRouteOf(sections: Sections): HostFacts['defaultRoute'] {
 }
 
 /** Listening sockets: TCP in state LISTEN (0A), and unconnected UDP (07). */
-export function listenersOf(sections: Sections): HostFacts['listeners'] {
+export function parseListeners(sections: Sections): HostFacts['listeners'] {
   const found = new Map<string, HostFacts['listeners'][number]>();
   for (const [name, protocol, listeningState] of [
     ['tcp', 'tcp', '0A'],
@@ -102,7 +102,7 @@ export function listenersOf(sections: Sections): HostFacts['listeners'] {
     ['udp', 'udp', '07'],
     ['udp6', 'udp', '07'],
   ] as const) {
-    for (const line of linesOf(sections, name)) {
+    for (const line of sectionLines(sections, name)) {
       const [, localAddress = '', , state] = line.trim().split(/\s+/);
       const [, hex, port = ''] = /^([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})$/i.exec(localAddress) ?? [];
       if (hex === undefined || state !== listeningState) continue;
@@ -123,10 +123,10 @@ function ipv6FromHex(hex: string): string {
 }
 
 /** Whether anything answers at an address: to a ping, or at least to ARP. With ip(8), only fresh ARP entries count. */
-export function answeringOf(sections: Sections, addresses: readonly string[]): HostFacts['answering'] {
-  const pinged = new Set(linesOf(sections, 'answered'));
-  const arp = linesOf(sections, 'arp').map((line) => line.trim().split(/\s+/));
-  const neighbours = linesOf(sections, 'neighbours').map((line) => line.trim().split(/\s+/));
+export function parseAddressProbes(sections: Sections, addresses: readonly string[]): HostFacts['answering'] {
+  const pinged = new Set(sectionLines(sections, 'answered'));
+  const arp = sectionLines(sections, 'arp').map((line) => line.trim().split(/\s+/));
+  const neighbours = sectionLines(sections, 'neighbours').map((line) => line.trim().split(/\s+/));
   return addresses
     .filter((address) => ipaddr.IPv4.isValidFourPartDecimal(address))
     .map((address) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newHostFacts } from './new-host.ts';
+import { parseNewHostFacts } from './new-host.ts';
 
 const query = { programs: [], paths: [], addresses: [], accounts: ['ops'] };
 const chage = (password: string, account = 'never') => ({
@@ -40,5 +40,5 @@ test.each<[Record<string, string>, object]>([
   [dd(20, '46000 bytes (46 kB) copied, 1.0002 s, 46 kB/s'), { syncMs: 50 }],
   [dd(0, '0 bytes copied, 0.0002 s, 0.0 kB/s'), {}],
 ])('parses the probe output %j', (sections, facts) => {
-  expect(newHostFacts(new Map(Object.entries(sections)), query, Date.UTC(2026, 2, 1, 12))).toEqual(facts);
+  expect(parseNewHostFacts(new Map(Object.entries(sections)), query, Date.UTC(2026, 2, 1, 12))).toEqual(facts);
 });

@@ -1,6 +1,6 @@
 import type { HostFacts } from '../../model/facts.ts';
 import type { FactsQuery } from './query.ts';
-import { linesOf, oneLine, type Sections, wholeNumber } from './sections.ts';
+import { sectionLines, oneLine, type Sections, wholeNumber } from './sections.ts';
 
 /** Security agents that can block binaries, by their systemd service names. */
 const agents = {
@@ -21,12 +21,12 @@ const agents = {
 type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
 
 /** Parses the facts that are collected only on a host without a cluster. @param now by the host's clock */
-export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, now: number): NewHostFacts {
+export function parseNewHostFacts(sections: Sections, { accounts = [] }: FactsQuery, now: number): NewHostFacts {
   const pageBytes = wholeNumber(oneLine(sections.get('page-size')));
-  const services = new Set(linesOf(sections, 'services').map((line) => oneLine(line).split(' ')[0]));
+  const services = new Set(sectionLines(sections, 'services').map((line) => oneLine(line).split(' ')[0]));
   const securityAgents = Object.entries(agents).flatMap(([unit, name]) => (services.has(`${unit}.service`) ? [name] : []));
   const expiring = accounts
-    .map((user) => ({ user, days: daysLeft(linesOf(sections, `account:${user}`), now) }))
+    .map((user) => ({ user, days: daysLeft(sectionLines(sections, `account:${user}`), now) }))
     .filter(({ days }) => Number.isFinite(days));
   return {
     ...(pageBytes > 0 && { pageBytes }),
@@ -34,7 +34,7 @@ export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, 
     ...(expiring.length > 0 && { expiring }),
     ...parseKernelOptions(sections),
     ...parseIptables(sections),
-    ...parseSyncLatency(linesOf(sections, 'synced-writes').map(oneLine).join('\n')),
+    ...parseSyncLatency(sectionLines(sections, 'synced-writes').map(oneLine).join('\n')),
   };
 }
 
@@ -46,7 +46,9 @@ const kernelOptions = [
 
 function parseKernelOptions(sections: Sections): Pick<HostFacts, 'missingKernelOptions'> {
   // IP_NF is the older name of the same target
-  const enabled = linesOf(sections, 'kernel-options').map((line) => line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'));
+  const enabled = sectionLines(sections, 'kernel-options').map((line) =>
+    line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'),
+  );
   return enabled.length === 0 ? {} : { missingKernelOptions: kernelOptions.filter((option) => !enabled.includes(option)) };
 }
 

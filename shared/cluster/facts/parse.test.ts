@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hostFacts } from '../../model/facts.ts';
-import { clockMs, parseFacts } from './parse.ts';
+import { parseClockMs, parseFacts } from './parse.ts';
 import { splitSections, type Sections } from './sections.ts';
 
 const query = {
@@ -24,9 +24,9 @@ describe('the sections of probe output', () => {
 
 describe('the host’s clock', () => {
   it('is parsed with or without nanoseconds', () => {
-    expect(clockMs('1795358624123456789\n')).toBe(1_795_358_624_123);
-    expect(clockMs('1795358624%N\n')).toBe(1_795_358_624_500);
-    expect(clockMs('1795358624\n')).toBe(1_795_358_624_500);
+    expect(parseClockMs('1795358624123456789\n')).toBe(1_795_358_624_123);
+    expect(parseClockMs('1795358624%N\n')).toBe(1_795_358_624_500);
+    expect(parseClockMs('1795358624\n')).toBe(1_795_358_624_500);
   });
 
   it('is compared with the midpoint of the round trip', () => {

@@ -1,9 +1,9 @@
-import { firewalls } from '../../components/firewall/opened.ts';
+import { firewalls } from '../../components/firewall/resources.ts';
 import type { HostFacts } from '../../model/facts.ts';
-import { answeringOf, nicsOf, defaultRouteOf, listenersOf, routedNetworks } from './network.ts';
-import { newHostFacts } from './new-host.ts';
+import { parseAddressProbes, parseNics, parseDefaultRoute, parseListeners, routedNetworks } from './network.ts';
+import { parseNewHostFacts } from './new-host.ts';
 import type { FactsQuery } from './query.ts';
-import { linesOf, oneLine, wholeNumber, type Sections } from './sections.ts';
+import { sectionLines, oneLine, wholeNumber, type Sections } from './sections.ts';
 
 /** The host's clock in ms, read between two times of the operator's clock. */
 export interface ClockReading {
@@ -16,7 +16,7 @@ export interface ClockReading {
  * The output of `date +%s%N`: nanoseconds, or seconds (perhaps with a letter) if date does not support %N; then the middle of
  * that second is used.
  */
-export function clockMs(output: string): number {
+export function parseClockMs(output: string): number {
   const [, seconds = '0', nanoseconds] = /^(\d{10,11}?)(\d{9})?\D*$/.exec(output.trim()) ?? [];
   return Number(seconds) * 1000 + (nanoseconds === undefined ? 500 : Math.floor(Number(nanoseconds) / 1e6));
 }
@@ -24,11 +24,11 @@ export function clockMs(output: string): number {
 /** Parses the raw output of a probe. Whatever the host printed, the result is valid and bounded in size. */
 export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockReading): HostFacts {
   const os = parseAssignments(sections, 'os-release');
-  const memory = new Map(linesOf(sections, 'memory').map((line) => [line.replace(/:.*/, ''), kibibytes(line)]));
+  const memory = new Map(sectionLines(sections, 'memory').map((line) => [line.replace(/:.*/, ''), kibibytes(line)]));
   const uuid = oneLine(sections.get('product-uuid'));
   const cluster = oneLine(sections.get('cluster'));
-  const present = linesOf(sections, 'present');
-  const defaultRoute = defaultRouteOf(sections);
+  const present = sectionLines(sections, 'present');
+  const defaultRoute = parseDefaultRoute(sections);
   const machine = oneLine(sections.get('machine'));
   const cgroup = detectCgroupVersion(sections);
   const kubeletArguments = oneLine(parseAssignments(sections, 'kubelet-arguments').get('KUBELET_EXTRA_ARGS'));
@@ -47,7 +47,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     cpus: parseCpuCount(oneLine(sections.get('cpus'))),
     ...parseCpuLevel(sections),
     memoryBytes: memory.get('MemTotal') ?? 0,
-    swapBytes: linesOf(sections, 'swaps')
+    swapBytes: sectionLines(sections, 'swaps')
       .slice(1)
       .reduce((sum, line) => Math.min(sum + wholeNumber(line.trim().split(/\s+/)[2]) * 1024, Number.MAX_SAFE_INTEGER), 0),
     cgroup,
@@ -56,31 +56,31 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     systemd: present.includes('/run/systemd/system'),
     selinux: parseSelinuxMode(sections, present),
     firewalls: detectFirewalls(sections),
-    cards: nicsOf(sections),
+    cards: parseNics(sections),
     ...(defaultRoute ? { defaultRoute } : {}),
     ...(sections.has('route') && { routes: routedNetworks(sections) }),
-    ...(sections.has('resolver') && { resolver: parseResolver(linesOf(sections, 'resolver')) }),
+    ...(sections.has('resolver') && { resolver: parseResolver(sectionLines(sections, 'resolver')) }),
     ...(kubeletArguments !== '' && { kubeletArguments }),
-    ...(sections.has('cni') && { cniConfigurations: linesOf(sections, 'cni').map(oneLine) }),
-    ...(sections.has('no-module') && { missingModules: linesOf(sections, 'no-module').map(oneLine) }),
-    ...(sections.has('switched-off') && { switchedOff: linesOf(sections, 'switched-off').slice(0, 8).map(oneLine) }),
+    ...(sections.has('cni') && { cniConfigurations: sectionLines(sections, 'cni').map(oneLine) }),
+    ...(sections.has('no-module') && { missingModules: sectionLines(sections, 'no-module').map(oneLine) }),
+    ...(sections.has('switched-off') && { switchedOff: sectionLines(sections, 'switched-off').slice(0, 8).map(oneLine) }),
     ...(sections.has('sysctl-files') && {
-      sysctlFiles: linesOf(sections, 'sysctl-files')
+      sysctlFiles: sectionLines(sections, 'sysctl-files')
         .filter((name) => /^\w[\w.+-]{0,99}\.conf$/.test(name))
         .slice(-64),
     }),
     ...(sections.has('chrony-without-sources') && { chronyWithoutSources: true as const }),
-    listeners: listenersOf(sections),
+    listeners: parseListeners(sections),
     clockMs: clock.hostMs,
     skewMs: Math.round(clock.hostMs - (clock.sentMs + clock.receivedMs) / 2),
     mounts: parseMounts(sections),
-    programs: query.programs.filter((name) => linesOf(sections, 'programs').includes(name)),
+    programs: query.programs.filter((name) => sectionLines(sections, 'programs').includes(name)),
     present: query.paths.filter((path) => present.includes(path)),
     sshHostKeys: sshKeyTypes.flatMap((type) => parseSshKey(oneLine(sections.get(`ssh-${type}`)))),
-    ...newHostFacts(sections, query, clock.hostMs),
+    ...parseNewHostFacts(sections, query, clock.hostMs),
     ...parseLimits(sections),
     ...(cluster === '' ? {} : { cluster }),
-    answering: answeringOf(sections, query.addresses),
+    answering: parseAddressProbes(sections, query.addresses),
   };
 }
 
@@ -128,7 +128,7 @@ const kibibytes = (line: string): number =>
 /** `NAME=value`, the value with or without quotes. */
 const parseAssignments = (sections: Sections, name: string): ReadonlyMap<string, string> =>
   new Map(
-    linesOf(sections, name).map((line) => [
+    sectionLines(sections, name).map((line) => [
       line.replace(/=.*/s, ''),
       line.replace(/^[^=]*=?/, '').replace(/^(["'])(.*)\1$/, '$2'),
     ]),
@@ -163,7 +163,7 @@ function parseCgroupControllers(sections: Sections, cgroup: HostFacts['cgroup'])
     const listed = sections.get('cgroup-controllers');
     return listed === undefined ? {} : { cgroupControllers: oneLine(listed).match(/\w+/g) ?? [] };
   }
-  const rows = linesOf(sections, 'cgroups');
+  const rows = sectionLines(sections, 'cgroups');
   const usable = rows.flatMap((row) => /^(\w{1,32})\s+[1-9]\d*\s+\d+\s+1$/.exec(row)?.[1] ?? []);
   return rows.length === 0 ? {} : { cgroupControllers: usable };
 }
@@ -172,7 +172,7 @@ function parseCgroupControllers(sections: Sections, cgroup: HostFacts['cgroup'])
 function parseProxies(sections: Sections): Pick<HostFacts, 'proxies'> {
   const sources = (['systemd', 'login'] as const).filter((source) => sections.has(`${source}-proxies`));
   const proxies = sources.flatMap((source) => {
-    const variables = linesOf(sections, `${source}-proxies`).flatMap((line) => {
+    const variables = sectionLines(sections, `${source}-proxies`).flatMap((line) => {
       const [, variable, value = ''] = /^((?:https?|all)_proxy)=(.+)$/i.exec(oneLine(line).replace(/["']/g, '')) ?? [];
       const address = /^((?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?)\/?$/i.exec(value)?.[1] ?? '';
       return variable === undefined ? [] : [{ source, variable, address }];
@@ -184,7 +184,7 @@ function parseProxies(sections: Sections): Pick<HostFacts, 'proxies'> {
 
 /** The mount point of cgroup2 shows which hierarchy the host uses. */
 function detectCgroupVersion(sections: Sections): HostFacts['cgroup'] {
-  const mountPoints = linesOf(sections, 'mounts').flatMap((line) => {
+  const mountPoints = sectionLines(sections, 'mounts').flatMap((line) => {
     const [, path, type] = line.split(' ');
     return type === 'cgroup2' ? [path] : [];
   });
@@ -216,15 +216,15 @@ function parseMounts(sections: Sections): HostFacts['mounts'] {
   const unescaped = (text: string) =>
     text.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8)));
   const mounted = new Map(
-    linesOf(sections, 'mounts').map((line) => {
+    sectionLines(sections, 'mounts').map((line) => {
       const [device = '', path = '', type = '', options] = line.split(' ');
       // an option with a value may name a user, or be very long
       const flags = options?.split(',').filter((option) => /^\w{1,32}$/.test(option));
       return [unescaped(path), { device, type, options: flags?.slice(0, 32) }];
     }),
   );
-  const withoutTypes = linesOf(sections, 'no-file-types');
-  return linesOf(sections, 'space')
+  const withoutTypes = sectionLines(sections, 'no-file-types');
+  return sectionLines(sections, 'space')
     .slice(1)
     .flatMap((line) => {
       const [, size, free, path] = /\s(\d+)\s+\d+\s+(\d+)\s+\d+%\s+(\/.*)$/.exec(line) ?? [];

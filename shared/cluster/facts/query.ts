@@ -16,19 +16,19 @@ export interface FactsQuery {
 type Storage = Readonly<Record<'etcd' | 'containerd' | 'kubelet' | 'logs', string>>;
 
 /** The part of a `FactsQuery` that one check or planner needs. */
-export interface Needs extends Partial<Pick<FactsQuery, 'programs' | 'paths'>> {
+export interface FactsNeeds extends Partial<Pick<FactsQuery, 'programs' | 'paths'>> {
   /** Paths that depend on a node's data directories. */
   readonly data?: (storage: Storage) => readonly string[];
   readonly addresses?: (endpoint: ClusterSpec['endpoint']) => readonly string[];
 }
 
 /** Combines the needs of several checks into one query, without duplicates. */
-export function queryFor(
-  needs: readonly Needs[],
+export function buildFactsQuery(
+  needs: readonly FactsNeeds[],
   endpoint: ClusterSpec['endpoint'] | undefined,
   storages: readonly Storage[],
 ): FactsQuery {
-  const collect = (select: (one: Needs) => readonly string[] | undefined) => [
+  const collect = (select: (one: FactsNeeds) => readonly string[] | undefined) => [
     ...new Set(needs.flatMap((one) => select(one) ?? [])),
   ];
   return {

@@ -18,7 +18,7 @@ export function splitSections(output: string, marker: string): Sections {
 const MAX_LINES = 4096;
 
 /** The non-empty lines of a section. */
-export const linesOf = (sections: Sections, name: string): string[] =>
+export const sectionLines = (sections: Sections, name: string): string[] =>
   (sections.get(name) ?? '')
     .split('\n')
     .filter((line) => line.trim() !== '')

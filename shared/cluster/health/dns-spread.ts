@@ -5,7 +5,7 @@ export const dnsNodesQuery: readonly string[] = [
 ];
 
 /** Parses the output of `dnsNodesQuery`: the scheduled pods that are not terminating, and their distinct nodes. */
-export function dnsNodes(output: string): { readonly pods: readonly string[]; readonly nodes: readonly string[] } {
+export function parseDnsPlacement(output: string): { readonly pods: readonly string[]; readonly nodes: readonly string[] } {
   const rows = [...output.matchAll(/^([a-z0-9][a-z0-9.-]{0,252}) ([a-z0-9][a-z0-9.-]{0,252}) ?$/gm)];
   return { pods: rows.map(([, pod = '']) => pod), nodes: [...new Set(rows.map(([, , node = '']) => node))] };
 }

@@ -2,19 +2,19 @@ import { z } from 'zod';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { unmet } from '../../problems/unmet.ts';
 import { etcdctl } from './etcd.ts';
-import { etcdJson, wide } from './etcd-json.ts';
+import { parseEtcdctlJson, uint64Text } from './etcd-json.ts';
 
 /** Queries every member for a hash of all its keys. */
 export const etcdHashQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'hashkv', '--cluster', '-w', 'json'];
 
 const hashes = z
-  .array(z.object({ HashKV: z.object({ hash: wide, header: z.object({ revision: wide }) }) }))
+  .array(z.object({ HashKV: z.object({ hash: uint64Text, header: z.object({ revision: uint64Text }) }) }))
   .min(1)
   .max(50);
 
 /** Checks that all members have the same hash and revision; empty if they do. */
-export function hashUnmet(output: string): string[] {
-  const found = hashes.safeParse(etcdJson(output)).data;
+export function checkEtcdHashes(output: string): string[] {
+  const found = hashes.safeParse(parseEtcdctlJson(output)).data;
   if (found === undefined) return [unmet('etcd-silent')];
   const different = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
   return different.size === 1 ? [] : [unmet('etcd-differs', different.size)];

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 
 /** A 64-bit number from etcdctl, as exact decimal text: `JSON.parse` would round it. */
-export const wide = z.union([z.string().regex(/^\d{1,20}$/), z.number().int().min(0)]).transform(String);
+export const uint64Text = z.union([z.string().regex(/^\d{1,20}$/), z.number().int().min(0)]).transform(String);
 
 /** A member's id in hexadecimal, as etcdctl shows and accepts it. */
-export const inHex = (decimal: string): string => BigInt(decimal).toString(16);
+export const formatMemberId = (decimal: string): string => BigInt(decimal).toString(16);
 
 /** Parses the first JSON list or object in etcdctl's output, with 64-bit numbers as strings; null if there is none. */
-export function etcdJson(output: string): unknown {
+export function parseEtcdctlJson(output: string): unknown {
   const line = output.split('\n').find((one) => one.startsWith('[') || one.startsWith('{'));
   try {
     // only after a key: the text of an alarm has a member's id too

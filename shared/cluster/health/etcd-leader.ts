@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
-import { etcdJson, inHex, wide } from './etcd-json.ts';
+import { parseEtcdctlJson, formatMemberId, uint64Text } from './etcd-json.ts';
 
 /** Queries every member for its status, which includes its id and the leader's. */
 export const etcdStatusQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'status', '--cluster', '-w', 'json'];
@@ -14,11 +14,11 @@ export const etcdMoveLeader = (pki: EtcdClientPki, to: string) => [...etcdctl(pk
 
 const status = z.object({
   Status: z.object({
-    header: z.object({ member_id: wide }),
+    header: z.object({ member_id: uint64Text }),
     // Go omits zero values: this member knows no leader
-    leader: wide.default('0'),
+    leader: uint64Text.default('0'),
     isLearner: z.boolean().optional(),
-    raftAppliedIndex: wide.default('0'),
+    raftAppliedIndex: uint64Text.default('0'),
   }),
 });
 const statuses = z.array(status).max(50);
@@ -33,12 +33,12 @@ export interface EtcdMemberState {
 }
 
 /** The members that answered and know a leader; undefined if etcd did not answer. */
-export function etcdStates(output: string): EtcdMemberState[] | undefined {
-  const parsed = statuses.safeParse(etcdJson(output)).data;
+export function parseEtcdStates(output: string): EtcdMemberState[] | undefined {
+  const parsed = statuses.safeParse(parseEtcdctlJson(output)).data;
   return parsed
     ?.filter(({ Status: { leader } }) => leader !== '0')
     .map(({ Status: { header, leader, isLearner = false, raftAppliedIndex } }) => ({
-      id: inHex(header.member_id),
+      id: formatMemberId(header.member_id),
       leads: leader === header.member_id,
       learner: isLearner,
       applied: Number(raftAppliedIndex),

@@ -3,7 +3,7 @@ import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
 import type { EtcdMember } from '../../model/observed.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
-import { etcdJson, inHex, wide } from './etcd-json.ts';
+import { parseEtcdctlJson, formatMemberId, uint64Text } from './etcd-json.ts';
 
 // `etcdctl -w json` prints the messages in etcd's rpc.proto.
 
@@ -15,11 +15,11 @@ export const printable = (maxLength: number) =>
   z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, maxLength));
 
 const members = z.object({
-  header: z.object({ member_id: wide.default('0') }).default({ member_id: '0' }),
+  header: z.object({ member_id: uint64Text.default('0') }).default({ member_id: '0' }),
   members: z
     .array(
       z.object({
-        ID: wide,
+        ID: uint64Text,
         name: printable(100).default(''),
         peerURLs: z.array(printable(200)).max(10).default([]),
         isLearner: z.boolean().default(false),
@@ -29,11 +29,11 @@ const members = z.object({
 });
 
 /** Parses the output of `etcdMembersQuery`, sorted by id; undefined if etcd did not answer. */
-export function etcdMembersOf(output: string): EtcdMember[] | undefined {
+export function parseEtcdMembers(output: string): EtcdMember[] | undefined {
   return members
-    .safeParse(etcdJson(output))
+    .safeParse(parseEtcdctlJson(output))
     .data?.members.map(({ ID, name, peerURLs, isLearner }) => ({
-      id: inHex(ID),
+      id: formatMemberId(ID),
       name,
       peerAddresses: peerURLs.map((url) => /^https?:\/\/([^/:]+|\[[^\]]+\]):\d+$/.exec(url)?.[1] ?? url),
       learner: isLearner,
@@ -42,9 +42,9 @@ export function etcdMembersOf(output: string): EtcdMember[] | undefined {
 }
 
 /** The id of the member that answered `etcdMembersQuery`. */
-export function etcdAnsweredBy(output: string): string | undefined {
-  const id = members.safeParse(etcdJson(output)).data?.header.member_id;
-  return id === undefined ? undefined : inHex(id);
+export function parseRespondingMemberId(output: string): string | undefined {
+  const id = members.safeParse(parseEtcdctlJson(output)).data?.header.member_id;
+  return id === undefined ? undefined : formatMemberId(id);
 }
 
 /** Members in the format of ETCD_INITIAL_CLUSTER. */

@@ -2,7 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { EtcdMember } from '../../model/observed.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
-import { obstaclesToNewMember, learnt, type Membership, nextChange, stageIn } from './etcd-membership.ts';
+import {
+  obstaclesToNewMember,
+  formatLearnerProgress,
+  type Membership,
+  planMemberChange,
+  findMemberStage,
+} from './etcd-membership.ts';
 
 type Wanted = EtcdMemberResource['wanted'];
 const addressOf = (name: string) => `10.0.0.1${name.slice(1)}`;
@@ -17,7 +23,7 @@ interface MemberOptions {
 function buildMembership(options: Readonly<Record<string, MemberOptions>>): Membership {
   const all = Object.entries(options);
   return {
-    asked: idOf('m1'),
+    queriedId: idOf('m1'),
     members: all.map(([name, { learner = false, started = true }]): EtcdMember => ({
       id: idOf(name),
       name: started ? name : '',
@@ -34,7 +40,7 @@ const three = { m1: {}, m2: {}, m3: {} };
 const learner = { learner: true };
 const unstarted = { learner: true, started: false };
 const nextAction = (name: string, wanted: Wanted, options: Readonly<Record<string, MemberOptions>>): string => {
-  const change = nextChange(desired(name, wanted), buildMembership(options));
+  const change = planMemberChange(desired(name, wanted), buildMembership(options));
   if (change.kind === 'nothing') return 'nothing';
   return change.kind === 'change' ? change.words.join(' ') : `wait ${change.unmet.join(', ')}`;
 };
@@ -70,7 +76,7 @@ describe('reconciling etcd membership', () => {
   test('does not remove another member that reuses a removed node’s address', () => {
     const { members, ...rest } = buildMembership(three);
     const renamed = members.map((member) => (member.name === 'm3' ? { ...member, name: 'other' } : member));
-    expect(nextChange(desired('m3', 'absent'), { ...rest, members: renamed })).toEqual({ kind: 'nothing' });
+    expect(planMemberChange(desired('m3', 'absent'), { ...rest, members: renamed })).toEqual({ kind: 'nothing' });
   });
 
   test('never breaks quorum, whichever members are unreachable', () => {
@@ -80,7 +86,7 @@ describe('reconciling etcd membership', () => {
     fc.assert(
       fc.property(etcd, fc.constantFrom('m1', 'm2', 'm3', 'm4', 'm5'), wanted, (byName, name, to) => {
         const before = buildMembership(byName);
-        const change = nextChange(desired(name, to), before);
+        const change = planMemberChange(desired(name, to), before);
         if (change.kind !== 'change' || change.words[1] === 'promote') return;
         const voters = before.members.filter((member) => !member.learner && member.id !== change.words[2]);
         const responsive = voters.filter(({ id }) => before.states.some((state) => state.id === id));
@@ -93,7 +99,7 @@ describe('reconciling etcd membership', () => {
 
 test('reports the stage of an etcd member, and whether it is the desired one', () => {
   const { members } = buildMembership({ ...three, m4: learner, m5: unstarted });
-  const stages = ['m3', 'm4', 'm5', 'm6'].map((name) => stageIn(members, desired(name, 'listed')));
+  const stages = ['m3', 'm4', 'm5', 'm6'].map((name) => findMemberStage(members, desired(name, 'listed')));
   expect(stages.map(({ stage, isWanted }) => [stage, isWanted])).toEqual([
     ['voter', true],
     ['learner', true],
@@ -109,8 +115,8 @@ test('a learner blocks other etcd members from joining, but not itself', () => {
 });
 
 test("reports a learner's progress as a percentage of the leader's applied index", () => {
-  expect(learnt(desired('m4', 'voter'), buildMembership({ ...three, m4: { ...learner, applied: 128 } }))).toBe(
+  expect(formatLearnerProgress(desired('m4', 'voter'), buildMembership({ ...three, m4: { ...learner, applied: 128 } }))).toBe(
     'etcd-learns: m4 12%',
   );
-  expect(learnt(desired('m4', 'voter'), buildMembership({ ...three, m4: unstarted }))).toBeUndefined();
+  expect(formatLearnerProgress(desired('m4', 'voter'), buildMembership({ ...three, m4: unstarted }))).toBeUndefined();
 });

@@ -10,7 +10,7 @@ import type { EtcdMemberState } from './etcd-leader.ts';
 export interface Membership {
   readonly members: readonly EtcdMember[];
   /** The id of the member that was queried. */
-  readonly asked: string | undefined;
+  readonly queriedId: string | undefined;
   /** The members that answer and have a quorum. */
   readonly states: readonly EtcdMemberState[];
 }
@@ -36,7 +36,7 @@ const stageOf = (member: EtcdMember | undefined): MemberStage => {
 };
 
 /** The current stage of a resource's member, and whether it is the desired one. */
-export function stageIn(
+export function findMemberStage(
   members: readonly EtcdMember[],
   desired: DesiredMember,
 ): { readonly stage: MemberStage; readonly isWanted: boolean } {
@@ -68,11 +68,11 @@ const nothing: NextChange = { kind: 'nothing' };
 const wait = (...what: readonly string[]): NextChange => ({ kind: 'wait', unmet: what });
 
 /** Decides the next action from etcd's current state. No action puts quorum at risk. */
-export function nextChange(desired: DesiredMember, membership: Membership): NextChange {
+export function planMemberChange(desired: DesiredMember, membership: Membership): NextChange {
   const { member, wanted } = desired;
   const { members, states } = membership;
   const found = findMember(members, desired);
-  if (stageIn(members, desired).isWanted) return nothing;
+  if (findMemberStage(members, desired).isWanted) return nothing;
   const add = (): NextChange => {
     const obstacles = obstaclesToNewMember(membership, member.address);
     const words = ['member', 'add', member.name, `--peer-urls=${etcdPeerUrl(member.address)}`, '--learner'];
@@ -95,8 +95,8 @@ export function nextChange(desired: DesiredMember, membership: Membership): Next
 }
 
 /** Removes a member, unless the remaining voters would have no quorum. A learner is always removed. */
-function planRemoval(target: EtcdMember, { members, states, asked }: Membership): NextChange {
-  if (target.id === asked) return wait(unmet('etcd-itself', target.name));
+function planRemoval(target: EtcdMember, { members, states, queriedId }: Membership): NextChange {
+  if (target.id === queriedId) return wait(unmet('etcd-itself', target.name));
   const remainingVoters = members.filter(({ id, learner }) => id !== target.id && !learner);
   const responsive = remainingVoters.filter(({ id }) => states.some((state) => state.id === id));
   return target.learner || responsive.length > remainingVoters.length / 2
@@ -105,7 +105,7 @@ function planRemoval(target: EtcdMember, { members, states, asked }: Membership)
 }
 
 /** A learner's progress as a percentage of the leader's applied index; undefined if either does not answer. */
-export function learnt({ member }: DesiredMember, { members, states }: Membership): string | undefined {
+export function formatLearnerProgress({ member }: DesiredMember, { members, states }: Membership): string | undefined {
   const own = states.find(({ id }) => id === findByAddress(members, member.address)?.id);
   const leader = states.find(({ leads }) => leads);
   if (own === undefined || leader === undefined || leader.applied === 0) return undefined;

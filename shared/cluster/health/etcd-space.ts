@@ -1,19 +1,19 @@
 import { z } from 'zod';
 import { type EtcdAlarm, etcdAlarm } from '../../model/observed.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
-import { etcdJson, wide } from './etcd-json.ts';
+import { parseEtcdctlJson, uint64Text } from './etcd-json.ts';
 
 // Source: https://etcd.io/docs/v3.6/op-guide/maintenance/. Under an alarm `endpoint status` succeeds and lists it among its
 // errors, as `memberID:13668033151171901709 alarm:NOSPACE`; `endpoint health` fails.
 
 /** The alarms named in etcd's error messages. */
-export const alarmsIn = (errors: readonly string[]): EtcdAlarm[] =>
+export const parseEtcdAlarms = (errors: readonly string[]): EtcdAlarm[] =>
   etcdAlarm.options.filter((alarm) => errors.some((error) => error.includes(alarm)));
 
 const status = z.object({
   Endpoint: z.string().regex(/^https?:\/\/[A-Za-z0-9.:[\]-]{1,261}$/),
   Status: z.object({
-    header: z.object({ revision: wide.default('0') }),
+    header: z.object({ revision: uint64Text.default('0') }),
     dbSize: z.coerce.number().int().min(0).default(0),
     errors: z.array(z.string()).default([]),
   }),
@@ -30,12 +30,12 @@ export interface EtcdDatabase {
 }
 
 /** Parses the databases from the output of `endpoint status`; undefined if no member answered. */
-export const etcdDatabases = (output: string): EtcdDatabase[] | undefined =>
-  statuses.safeParse(etcdJson(output)).data?.map(({ Endpoint, Status: { header, dbSize, errors } }) => ({
+export const parseEtcdDatabases = (output: string): EtcdDatabase[] | undefined =>
+  statuses.safeParse(parseEtcdctlJson(output)).data?.map(({ Endpoint, Status: { header, dbSize, errors } }) => ({
     endpoint: Endpoint,
     revision: header.revision,
     size: dbSize,
-    alarms: alarmsIn(errors),
+    alarms: parseEtcdAlarms(errors),
   }));
 
 /** Where a member serves its metrics, in either topology. */
@@ -51,7 +51,7 @@ export const etcdQuotaQuery = (layout: HostLayout): string[] => [
 ];
 
 /** Parses the output of `etcdQuotaQuery`, in bytes; undefined if it has no quota. */
-export const etcdQuotaIn = (output: string): number | undefined =>
+export const parseEtcdQuota = (output: string): number | undefined =>
   z
     .int()
     .min(1)

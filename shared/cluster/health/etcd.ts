@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
-import { unmet, bounded } from '../../problems/unmet.ts';
-import { jsonIn } from '../../model/text/json.ts';
-import { alarmsIn } from './etcd-space.ts';
+import { unmet, truncateReasons } from '../../problems/unmet.ts';
+import { tryParseJson } from '../../model/text/json.ts';
+import { parseEtcdAlarms } from './etcd-space.ts';
 
 /** The arguments for etcdctl to reach the member on this host, without a time limit. */
 export const etcdctlAccess = (pki: EtcdClientPki, endpoint = 'https://127.0.0.1:2379'): readonly string[] => [
@@ -33,23 +33,25 @@ const health = z
   .max(50);
 
 /** The members and their health; undefined if etcd did not answer. */
-export const etcdMembers = (output: string): z.infer<typeof health> | undefined =>
-  health.safeParse(jsonIn(output.split('\n').find((l) => l.startsWith('[')) ?? '')).data;
+export const parseEtcdHealth = (output: string): z.infer<typeof health> | undefined =>
+  health.safeParse(tryParseJson(output.split('\n').find((l) => l.startsWith('[')) ?? '')).data;
 
 /**
  * Checks that etcd has this many members, all healthy; empty if it does. etcdctl reports an alarm only for a member that has
  * answered a quorum read.
  */
-export function etcdUnmet(output: string, members: number, ignoreNospace = false): string[] {
-  const found = etcdMembers(output);
+export function checkEtcdHealthOutput(output: string, members: number, ignoreNospace = false): string[] {
+  const found = parseEtcdHealth(output);
   if (!found) return [unmet('etcd-silent')];
   const reasons = found
     .filter((m) => !m.health)
     .flatMap(({ endpoint, error = '' }) => {
-      const alarms = alarmsIn([error]);
+      const alarms = parseEtcdAlarms([error]);
       if (alarms.length === 0) return [endpoint];
       return alarms.filter((alarm) => !ignoreNospace || alarm !== 'NOSPACE').map((alarm) => unmet('etcd-alarm', alarm));
     });
   const unhealthy = [...new Set(reasons)];
-  return bounded(found.length === members ? unhealthy : [...unhealthy, unmet('etcd-members', `${found.length}/${members}`)]);
+  return truncateReasons(
+    found.length === members ? unhealthy : [...unhealthy, unmet('etcd-members', `${found.length}/${members}`)],
+  );
 }

@@ -1,4 +1,4 @@
-import { bounded } from '../../problems/unmet.ts';
+import { truncateReasons } from '../../problems/unmet.ts';
 
 // Source: https://kubernetes.io/docs/reference/node/node-status/#heartbeats. A restarted kubelet may not update an unchanged
 // status, and a newly registered one has no lease for 10 s. So either counts as a heartbeat.
@@ -18,7 +18,7 @@ export interface NodeReady {
 }
 
 /** Parses the output of `nodesQuery`; unreadable lines are ignored. */
-export const nodesOf = (output: string): NodeReady[] =>
+export const parseNodeReadiness = (output: string): NodeReady[] =>
   [...output.matchAll(/^([a-z0-9.-]{1,253}) (\w*)(?: \S* )?$/gm)].map(([, name = '', status]) => ({
     name,
     ready: status === 'True',
@@ -26,14 +26,14 @@ export const nodesOf = (output: string): NodeReady[] =>
 
 /** The names of the given nodes that are not Ready yet. */
 export function nodesNotReady(output: string, wanted: readonly string[]): string[] {
-  const ready = new Set(nodesOf(output).flatMap((node) => (node.ready ? [node.name] : [])));
-  return bounded(wanted.filter((name) => !ready.has(name)));
+  const ready = new Set(parseNodeReadiness(output).flatMap((node) => (node.ready ? [node.name] : [])));
+  return truncateReasons(wanted.filter((name) => !ready.has(name)));
 }
 
 /**
  * Parses each node's heartbeats from the output of `nodesQuery`, in seconds since the epoch, by the clock of the kubelet's host.
  */
-export function heartbeatsOf(output: string): Map<string, number[]> {
+export function parseHeartbeats(output: string): Map<string, number[]> {
   const found = new Map<string, number[]>();
   for (const [, name = '', time = ''] of output.matchAll(/^([a-z0-9.-]{1,253}) \w* {1,2}([\d:.TZ-]{20,30}) ?$/gm)) {
     const seconds = Date.parse(time) / 1000;

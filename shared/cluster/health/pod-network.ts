@@ -17,7 +17,7 @@ export function testNamespaces(output: string): { readonly earlier: readonly str
 }
 
 /** The largest number of nodes in the test: busybox's nslookup uses UDP, and its 512 bytes have no space for more addresses. */
-export const testedNodes = 25;
+export const maxTestedNodes = 25;
 
 /**
  * Headless services with the same pods. With the Corefile of kubeadm before 1.32, an answer from before all pods had their addresses is

@@ -1,5 +1,5 @@
 import type { UnreadyPod } from '../../plan/resources/health-check.ts';
-import { unmet, bounded } from '../../problems/unmet.ts';
+import { unmet, truncateReasons } from '../../problems/unmet.ts';
 
 /** Prints one line for each pod: its name, its phase, the status of its Ready condition, its node and its containers. */
 export const podsQuery = (namespace: string) => [
@@ -34,7 +34,7 @@ export function podsNotReady(
   if (pods.length === 0) return [unmet('no-pods')];
   // a workload has no pods if admission rejects them
   const withoutPods = (workloads ?? []).filter((one) => !pods.some(([, name = '']) => name.startsWith(`${one}-`)));
-  if (withoutPods.length > 0) return bounded(withoutPods);
+  if (withoutPods.length > 0) return truncateReasons(withoutPods);
   // a failed pod, such as an evicted one, stays listed after it was replaced; but nothing replaces a static pod, whose name ends
   // with its node's
   const hasCompleted = (name = '', phase = '', node = '') =>
@@ -45,7 +45,7 @@ export function podsNotReady(
     const at = waiting.findIndex(([, name = '', , , node]) => name.startsWith(prefix) && (bound === undefined || bound === node));
     if (at >= 0) waiting.splice(at, 1);
   }
-  return bounded(waiting.map(([, name = '']) => name));
+  return truncateReasons(waiting.map(([, name = '']) => name));
 }
 
 /** A pod that the API shows as Ready, with the host name of its node and the ids of its containers. */
@@ -56,17 +56,17 @@ export interface ReadyPod {
 }
 
 /** The Ready pods in the output of `podsQuery`. */
-export const readyPodsIn = (output: string): ReadyPod[] =>
+export const parseReadyPods = (output: string): ReadyPod[] =>
   [...output.matchAll(podLine)].flatMap(([, name = '', phase, ready, node = '', ids = '']) =>
     phase === 'Running' && ready === 'True' ? [{ name, node, containers: ids.match(/[0-9a-f]{64}/g) ?? [] }] : [],
   );
 
 /** How many pods in the output of `podsQuery` are Ready: `11/12 Ready`. */
-export const readyPods = (output: string): string =>
+export const formatReadyCount = (output: string): string =>
   `${output.match(/^\S+ \w* True\b/gm)?.length ?? 0}/${output.match(/^\S+ /gm)?.length ?? 0} Ready`;
 
 /** Filters the output of `podsQuery` to the static pods and the pods of the named workloads. */
-export const onlyPodsOf = (output: string, workloads: readonly string[]): string =>
+export const filterPodsByWorkload = (output: string, workloads: readonly string[]): string =>
   [...output.matchAll(podLine)]
     .filter(([, name = '', , , node = '']) => name.endsWith(`-${node}`) || workloads.some((one) => name.startsWith(`${one}-`)))
     .map(([line]) => `${line}\n`)

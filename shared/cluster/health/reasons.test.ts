@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reasonsOf } from './reasons.ts';
+import { filterReasons } from './reasons.ts';
 
 test('keeps the reasons of the named nodes, without duplicates or empty ones', () => {
   const lines = [
@@ -11,5 +11,5 @@ test('keeps the reasons of the named nodes, without duplicates or empty ones', (
     'w10: KubeletNotReady: x',
     ': x',
   ];
-  expect(reasonsOf(lines, ['w1', 'w2', 'w3', ''])).toEqual(['w1: NodeStatusUnknown: Kubelet stopped posting node status.']);
+  expect(filterReasons(lines, ['w1', 'w2', 'w3', ''])).toEqual(['w1: NodeStatusUnknown: Kubelet stopped posting node status.']);
 });

@@ -32,7 +32,7 @@ export const warningsQuery = (namespace: string) => [
 ];
 
 /** The lines about the named nodes or pods that contain a reason, without duplicates. */
-export const reasonsOf = (lines: readonly string[], names: readonly string[]): string[] => {
+export const filterReasons = (lines: readonly string[], names: readonly string[]): string[] => {
   const wanted = new Set(names);
   return [...new Set(lines.map((line) => line.trim()))].filter((line) => {
     const at = line.indexOf(': ');

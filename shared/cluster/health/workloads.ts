@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { jsonIn } from '../../model/text/json.ts';
+import { tryParseJson } from '../../model/text/json.ts';
 
 // Compares the availability of workloads before and after a drain. Kubernetes itself waits only for PodDisruptionBudgets.
 
@@ -7,7 +7,7 @@ const jsonpathRows = (fields: readonly string[]): string =>
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`;
 const controller = '.metadata.ownerReferences[?(@.controller==true)]';
 
-/** The arguments of kubectl for `workloadPodsIn`. */
+/** The arguments of kubectl for `parseWorkloadPods`. */
 export const workloadPodsQuery: readonly string[] = [
   ...['get', 'pods', '--all-namespaces', '-o'],
   jsonpathRows([
@@ -37,7 +37,7 @@ export interface WorkloadPod {
 const isName = (text: string): boolean => /^[a-z0-9][a-z0-9.-]{0,252}$/.test(text);
 
 /** Parses the output of `workloadPodsQuery`. Unreadable lines are ignored. */
-export const workloadPodsIn = (output: string): WorkloadPod[] =>
+export const parseWorkloadPods = (output: string): WorkloadPod[] =>
   output.split('\n').flatMap((line): WorkloadPod[] => {
     const [namespace = '', name = '', node = '', phase = '', ready, deleted, restart, kind = '', owner = '', hash, ...reasons] =
       line.split('\t');
@@ -91,14 +91,14 @@ const evicted = z.object({
 /** An annotation left by a skipped or abandoned run expires after a day. In ms. */
 const validFor = 24 * 3_600_000;
 
-/** The arguments of kubectl for `evictedIn`. It prints `value=` without an annotation, also if there is no such node. */
+/** The arguments of kubectl for `parseEvictedAnnotation`. It prints `value=` without an annotation, also if there is no such node. */
 export const evictedQuery = (node: string): readonly string[] => [
   ...['get', 'nodes', `--field-selector=metadata.name=${node}`],
   ...['-o', `jsonpath=value={.items[*].metadata.annotations.${evictedAnnotation}}`],
 ];
 
-export function evictedIn(output: string, now: number): Replicas {
-  const stored = evicted.safeParse(jsonIn(output.replace(/^value=/, ''))).data;
+export function parseEvictedAnnotation(output: string, now: number): Replicas {
+  const stored = evicted.safeParse(tryParseJson(output.replace(/^value=/, ''))).data;
   return stored !== undefined && now - stored.at < validFor ? stored.ready : {};
 }
 
@@ -106,7 +106,7 @@ export function evictedIn(output: string, now: number): Replicas {
  * Builds the annotation's value. An interrupted drain has already lowered the counts, so the higher of the stored and current
  * ones wins.
  */
-export function evictedValue(stored: Replicas, current: Replicas, now: number): string {
+export function formatEvictedAnnotation(stored: Replicas, current: Replicas, now: number): string {
   const higher = Object.entries(current).map(([workload, count]) => [workload, Math.max(count, stored[workload] ?? 0)] as const);
   const value: z.infer<typeof evicted> = {
     schema: 'barque-evicted/v1',
@@ -135,7 +135,7 @@ export interface Shortfall {
  * The workloads that are less available than before, except those scaled down or deleted since.
  * @param desired the output of `desiredReplicasQuery`
  */
-export function shortfalls(before: Replicas, pods: readonly WorkloadPod[], desired: string): Shortfall[] {
+export function findShortfalls(before: Replicas, pods: readonly WorkloadPod[], desired: string): Shortfall[] {
   const [existing, ready] = [countByWorkload(pods), countByWorkload(pods.filter(({ isReady }) => isReady))];
   const scales = new Map([...desired.matchAll(/^(\S+ \S+)=(\d*)$/gm)].map(([, name = '', count]) => [name, Number(count || 1)]));
   const maxReplicas = (workload: string): number => {

@@ -1,4 +1,4 @@
-import { allUnreachableInWords, operationWords, stateWords } from './words.ts';
+import { formatUnavailableNodes, legacyOperationLabels, clusterStateLabels } from './labels.ts';
 import { kind, list } from '../../problems/define.ts';
 
 /** Why an existing cluster cannot be changed: its state, or the change itself. */
@@ -161,7 +161,7 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'Settings cannot be changed while nodes are missing',
-      found: `${allUnreachableInWords(p.away, 'en')}; to be changed: ${list(p.settings)}`,
+      found: `${formatUnavailableNodes(p.away, 'en')}; to be changed: ${list(p.settings)}`,
       expected: 'all nodes reachable and Ready',
       remedies: [
         'Bring the missing nodes back, then apply again',
@@ -170,7 +170,7 @@ export const clusterProblems = {
     }),
     zh: (p) => ({
       what: '有节点缺失或未就绪时，不能更改设置',
-      found: `${allUnreachableInWords(p.away, 'zh')}；要更改：${list(p.settings, '、')}`,
+      found: `${formatUnavailableNodes(p.away, 'zh')}；要更改：${list(p.settings, '、')}`,
       expected: '所有节点都在并且就绪',
       remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉设置更改后重新部署'],
     }),
@@ -194,13 +194,13 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'The state of the cluster has changed since the check, so nothing was done',
-      found: `${stateWords.en[p.is] ?? p.is}; when the plan was made: ${stateWords.en[p.was] ?? p.was}`,
+      found: `${clusterStateLabels.en[p.is] ?? p.is}; when the plan was made: ${clusterStateLabels.en[p.was] ?? p.was}`,
       expected: 'the same state as during the check',
       remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again: it checks and asks again'],
     }),
     zh: (p) => ({
       what: '集群在查看之后发生了变化，未执行任何操作',
-      found: `现在：${stateWords.zh[p.is] ?? p.is}；作出决定时：${stateWords.zh[p.was] ?? p.was}`,
+      found: `现在：${clusterStateLabels.zh[p.is] ?? p.is}；作出决定时：${clusterStateLabels.zh[p.was] ?? p.was}`,
       expected: '集群与作出决定时一致',
       remedies: ['确认是否有其他人正在操作该集群', '重新执行：将重新查看并重新确认'],
     }),
@@ -209,7 +209,7 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'Certificates can be renewed only in a completed cluster',
-      found: `its state: ${stateWords.en[p.state] ?? p.state}`,
+      found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected: 'a completed cluster, and a majority of masters that answer or refuse only expired certificates',
       remedies: [
         { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
@@ -218,7 +218,7 @@ export const clusterProblems = {
     }),
     zh: (p) => ({
       what: '只能为已建成的集群续期证书',
-      found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
+      found: `当前状态：${clusterStateLabels.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且多数 master 有应答（或仅因证书过期而拒绝）',
       remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
     }),
@@ -247,8 +247,8 @@ export const clusterProblems = {
   'cluster.not-now': kind<{ operation: string; state: string; en?: string; zh?: string }>({
     retry: true,
     en: (p) => ({
-      what: `The state of the cluster does not allow this: ${p.en ?? operationWords.en[p.operation] ?? p.operation}`,
-      found: `its state: ${stateWords.en[p.state] ?? p.state}`,
+      what: `The state of the cluster does not allow this: ${p.en ?? legacyOperationLabels.en[p.operation] ?? p.operation}`,
+      found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected: 'a completed cluster with enough running nodes',
       remedies: [
         { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
@@ -256,8 +256,8 @@ export const clusterProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `集群当前的状态不允许此操作：${p.zh ?? operationWords.zh[p.operation] ?? p.operation}`,
-      found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
+      what: `集群当前的状态不允许此操作：${p.zh ?? legacyOperationLabels.zh[p.operation] ?? p.operation}`,
+      found: `当前状态：${clusterStateLabels.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且有足够的成员可用',
       remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
     }),

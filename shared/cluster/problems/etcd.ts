@@ -1,7 +1,7 @@
 import type { Language } from '../../model/language.ts';
-import type { Sentence } from '../../model/sentence.ts';
-import { binarySizeText, sizeText } from '../../model/text/size.ts';
-import { unmetWords } from '../../problems/unmet.ts';
+import type { FrontEndMessage } from '../../model/front-end-message.ts';
+import { formatBinarySize, formatSize } from '../../model/text/size.ts';
+import { describeUnmet } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 
 type Wanted = 'unstarted' | 'listed' | 'voter' | 'absent';
@@ -10,7 +10,7 @@ const changeLabels: Readonly<Record<Language, Readonly<Record<Wanted, string>>>>
   zh: { unstarted: '加入', listed: '加入', voter: '转为投票成员', absent: '移除' },
 };
 
-const defragment: Readonly<Record<Language, Sentence>> = {
+const defragment: Readonly<Record<Language, FrontEndMessage>> = {
   en: { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
   zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
 };
@@ -61,13 +61,13 @@ export const etcdProblems = {
     retry: false,
     en: (p) => ({
       what: 'The database of etcd is close to its quota, at which it refuses writes',
-      found: `${binarySizeText(p.size)} of ${binarySizeText(p.quota)}, with ${binarySizeText(p.inUse)} in use`,
+      found: `${formatBinarySize(p.size)} of ${formatBinarySize(p.quota)}, with ${formatBinarySize(p.inUse)} in use`,
       expected: 'less than 80 % of the quota',
       remedies: [defragment.en, freeSpace.en],
     }),
     zh: (p) => ({
       what: 'etcd 数据库接近配额，达到配额后将拒绝写入',
-      found: `${binarySizeText(p.size)}，配额 ${binarySizeText(p.quota)}，实际使用 ${binarySizeText(p.inUse)}`,
+      found: `${formatBinarySize(p.size)}，配额 ${formatBinarySize(p.quota)}，实际使用 ${formatBinarySize(p.inUse)}`,
       expected: '低于配额的 80%',
       remedies: [defragment.zh, freeSpace.zh],
     }),
@@ -76,14 +76,14 @@ export const etcdProblems = {
     retry: false,
     en: (p) => ({
       what: 'The data of etcd still fills its quota, so it cannot accept writes',
-      found: binarySizeText(p.size),
-      expected: `less than the quota of ${binarySizeText(p.quota)}, with room for a write`,
+      found: formatBinarySize(p.size),
+      expected: `less than the quota of ${formatBinarySize(p.quota)}, with room for a write`,
       remedies: ['Raise `etcd: { quota: … }` and apply', 'Or delete objects, which etcd still allows, and defragment again'],
     }),
     zh: (p) => ({
       what: 'etcd 的数据仍占满配额，无法接受写入',
-      found: binarySizeText(p.size),
-      expected: `小于配额 ${binarySizeText(p.quota)}，并留有写入空间`,
+      found: formatBinarySize(p.size),
+      expected: `小于配额 ${formatBinarySize(p.quota)}，并留有写入空间`,
       remedies: ['调高 `etcd: { quota: … }` 并重新应用', '或删除部分对象（etcd 仍允许删除），然后再次整理碎片'],
     }),
   }),
@@ -91,13 +91,13 @@ export const etcdProblems = {
     retry: false,
     en: (p) => ({
       what: 'With this quota etcd would refuse all writes',
-      found: `a database of ${binarySizeText(p.size)}, and a quota of ${binarySizeText(p.quota)}`,
+      found: `a database of ${formatBinarySize(p.size)}, and a quota of ${formatBinarySize(p.quota)}`,
       expected: 'a quota that is larger than the database',
       remedies: ['Set a larger `etcd: { quota: … }`', defragment.en],
     }),
     zh: (p) => ({
       what: '使用该配额后 etcd 将拒绝所有写入',
-      found: `数据库 ${binarySizeText(p.size)}，配额 ${binarySizeText(p.quota)}`,
+      found: `数据库 ${formatBinarySize(p.size)}，配额 ${formatBinarySize(p.quota)}`,
       expected: '配额大于数据库',
       remedies: ['设置更大的 `etcd: { quota: … }`', defragment.zh],
     }),
@@ -124,14 +124,14 @@ export const etcdProblems = {
     retry: true,
     en: (p) => ({
       what: 'The disk of etcd has too little space for a defragmentation',
-      found: `${sizeText(p.free)} free for ${p.path}`,
-      expected: `${sizeText(p.needed)}, for a copy of the data in use`,
+      found: `${formatSize(p.free)} free for ${p.path}`,
+      expected: `${formatSize(p.needed)}, for a copy of the data in use`,
       remedies: ['Free space on that file system'],
     }),
     zh: (p) => ({
       what: 'etcd 所在磁盘空间不足，无法整理碎片',
-      found: `${p.path} 可用 ${sizeText(p.free)}`,
-      expected: `${sizeText(p.needed)}，用于存放实际使用数据的副本`,
+      found: `${p.path} 可用 ${formatSize(p.free)}`,
+      expected: `${formatSize(p.needed)}，用于存放实际使用数据的副本`,
       remedies: ['清理该文件系统的空间'],
     }),
   }),
@@ -154,7 +154,7 @@ export const etcdProblems = {
     retry: true,
     en: (p) => ({
       what: `The etcd member ${p.member} could not be ${changeLabels.en[p.wanted]}`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => describeUnmet(one, 'en')))}`,
       expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
       remedies: [
         'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
@@ -164,7 +164,7 @@ export const etcdProblems = {
     zh: (p) => ({
       what: `etcd 成员 ${p.member} 未能${changeLabels.zh[p.wanted]}`,
       found: `${p.seconds} 秒后：${list(
-        p.amiss.map((one) => unmetWords(one, 'zh')),
+        p.amiss.map((one) => describeUnmet(one, 'zh')),
         '、',
       )}`,
       expected: '所有投票成员均有应答，且没有其他成员正在加入：这样更改才不会使 etcd 失去多数成员',

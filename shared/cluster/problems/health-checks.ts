@@ -1,6 +1,6 @@
-import { unmetWords } from '../../problems/unmet.ts';
+import { describeUnmet } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
-import { longerLimits } from '../../problems/slow-hosts.ts';
+import { raiseTimeoutsRemedy } from '../../problems/slow-hosts.ts';
 
 /** Remedies for nodes that reach each other, but not over VXLAN. */
 const vxlanRemedies = {
@@ -22,7 +22,7 @@ export const healthCheckProblems = {
     retry: true,
     en: (p) => ({
       what: `Verification failed: ${p.proof}`,
-      found: `after ${p.seconds} s still failing: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      found: `after ${p.seconds} s still failing: ${list(p.amiss.map((one) => describeUnmet(one, 'en')))}`,
       expected: 'no problems',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
@@ -31,13 +31,13 @@ export const healthCheckProblems = {
           window: 'Check the hosts named above on the page “Nodes”',
         },
         { cli: 'Then run barque verify again; the deployment itself is kept', window: 'Then try again; finished steps are kept' },
-        longerLimits.en,
+        raiseTimeoutsRemedy.en,
       ],
     }),
     zh: (p) => ({
       what: `验证“${p.proof}”未通过`,
       found: `${p.seconds} 秒后仍异常：${list(
-        p.amiss.map((one) => unmetWords(one, 'zh')),
+        p.amiss.map((one) => describeUnmet(one, 'zh')),
         '、',
       )}`,
       expected: '没有异常',
@@ -45,7 +45,7 @@ export const healthCheckProblems = {
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.zh(p.vxlanPort)),
         { cli: '查看所列主机的状态（barque status）', window: '在“节点”页面查看所列主机' },
         { cli: '然后再次运行 barque verify；没有任何内容被撤销', window: '然后重试；已完成的步骤会保留' },
-        longerLimits.zh,
+        raiseTimeoutsRemedy.zh,
       ],
     }),
   }),

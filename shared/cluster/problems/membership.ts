@@ -1,4 +1,4 @@
-import { allUnreachableInWords } from './words.ts';
+import { formatUnavailableNodes } from './labels.ts';
 import { kind, list } from '../../problems/define.ts';
 
 /** Why a cluster's nodes cannot be reconciled with the spec. */
@@ -103,13 +103,13 @@ export const membershipProblems = {
     retry: true,
     en: (p) => ({
       what: 'Masters cannot join while nodes are missing',
-      found: `${allUnreachableInWords(p.away, 'en')}; to join: ${list(p.nodes)}`,
+      found: `${formatUnavailableNodes(p.away, 'en')}; to join: ${list(p.nodes)}`,
       expected: 'all nodes reachable and Ready, because with another member etcd may need more members for quorum',
       remedies: ['Bring the missing nodes back, then apply again', 'Workers can join meanwhile: apply without the new masters'],
     }),
     zh: (p) => ({
       what: '有节点缺失或未就绪时，不能加入 master',
-      found: `${allUnreachableInWords(p.away, 'zh')}；要加入：${list(p.nodes, '、')}`,
+      found: `${formatUnavailableNodes(p.away, 'zh')}；要加入：${list(p.nodes, '、')}`,
       expected: '所有节点都在并且就绪：etcd 每增加一个成员，构成多数所需的成员数就可能增加',
       remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉新的 master 后重新部署'],
     }),

@@ -3,7 +3,7 @@ import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import type { ScannedItem } from './scan.ts';
 
 /** The files and settings that were read on a node. */
-export interface Seen {
+export interface NodeScanData {
   readonly host: string;
   readonly master: boolean;
   /** Files and directories by their paths; undefined where there is none. */
@@ -17,7 +17,7 @@ type Result = Pick<ScannedItem, 'subject' | 'state' | 'found' | 'wanted'>;
 interface Item {
   readonly id: string;
   readonly on: 'masters' | 'nodes';
-  readonly check: (data: Seen) => Result | undefined;
+  readonly check: (data: NodeScanData) => Result | undefined;
 }
 
 const result = (subject: string, found: string | undefined, wanted: string, passes: boolean): Result => ({
@@ -115,14 +115,14 @@ export const scannedFiles = (layout: HostLayout): string[] => [
 ];
 
 /** The paths to scan on a node: its layout, etcd's data directory, and the CNI configuration. */
-export interface ScannedPlaces {
+export interface ScanPaths {
   readonly layout: HostLayout;
   readonly etcdData: string;
   readonly cni: string;
 }
 
 /** The CIS benchmark items that can be checked from files and settings. */
-export const itemsOf = ({ layout, etcdData, cni }: ScannedPlaces): readonly Item[] => [
+export const buildBenchmarkItems = ({ layout, etcdData, cni }: ScanPaths): readonly Item[] => [
   ...file('masters', '1.1.1', '1.1.2', manifestPath(layout, api)),
   ...file('masters', '1.1.3', '1.1.4', manifestPath(layout, manager)),
   ...file('masters', '1.1.5', '1.1.6', manifestPath(layout, scheduler)),
@@ -187,8 +187,8 @@ export const itemsOf = ({ layout, etcdData, cni }: ScannedPlaces): readonly Item
 ];
 
 /** Evaluates every item for a node, in the benchmark's order. Omits items for which there is no data. */
-export const evaluated = (data: Seen, places: ScannedPlaces): ScannedItem[] =>
-  itemsOf(places)
+export const evaluateBenchmark = (data: NodeScanData, places: ScanPaths): ScannedItem[] =>
+  buildBenchmarkItems(places)
     .filter(({ on }) => on === 'nodes' || data.master)
     .flatMap(({ id, check }) => {
       const found = check(data);

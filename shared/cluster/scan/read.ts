@@ -8,7 +8,7 @@ const pod = z.looseObject({
 });
 
 /** Parses the command-line flags in a static pod manifest; undefined if the text is not a pod. */
-export function flagsOf(manifest: string): ReadonlyMap<string, string> | undefined {
+export function parseManifestFlags(manifest: string): ReadonlyMap<string, string> | undefined {
   const [container] = pod.safeParse(parseYaml(manifest)).data?.spec.containers ?? [];
   if (container === undefined) return undefined;
   return new Map(
@@ -20,7 +20,7 @@ export function flagsOf(manifest: string): ReadonlyMap<string, string> | undefin
 }
 
 /** The same from etcd's environment: ETCD_CERT_FILE is --cert-file. */
-export const flagsInEnvironment = (text: string): ReadonlyMap<string, string> =>
+export const parseEtcdEnvFlags = (text: string): ReadonlyMap<string, string> =>
   new Map(
     text.split('\n').flatMap((line) => {
       const [, name, value = ''] = /^ETCD_([A-Z_]+)=(.*)$/.exec(line) ?? [];
@@ -29,7 +29,7 @@ export const flagsInEnvironment = (text: string): ReadonlyMap<string, string> =>
   );
 
 /** Parses a KubeletConfiguration; undefined if the text is not one. */
-export function kubeletConfigurationOf(text: string): JsonObject | undefined {
+export function parseKubeletConfiguration(text: string): JsonObject | undefined {
   const { data } = json.safeParse(parseYaml(text));
   return data !== undefined && isObject(data) && data['kind'] === 'KubeletConfiguration' ? data : undefined;
 }

@@ -1,36 +1,36 @@
 import { describe, expect, test } from 'vitest';
-import { hardeningOf } from '../../components/chosen.ts';
-import { shown } from '../../model/content.ts';
+import { resolveHardening } from '../../components/chosen.ts';
+import { formatContent } from '../../model/content.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
-import { sample } from '../../templates/sample.fixture.ts';
+import { sampleCluster } from '../../templates/sample.fixture.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { barqueLayout } from '../../model/layout.ts';
-import { evaluated, type Seen } from './items.ts';
-import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from './read.ts';
-import { differing, reasons } from './scan.ts';
+import { evaluateBenchmark, type NodeScanData } from './items.ts';
+import { parseEtcdEnvFlags, parseManifestFlags, parseKubeletConfiguration } from './read.ts';
+import { groupDeviations, deviationReasons } from './scan.ts';
 
 /** A master as kubeadm configures it, with these API server flags. */
-function masterWith(flags: Readonly<Record<string, string>>, mode = 0o600): Seen {
+function masterWith(flags: Readonly<Record<string, string>>, mode = 0o600): NodeScanData {
   const command = [
     'kube-apiserver',
     '--authorization-mode=Node,RBAC',
     ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
   ];
   const manifest = yaml({ kind: 'Pod', spec: { containers: [{ name: 'kube-apiserver', command }] } });
-  const cluster = sample();
+  const cluster = sampleCluster();
   return {
     host: 'm1',
     master: true,
     files: new Map([['/etc/kubernetes/admin.conf', { mode, uid: 0, gid: 0 }]]),
     flags: new Map([
-      ['kube-apiserver', flagsOf(manifest) ?? new Map<string, string>()],
-      ['etcd', flagsInEnvironment(shown(etcdEnvironment(cluster, cluster.first, '3.6.5')))],
+      ['kube-apiserver', parseManifestFlags(manifest) ?? new Map<string, string>()],
+      ['etcd', parseEtcdEnvFlags(formatContent(etcdEnvironment(cluster, cluster.first, '3.6.5')))],
     ]),
-    kubelet: kubeletConfigurationOf(yaml({ kind: 'KubeletConfiguration', authentication: { anonymous: { enabled: false } } })),
+    kubelet: parseKubeletConfiguration(yaml({ kind: 'KubeletConfiguration', authentication: { anonymous: { enabled: false } } })),
   };
 }
 const places = { layout: barqueLayout, etcdData: '/var/lib/etcd', cni: '/etc/cni/net.d/10-flannel.conflist' };
-const statesOf = (data: Seen) => new Map(evaluated(data, places).map(({ id, state }) => [id, state]));
+const statesOf = (data: NodeScanData) => new Map(evaluateBenchmark(data, places).map(({ id, state }) => [id, state]));
 
 describe('the CIS scan', () => {
   test('evaluates each item on a node, and omits items without data', () => {
@@ -45,7 +45,7 @@ describe('the CIS scan', () => {
 
   test('reports fewer deviations on a hardened cluster', () => {
     const differs = (level: 'standard' | 'strict') => {
-      const flags = hardeningOf(level)?.apiServer({ minor: 34, namespaces: [] }) ?? {};
+      const flags = resolveHardening(level)?.apiServer({ minor: 34, namespaces: [] }) ?? {};
       return [...statesOf(masterWith(flags))].flatMap(([id, state]) =>
         state === 'differs' && id.startsWith('1.2.') ? [id] : [],
       );
@@ -58,18 +58,18 @@ describe('the CIS scan', () => {
   });
 
   test('lists each deviation once, with its nodes, in the benchmark’s order', () => {
-    const items = evaluated(masterWith({}), places);
-    const found = differing([...items, ...items.map((item) => ({ ...item, host: 'm2' }))]);
+    const items = evaluateBenchmark(masterWith({}), places);
+    const found = groupDeviations([...items, ...items.map((item) => ({ ...item, host: 'm2' }))]);
     expect(found.every(({ hosts }) => hosts.join() === 'm1,m2')).toBe(true);
     const ids = found.map(({ id }) => id);
     expect(ids.indexOf('1.2.5')).toBeLessThan(ids.indexOf('1.2.15'));
-    expect(Object.keys(reasons).length).toBeGreaterThan(5);
+    expect(Object.keys(deviationReasons).length).toBeGreaterThan(5);
   });
 
   test('rejects text that is not a pod manifest or a KubeletConfiguration', () => {
     for (const text of ['', 'null', '- a', '{', 'kind: Pod', 'spec: {containers: []}']) {
-      expect(flagsOf(text)).toBeUndefined();
-      expect(kubeletConfigurationOf(text)).toBeUndefined();
+      expect(parseManifestFlags(text)).toBeUndefined();
+      expect(parseKubeletConfiguration(text)).toBeUndefined();
     }
   });
 });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Language } from '../../model/language.ts';
-import type { Words } from '../../plan/step-kind.ts';
+import type { LocalizedText } from '../../plan/step-kind.ts';
 
 const text = z.string().max(300);
 
@@ -51,7 +51,7 @@ export interface Finding extends Omit<ScannedItem, 'host'> {
 }
 
 /** Lists each deviation once, with its nodes, in the benchmark's order. */
-export function differing(items: readonly ScannedItem[]): Finding[] {
+export function groupDeviations(items: readonly ScannedItem[]): Finding[] {
   const groups = new Map<string, Finding & { readonly hosts: string[] }>();
   for (const { host, ...item } of items) {
     if (item.state !== 'differs') continue;
@@ -68,11 +68,11 @@ export function differing(items: readonly ScannedItem[]): Finding[] {
 }
 
 /** Translates an item's expected value: a literal, `set`, `not VALUE`, or alternatives with `or`. */
-export const wantedWords = (wanted: string, language: Language): string =>
+export const formatExpectedValue = (wanted: string, language: Language): string =>
   language === 'en' ? wanted : wanted.replace(/^set$/, '应设置').replace(/^not /, '不应为 ').replace(' or ', ' 或 ');
 
 /** Why Barque deviates from the benchmark on purpose, by item number. */
-export const reasons: Readonly<Record<string, Words>> = {
+export const deviationReasons: Readonly<Record<string, LocalizedText>> = {
   '1.1.12': { en: 'etcd runs as root, as it does with kubeadm.', zh: 'etcd 以 root 运行，与 kubeadm 相同。' },
   '1.2.1': {
     en: 'Load balancers ask for the health of an API server without a login. With strict hardening nothing else is answered.',

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { bundleOf, specOf } from '../../../test/fixtures/site.ts';
+import { buildTestBundle, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { findImage } from '../../bundle/find.ts';
 import { pinnedDigest } from '../../catalog/digests.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
-import { objectsIn } from '../../model/text/kubernetes-yaml.ts';
+import { parseKubernetesObjects } from '../../model/text/kubernetes-yaml.ts';
 import { yaml } from '../../model/text/yaml.ts';
-import { addOnChoices, applicationOf, applicationSchema } from '../chosen.ts';
+import { addOnChoices, resolveApplication, applicationSchema } from '../chosen.ts';
 
-const baseBundle = bundleOf(specOf());
+const baseBundle = buildTestBundle(buildTestSpec());
 const bundleWith = (name: string, ...objects: readonly object[]): BundleManifest => ({
   ...baseBundle,
   parts: [
@@ -18,12 +18,12 @@ const bundleWith = (name: string, ...objects: readonly object[]): BundleManifest
   ],
 });
 const object = (kind: string, name: string, fields: object = {}) => ({ apiVersion: 'v1', kind, metadata: { name }, ...fields });
-const addOnFor = (settings: object) => applicationOf(applicationSchema.parse(settings));
+const addOnFor = (settings: object) => resolveApplication(applicationSchema.parse(settings));
 /** The applied objects, in order; `wait` stands for a wait for pods. */
 const appliedObjects = (settings: object, bundle: BundleManifest): unknown[] =>
   addOnFor(settings)
     .resources({ bundle })
-    .flatMap((one): unknown[] => (one.kind === 'manifest' ? [...objectsIn(one.content)] : ['wait']));
+    .flatMap((one): unknown[] => (one.kind === 'manifest' ? [...parseKubernetesObjects(one.content)] : ['wait']));
 
 test.each(addOnChoices.flatMap(({ manifests }) => manifests))('the catalogue has the digest of $url', ({ url }) => {
   expect(pinnedDigest(url)).toMatch(/^sha256:/);
@@ -85,7 +85,7 @@ describe('local-path', () => {
       'config.json': '{"nodePathMap":[{"node":"DEFAULT_PATH_FOR_NON_LISTED_NODES","paths":["/data/v"]}]}',
     });
     const busybox = findImage(baseBundle, repositories.busybox)?.name ?? expect.unreachable();
-    expect(objectsIn(data['helperPod.yaml'] ?? '')).toEqual([helper(busybox)]);
+    expect(parseKubernetesObjects(data['helperPod.yaml'] ?? '')).toEqual([helper(busybox)]);
   });
 
   test.each(['', '{', yaml(object('Pod', 'helper'))])('refuses a manifest whose helper is %j', (text) => {

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { findImage } from '../../bundle/find.ts';
-import { fullName } from '../../bundle/image-mentions.ts';
+import { normalizeImageName } from '../../bundle/image-mentions.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
 import { setting } from '../../model/setting.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { Choice, Place, Port, PublishedFile } from '../component.ts';
+import type { Choice, ComponentContext, Port, PublishedFile } from '../component.ts';
 import type { Requirements } from '../requirements.ts';
 
 /** An application's images, resources and requirements, computed from its settings. */
@@ -15,7 +15,7 @@ export interface ApplicationPart {
   /** The reasons why it cannot be installed from this bundle. */
   readonly faults: (bundle: BundleManifest) => readonly Problem[];
   /** The resources on a master that apply it and wait until it runs. */
-  readonly resources: (place: Pick<Place, 'bundle'>) => readonly Resource[];
+  readonly resources: (place: Pick<ComponentContext, 'bundle'>) => readonly Resource[];
   /** The ports that it uses on every node. */
   readonly ports?: readonly Port[];
   /** Binaries that every host must have for it, each with the OS packages that contain it. */
@@ -27,7 +27,7 @@ export interface ApplicationPart {
 /** The images that a spec adds to an application, by their names in the bundle. A name without a tag may be a repository. */
 export const addedImages = (bundle: BundleManifest, images: readonly string[]): string[] =>
   images.map((image) => {
-    const name = fullName(image);
+    const name = normalizeImageName(image);
     const hasTag = /:[^/]*$/.test(image);
     return findImage(bundle, image) ? image : hasTag || findImage(bundle, name) ? name : name.replace(/:latest$/, '');
   });

@@ -1,7 +1,7 @@
 import { findImage } from '../../bundle/find.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { applied, awaited } from './from-manifest.ts';
+import { applyObjects, waitForPods } from './from-manifest.ts';
 
 /**
  * The Deployment of an add-on whose objects Barque generates. Its namespace, ServiceAccount and ClusterRole have the same name.
@@ -23,17 +23,17 @@ export interface Controller {
 }
 
 const rbac = 'rbac.authorization.k8s.io';
-export const reading = ['get', 'list', 'watch'] as const;
+export const readVerbs = ['get', 'list', 'watch'] as const;
 
 /** An RBAC rule. @param group empty for the core group */
-export const may = (verbs: readonly string[], group: string, ...resources: readonly string[]) => ({
+export const rbacRule = (verbs: readonly string[], group: string, ...resources: readonly string[]) => ({
   apiGroups: [group],
   resources,
   verbs,
 });
 
 /** Binds a controller's ServiceAccount to a ClusterRole, or to a Role in the given namespace. */
-export const bound = (name: string, role: string, namespace?: string) => ({
+export const roleBinding = (name: string, role: string, namespace?: string) => ({
   apiVersion: `${rbac}/v1`,
   kind: namespace === undefined ? 'ClusterRoleBinding' : 'RoleBinding',
   metadata: { name: `barque:${name}`, ...(namespace !== undefined && { namespace }) },
@@ -42,7 +42,7 @@ export const bound = (name: string, role: string, namespace?: string) => ({
 });
 
 /** The Service of a controller. */
-export const service = (name: string, spec: object) => ({
+export const controllerService = (name: string, spec: object) => ({
   ...{ apiVersion: 'v1', kind: 'Service', metadata: { name, namespace: name } },
   spec: { selector: { app: name }, ...spec },
 });
@@ -50,7 +50,7 @@ export const service = (name: string, spec: object) => ({
 const nobody = 65_534;
 
 /** Applies a controller and waits until it runs. By default its pods meet the Pod Security Standard `restricted`. */
-export function running(bundle: BundleManifest, controller: Controller): Resource[] {
+export function deployController(bundle: BundleManifest, controller: Controller): Resource[] {
   const { name, repository, rules, replicas, container, pod, annotations, objects = [] } = controller;
   const [metadata, labels, role] = [{ name, namespace: name }, { app: name }, `barque:${name}`];
   const selector = { matchLabels: labels };
@@ -78,15 +78,15 @@ export function running(bundle: BundleManifest, controller: Controller): Resourc
   const strategy = { type: replicas === 1 ? 'Recreate' : 'RollingUpdate' };
   const template = { metadata: { labels, ...(annotations && { annotations }) }, spec };
   return [
-    applied(
+    applyObjects(
       `add-on-${name}.yaml`,
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
       { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
       { apiVersion: `${rbac}/v1`, kind: 'ClusterRole', metadata: { name: role }, rules },
-      bound(name, role),
+      roleBinding(name, role),
       ...objects,
       { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, strategy, template } },
     ),
-    awaited(name, [name]),
+    waitForPods(name, [name]),
   ];
 }

@@ -1,8 +1,8 @@
 import { layout } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { yaml } from '../../model/text/yaml.ts';
-import { type BundledManifest, manifestFaults, manifestFor, podsIn } from '../bundled-manifest.ts';
-import type { Place } from '../component.ts';
+import { type BundledManifest, manifestFaults, renderManifest, listManifestPods } from '../bundled-manifest.ts';
+import type { ComponentContext } from '../component.ts';
 import type { ApplicationPart } from './application.ts';
 
 /** How long the pods of one manifest may take to become Ready. */
@@ -12,30 +12,30 @@ const readyTimeoutSeconds = 300;
 const manifestPath = (file: string): string => `${layout.manifests}/application-${file}`;
 
 /** Applies objects that Barque has generated. */
-export const applied = (file: string, ...objects: readonly object[]): Resource => ({
+export const applyObjects = (file: string, ...objects: readonly object[]): Resource => ({
   kind: 'manifest',
   path: manifestPath(file),
   content: yaml(...objects),
 });
 
 /** Waits until the pods of these workloads are Ready. */
-export const awaited = (namespace: string, workloads: readonly string[]): Resource => ({
+export const waitForPods = (namespace: string, workloads: readonly string[]): Resource => ({
   kind: 'proof',
   proof: { name: 'system-pods-ready', namespaces: [namespace], of: workloads },
   timeoutSeconds: readyTimeoutSeconds,
 });
 
 /** An application whose manifest is in the bundle: applies it, and waits for its pods. */
-export const fromManifest = (source: BundledManifest<Pick<Place, 'bundle'>>): ApplicationPart => ({
-  images: (bundle) => podsIn(bundle, source).images,
+export const fromManifest = (source: BundledManifest<Pick<ComponentContext, 'bundle'>>): ApplicationPart => ({
+  images: (bundle) => listManifestPods(bundle, source).images,
   faults: (bundle) => manifestFaults({ bundle }, source),
   resources: ({ bundle }) => {
-    const { workloads } = podsIn(bundle, source);
+    const { workloads } = listManifestPods(bundle, source);
     return [
-      { kind: 'manifest', path: manifestPath(source.file), content: manifestFor({ bundle }, source) },
+      { kind: 'manifest', path: manifestPath(source.file), content: renderManifest({ bundle }, source) },
       ...[...new Set(workloads.map(({ namespace }) => namespace))].map((namespace) => {
         const names = workloads.filter((one) => one.namespace === namespace).map(({ name }) => name);
-        return awaited(namespace, names);
+        return waitForPods(namespace, names);
       }),
     ];
   },

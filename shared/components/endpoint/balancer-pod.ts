@@ -17,14 +17,14 @@ export interface Configuration {
 }
 
 /** The cluster's CA in the container. */
-export const anchorInPod = '/etc/kubernetes/ca.crt';
+export const caPathInPod = '/etc/kubernetes/ca.crt';
 
 /** The settings that differ between the pods of load balancers. */
 export interface BalancerPod {
   readonly image: string;
   readonly tier: 'control-plane' | 'node';
   readonly requests: { readonly cpu: string; readonly memory: string };
-  /** The path of the self-signed cluster CA on the host; absent if nothing reads `anchorInPod`. */
+  /** The path of the self-signed cluster CA on the host; absent if nothing reads `caPathInPod`. */
   readonly trustAnchor?: string;
   /** A shell script that succeeds while the pod is ready; absent if the pod has no readiness probe. */
   readonly ready?: string;
@@ -57,7 +57,7 @@ export function balancerPod(
           volumeMounts: [
             { name: 'config', mountPath: directory, readOnly: true },
             { name: 'run', mountPath: run },
-            ...(trustAnchor === undefined ? [] : [{ name: 'ca', mountPath: anchorInPod, readOnly: true }]),
+            ...(trustAnchor === undefined ? [] : [{ name: 'ca', mountPath: caPathInPod, readOnly: true }]),
           ],
         },
       ],

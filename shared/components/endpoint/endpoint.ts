@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { as } from '../../model/format.ts';
+import { withFormat } from '../../model/format.ts';
 import { port } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';
 import type { HealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { Words } from '../../plan/step-kind.ts';
-import type { Choice, ComponentNode, FieldWords, Peer, Place, Planned, Port } from '../component.ts';
+import type { LocalizedText } from '../../plan/step-kind.ts';
+import type { Choice, ComponentNode, FieldLabels, Peer, ComponentContext, StepPlanner, Port } from '../component.ts';
 import type { ExtraHosts } from './extra-hosts.ts';
 
 /** The VIP that the endpoint's own hosts hold, and its port. */
@@ -30,7 +30,7 @@ export interface EndpointPod {
 /** An endpoint's addresses, pods and steps, computed from its settings. */
 export interface EndpointPart {
   /** The VIP, which one master holds at a time; absent if the masters do not hold it. */
-  readonly virtualAddress?: string;
+  readonly vip?: string;
   /** Its name, if it has one besides its address. It is in the nodes' /etc/hosts and in the API server's certificate. */
   readonly name?: string;
   /** The lines for the nodes' /etc/hosts by which they find it. */
@@ -50,16 +50,16 @@ export interface EndpointPart {
   /** Flags that it needs of the API servers. */
   readonly apiServerFlags?: Readonly<Record<string, string>>;
   readonly pods?: readonly EndpointPod[];
-  readonly steps: Planned;
+  readonly steps: StepPlanner;
   /**
    * The resources with a master's list of peers. Existing masters get them when masters are added or removed. A joining master
    * runs its own step only after that: if the others did not know it, it would take the VIP from its holder.
    */
-  readonly peers?: (place: Pick<Place, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
+  readonly peers?: (place: Pick<ComponentContext, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
   /** The resources with a master's list of load balancer backends; absent if it only uses its own API server. */
   readonly serving?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
   /** Makes a master release the VIP for a while (`proof`), and makes it eligible again (`back`). */
-  readonly aside?: { readonly proof: HealthCheck; readonly back: readonly Resource[] };
+  readonly vipRelease?: { readonly proof: HealthCheck; readonly back: readonly Resource[] };
 }
 
 /**
@@ -69,7 +69,7 @@ export interface EndpointPart {
 export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<EndpointPart, Id, Schema> & {
     /** The hint for the address field. */
-    readonly addressHint: Words;
+    readonly addressHint: LocalizedText;
     /** The resources that remove it from a host before the kubelet has run there. */
     readonly leftovers: readonly Resource[];
     /** The hosts that run its images, if not the masters. */
@@ -82,7 +82,7 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
      * The file in which a master records the configuration that is in use, so that `peers` can be updated without a restart.
      * Masters that were deployed by an earlier Barque have no such file; there the endpoint's part is restarted.
      */
-    readonly noted?: string;
+    readonly revisionFile?: string;
     /** The name of its static pod on the masters. */
     readonly pod?: string;
   },
@@ -96,14 +96,17 @@ export const portSetting = setting(port.default(6443), {
   },
 });
 
-export const routerIdSetting = setting(z.int(as('routerId')).min(1, as('routerId')).max(255, as('routerId')).default(51), {
-  about: {
-    en: 'the VRRP group; nobody else in that network may have the same',
-    zh: 'VRRP 组号，所在网络中不能有其他设备使用',
+export const routerIdSetting = setting(
+  z.int(withFormat('routerId')).min(1, withFormat('routerId')).max(255, withFormat('routerId')).default(51),
+  {
+    about: {
+      en: 'the VRRP group; nobody else in that network may have the same',
+      zh: 'VRRP 组号，所在网络中不能有其他设备使用',
+    },
   },
-});
+);
 
-export const routerIdField: FieldWords = {
+export const routerIdField: FieldLabels = {
   label: { en: 'Virtual router ID', zh: '虚拟路由器 ID' },
   hint: {
     en: 'The VRID, 1 to 255, by which the holders of the VIP recognise each other. Change it if another Keepalived or a router in this network has the same.',

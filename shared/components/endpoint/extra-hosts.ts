@@ -1,9 +1,9 @@
-import type { Words } from '../../model/language.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import type { Problem } from '../../problems/problem.ts';
-import type { FieldWords } from '../component.ts';
+import type { FieldLabels } from '../component.ts';
 
 /** The procedure and the expected result of a check, for the report. */
-export type Method = Readonly<Record<keyof Words, readonly [steps: string, expected: string]>>;
+export type Method = Readonly<Record<keyof LocalizedText, readonly [steps: string, expected: string]>>;
 
 /** The forwarding state of an endpoint host. */
 export interface Forwarding {
@@ -31,7 +31,11 @@ export interface ExtraHosts {
     endpoint: { readonly address: string; readonly port: number },
   ) => readonly string[] | undefined;
   /** The traffic between these hosts. */
-  readonly peerTraffic: readonly { readonly protocol: 'tcp' | 'udp' | 'vrrp'; readonly port: string; readonly why: Words }[];
+  readonly peerTraffic: readonly {
+    readonly protocol: 'tcp' | 'udp' | 'vrrp';
+    readonly port: string;
+    readonly why: LocalizedText;
+  }[];
   readonly problems: {
     /** The spec lists none or too many, or lists them for an endpoint without hosts. */
     readonly count: (params: { path: string; found: number; kind: string; limit: number }) => Problem;
@@ -44,12 +48,12 @@ export interface ExtraHosts {
   };
   readonly words: {
     /** The heading for all hosts. */
-    readonly plural: Words;
+    readonly plural: LocalizedText;
     /** The label of one host in a topology diagram. */
     readonly label: string;
     /** The wizard's field for their addresses. */
-    readonly field: Required<Pick<FieldWords, 'label' | 'hint'>>;
-    readonly status: (host: Forwarding) => Words;
+    readonly field: Required<Pick<FieldLabels, 'label' | 'hint'>>;
+    readonly status: (host: Forwarding) => LocalizedText;
     /** By the id of the preflight check, and by the title of the health check's step. */
     readonly checkMethods: Readonly<Record<string, Method>>;
     readonly testMethods: Readonly<Record<string, Method>>;

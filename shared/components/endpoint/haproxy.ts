@@ -1,5 +1,5 @@
 import { layout } from '../../model/layout.ts';
-import { revisionOf } from '../../model/text/revision.ts';
+import { hashRevision } from '../../model/text/revision.ts';
 import { type Balancer, balancerPod, type BalancerPod, type Configuration } from './balancer-pod.ts';
 
 // Sources: https://docs.haproxy.org/2.6/configuration.html, https://docs.haproxy.org/2.6/management.html
@@ -45,7 +45,7 @@ frontend health
     http-request return status 200 content-type text/plain string "${revision} up" if { nbsrv(masters) gt 0 }
     http-request return status 200 content-type text/plain string "${revision} down"
 `;
-  const revision = revisionOf(text(''));
+  const revision = hashRevision(text(''));
   return { text: text(revision), revision };
 }
 

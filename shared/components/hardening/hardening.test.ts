@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { load, loadAll } from 'js-yaml';
 import { z } from 'zod';
-import { holdsSecret, shown } from '../../model/content.ts';
+import { containsSecret, formatContent } from '../../model/content.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
 import { kubeadmInit } from '../../templates/kubeadm.ts';
-import { sample } from '../../templates/sample.fixture.ts';
-import { hardeningOf } from '../chosen.ts';
+import { sampleCluster } from '../../templates/sample.fixture.ts';
+import { resolveHardening } from '../chosen.ts';
 import * as hardenings from '../hardenings.ts';
 
 /** A list from Kubernetes 1.31 on, an object before. */
@@ -22,7 +22,7 @@ const configuration = z.looseObject({
 });
 /** kubeadm's documents for a cluster with this hardening level. */
 function renderDocuments(hardening: string, version = '1.34.4') {
-  const cluster = sample({ hardening, kubernetes: { version } });
+  const cluster = sampleCluster({ hardening, kubernetes: { version } });
   const documents = loadAll(kubeadmInit(cluster, cluster.first));
   return { cluster, kubeadm: configuration.parse(documents[1]), kubelet: z.looseObject({}).parse(documents[2]) };
 }
@@ -38,14 +38,14 @@ describe.each(Object.keys(hardenings))('a cluster with %s hardening', (hardening
     }
     expect(String(kubelet['tlsCipherSuites'])).toMatch(modern);
     expect(kubelet['enableProfilingHandler']).toBe(false);
-    expect(shown(etcdEnvironment(cluster, cluster.first, '3.6.5'))).toMatch(/^ETCD_CIPHER_SUITES=TLS_ECDHE\S+GCM\S+$/m);
+    expect(formatContent(etcdEnvironment(cluster, cluster.first, '3.6.5'))).toMatch(/^ETCD_CIPHER_SUITES=TLS_ECDHE\S+GCM\S+$/m);
   });
 
   test("has every file that the API server's flags name, mounted into its pod", () => {
     for (const version of ['1.30.1', '1.32.0', '1.34.4']) {
       const minor = Number(version.split('.')[1]);
       const { resources = [], mounts = [] } =
-        hardeningOf(hardening === 'strict' ? 'strict' : 'standard')?.masters({ minor, namespaces: [] }) ?? {};
+        resolveHardening(hardening === 'strict' ? 'strict' : 'standard')?.masters({ minor, namespaces: [] }) ?? {};
       const paths = resources.flatMap((resource) => ('path' in resource ? [resource.path] : []));
       const { extraArgs, extraVolumes } = renderDocuments(hardening, version).kubeadm.apiServer;
       expect(extraVolumes.map(({ mountPath }) => mountPath)).toEqual(mounts.map(({ path }) => path));
@@ -60,7 +60,7 @@ describe.each(Object.keys(hardenings))('a cluster with %s hardening', (hardening
 test('a strict cluster logs who read a secret, and never what is in it', () => {
   const files = hardenings.strict.masters({ minor: 34, namespaces: ['kube-system'] }).resources;
   const policy = files.flatMap((file) =>
-    'content' in file && file.path.endsWith('audit-policy.yaml') ? [shown(file.content)] : [],
+    'content' in file && file.path.endsWith('audit-policy.yaml') ? [formatContent(file.content)] : [],
   );
   const rule = z.looseObject({
     level: z.string(),
@@ -75,13 +75,13 @@ test('a strict cluster logs who read a secret, and never what is in it', () => {
 
 test('the key that Secrets are encrypted with is a secret of the vault, and no document shows it', () => {
   const files = hardenings.strict.masters({ minor: 34, namespaces: [] }).resources;
-  const withSecrets = files.flatMap((file) => ('content' in file && holdsSecret(file.content) ? [file] : []));
+  const withSecrets = files.flatMap((file) => ('content' in file && containsSecret(file.content) ? [file] : []));
   expect(withSecrets).toMatchObject([{ path: '/etc/kubernetes/hardening/encryption.yaml', mode: 0o600 }]);
 });
 
 test("the spec's extraVolumes do not replace those that a strict API server needs", () => {
   const apiServer = { extraVolumes: [{ name: 'zone', hostPath: '/etc/localtime', mountPath: '/etc/localtime' }] };
-  const cluster = sample({ hardening: 'strict', merge: { kubeadm: { cluster: { apiServer } } } });
+  const cluster = sampleCluster({ hardening: 'strict', merge: { kubeadm: { cluster: { apiServer } } } });
   const { extraVolumes } = configuration.parse(loadAll(kubeadmInit(cluster, cluster.first))[1]).apiServer;
   expect(extraVolumes).toEqual([...renderDocuments('strict').kubeadm.apiServer.extraVolumes, { mountPath: '/etc/localtime' }]);
 });

@@ -1,19 +1,19 @@
 import type { JsonObject } from '../../model/merge.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { Words } from '../../plan/step-kind.ts';
+import type { LocalizedText } from '../../plan/step-kind.ts';
 
 /** Flags of a component by their names, without dashes. */
 export type Flags = Readonly<Record<string, string>>;
 
 /** A file or directory of a master that its API server reads or writes. */
-export interface Mounted {
+export interface ApiServerMount {
   readonly name: string;
   readonly path: string;
   readonly readOnly: boolean;
 }
 
 /** The properties of a cluster that a hardening level depends on. */
-export interface Hardened {
+export interface HardeningInput {
   /** Such as 34 of Kubernetes 1.34.4. */
   readonly minor: number;
   /** Namespaces of the cluster's own pods. */
@@ -24,17 +24,20 @@ export interface Hardened {
 export interface Hardening {
   /** Its name in the spec. */
   readonly id: string;
-  readonly name: Words;
+  readonly name: LocalizedText;
   /** Its benefits, and what it may break. */
-  readonly about: Words;
-  readonly apiServer: (cluster: Hardened) => Flags;
+  readonly about: LocalizedText;
+  readonly apiServer: (cluster: HardeningInput) => Flags;
   readonly controllerManager: Flags;
   readonly scheduler: Flags;
   readonly etcd: Flags;
   /** Merged into the KubeletConfiguration of all nodes. */
   readonly kubelet: JsonObject;
   /** The files that every master needs before its API server starts, and the API server's mounts. */
-  readonly masters: (cluster: Hardened) => { readonly resources: readonly Resource[]; readonly mounts: readonly Mounted[] };
+  readonly masters: (cluster: HardeningInput) => {
+    readonly resources: readonly Resource[];
+    readonly mounts: readonly ApiServerMount[];
+  };
   /** A manifest with roles and their bindings. */
   readonly roles?: () => string;
   /** Whether the endpoint ignores VRRP from hosts that are not masters. */

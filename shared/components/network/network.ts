@@ -7,8 +7,8 @@ import { layout } from '../../model/layout.ts';
 import { port as anyPort } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';
 import type { Requirements } from '../requirements.ts';
-import type { Choice, ComponentNode, FieldWords, Place, Planned, Port, PublishedFile } from '../component.ts';
-import { type BundledManifest, manifestFor } from '../bundled-manifest.ts';
+import type { Choice, ComponentNode, FieldLabels, ComponentContext, StepPlanner, Port, PublishedFile } from '../component.ts';
+import { type BundledManifest, renderManifest } from '../bundled-manifest.ts';
 
 /** A CNI's binaries, ports, steps and cleanup, computed from its settings. */
 export interface NetworkPart {
@@ -37,7 +37,7 @@ export interface NetworkPart {
   readonly daemonSet?: string;
   /** Its containers in kube-system that watch the API. After a restore they are restarted; those in its own namespaces all are. */
   readonly watching?: readonly string[];
-  readonly steps: Planned;
+  readonly steps: StepPlanner;
   /** The manifest that it needs from the bundle; absent if Barque generates it. Its images are in the bundle too. */
   readonly manifest?: BundledManifest;
   /**
@@ -52,7 +52,7 @@ export interface NetworkPart {
 export const network = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<NetworkPart, Id, Schema> & {
     /** The name prefixes of the interfaces that it creates. Their subnets are not reported as overlaps. */
-    readonly cards: readonly string[];
+    readonly nicPrefixes: readonly string[];
     /** The VXLAN devices that it creates on a host, with any settings. */
     readonly vxlanDevices?: readonly string[];
     readonly requires: Requirements;
@@ -70,7 +70,7 @@ export const portSetting = setting(anyPort.optional(), {
   later: 'deploy',
 });
 
-export const portField = (defaultPort: number): FieldWords => ({
+export const portField = (defaultPort: number): FieldLabels => ({
   label: { en: 'VXLAN port (UDP)', zh: 'VXLAN 端口（UDP）' },
   hint: {
     en: `${defaultPort} if empty. Choose another, such as 4790, where the hypervisor drops it (VMware NSX).`,
@@ -89,9 +89,9 @@ export const vxlanPort = (port: number, component: string): Port => ({
 });
 
 /** Phase 11: applies the manifest of a pod network as soon as the API server of the first master answers. */
-export const applied = <Node extends ComponentNode>(
+export const applyCniManifest = <Node extends ComponentNode>(
   kind: StepKind,
-  { first }: Place<Node>,
+  { first }: ComponentContext<Node>,
   content: string,
 ): StepDraft<Node>[] => [
   {
@@ -106,5 +106,5 @@ export const applied = <Node extends ComponentNode>(
 /** The part of a network whose manifest comes with the bundle. */
 export const fromBundle = (kind: StepKind, manifest: BundledManifest): Pick<NetworkPart, 'manifest' | 'steps'> => ({
   manifest,
-  steps: (context) => applied(kind, context, manifestFor(context, manifest)),
+  steps: (context) => applyCniManifest(kind, context, renderManifest(context, manifest)),
 });

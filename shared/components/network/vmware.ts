@@ -22,14 +22,14 @@ const ethtool = '/sbin/ethtool';
 /** This unit came with systemd 245, as TransmitChecksumOffload= did. */
 const systemd245Markers = ['/lib', '/usr/lib'].map((lib) => `${lib}/systemd/system/systemd-journald@.service`);
 
-/** The files of which a host needs one for `offloadOff` to have an effect. */
+/** The files of which a host needs one for `disableChecksumOffload` to have an effect. */
 export const offloadTools: readonly string[] = [ethtool, ...systemd245Markers];
 
 /**
  * Turns transmit checksum offload off on these VXLAN devices each time that one is created: with it, vmxnet3 sends packets with wrong
  * checksums. udev does that by itself from systemd 245 on, and with ethtool before. It reads new files without a restart.
  */
-export const offloadOff = (devices: readonly string[]): FileResource[] => [
+export const disableChecksumOffload = (devices: readonly string[]): FileResource[] => [
   {
     kind: 'file',
     path: '/etc/systemd/network/09-barque-vxlan.link',

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
-import { found, siteWith } from '../../../test/fixtures/findings.ts';
-import { followOf } from '../../../test/fixtures/scope.ts';
-import { planFor, specOf } from '../../../test/fixtures/site.ts';
+import { buildObservedHosts, buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { runCheckSummary, buildTestSite } from '../../../test/fixtures/findings.ts';
+import { buildFollowScope } from '../../../test/fixtures/scope.ts';
+import { buildTestPlan, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { settings } from '../../preflight/settings.ts';
 import { changesBetween } from '../../cluster/changes.ts';
-import { flowsTo } from '../../needs/flows.ts';
+import { flowsToRole } from '../../needs/flows.ts';
 import { planSite } from '../../operations/planner/plan.ts';
 import { type ClusterSpec, clusterSpec } from '../../spec/cluster-spec.ts';
-import { rules } from '../../spec/rules.ts';
+import { validateSpec } from '../../spec/rules.ts';
 import type { Plan } from '../../plan/plan.ts';
 
 const specWith = (plugin: object, more: object = {}): ClusterSpec =>
-  clusterSpec.parse({ ...specOf(), network: { plugin }, ...more });
+  clusterSpec.parse({ ...buildTestSpec(), network: { plugin }, ...more });
 const cniManifest = ({ steps }: Plan): string =>
   steps
     .filter(({ phase }) => phase === 'network')
@@ -28,9 +28,9 @@ describe.each([
 
   test('is in the manifest, and is the one that firewalls and the connectivity check use', () => {
     const udp = (candidate: ClusterSpec) =>
-      flowsTo('worker', candidate, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
+      flowsToRole('worker', candidate, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
     expect([udp(before), udp(spec)]).toEqual([[defaultPort], [4790]]);
-    expect(cniManifest(planFor(spec))).toMatch(inManifest);
+    expect(cniManifest(buildTestPlan(spec))).toMatch(inManifest);
   });
 
   test('is not added to a stored spec', () => {
@@ -38,40 +38,48 @@ describe.each([
   });
 
   test('can be changed on an existing cluster: firewalls first, then the pods are replaced', () => {
-    const record = recordFor(before);
-    const { scope, refused } = changesBetween({ spec, record, state: { kind: 'standing' }, observed: observedOf(spec) });
+    const record = buildTestRecord(before);
+    const { scope, refused } = changesBetween({ spec, record, state: { kind: 'standing' }, observed: buildObservedHosts(spec) });
     expect(refused).toEqual([]);
-    const plan = planSite(siteWith({ spec, known: { record, scope }, facts: { w1: { firewalls: ['firewalld'] } } }));
+    const plan = planSite(buildTestSite({ spec, known: { record, scope }, facts: { w1: { firewalls: ['firewalld'] } } }));
     expect(plan.steps.find(({ id }) => id === `${kind}/m1`)?.needs).toContain('firewall/w1');
     expect(plan.steps.map(({ id }) => id)).toContain('rolled-out/m1');
     const daemonSetText = (text: string) => text.slice(text.indexOf('kind: DaemonSet'));
-    expect(daemonSetText(cniManifest(plan))).not.toEqual(daemonSetText(cniManifest(planFor(before))));
+    expect(daemonSetText(cniManifest(plan))).not.toEqual(daemonSetText(cniManifest(buildTestPlan(before))));
   });
 
   test('can be changed after a deployment has failed', () => {
     const state = { kind: 'begun', founded: true } as const;
-    expect(changesBetween({ spec, record: recordFor(before, 'founding'), state, observed: observedOf(spec) }).refused).toEqual(
-      [],
-    );
+    expect(
+      changesBetween({ spec, record: buildTestRecord(before, 'founding'), state, observed: buildObservedHosts(spec) }).refused,
+    ).toEqual([]);
   });
 });
 
 test('Flannel gets the default port explicitly, or it would keep a device with the previous one', () => {
-  expect(cniManifest(planFor(specWith({ kind: 'flannel' })))).toContain('"Port": 8472');
+  expect(cniManifest(buildTestPlan(specWith({ kind: 'flannel' })))).toContain('"Port": 8472');
 });
 
 test('a new port is refused if another process uses it, but not if an earlier attempt opened it', () => {
   const spec = specWith({ kind: 'flannel', port: 4790 });
   const facts = { w1: { listeners: [{ protocol: 'udp' as const, address: '0.0.0.0', port: 4790 }] } };
-  const [record, scope] = [recordFor(specOf()), followOf({ settings: new Set(['network.plugin.port'] as const) })];
+  const [record, scope] = [
+    buildTestRecord(buildTestSpec()),
+    buildFollowScope({ settings: new Set(['network.plugin.port'] as const) }),
+  ];
   const portWarning = 'warning - check.vxlan-port-changes';
-  expect(found(settings, { spec, facts, known: { record, scope } })).toEqual([portWarning, 'blocker w1 check.port-taken']);
-  expect(found(settings, { spec, facts, known: { record: { ...record, attempted: [spec] }, scope } })).toEqual([portWarning]);
+  expect(runCheckSummary(settings, { spec, facts, known: { record, scope } })).toEqual([
+    portWarning,
+    'blocker w1 check.port-taken',
+  ]);
+  expect(runCheckSummary(settings, { spec, facts, known: { record: { ...record, attempted: [spec] }, scope } })).toEqual([
+    portWarning,
+  ]);
 });
 
 test('a NodePort, or a port of an add-on, cannot be used', () => {
   const applications = [{ kind: 'metallb', addresses: ['10.0.0.200-10.0.0.220'] }];
-  const refused = (port: number) => rules(specWith({ kind: 'flannel', port }, { applications }));
+  const refused = (port: number) => validateSpec(specWith({ kind: 'flannel', port }, { applications }));
   for (const port of [30_000, 7946])
     expect(refused(port)).toMatchObject([{ code: 'spec.port-taken', params: { path: 'network.plugin.port', port } }]);
   expect(refused(4790)).toEqual([]);

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
-import type { ComponentNode, Place } from '../component.ts';
+import type { ComponentNode, ComponentContext } from '../component.ts';
 
 interface Preparation<Schema extends z.ZodType> {
   /** Its setting in the spec; the default is to do nothing. */
@@ -10,7 +10,7 @@ interface Preparation<Schema extends z.ZodType> {
   /** The resources on a node; none if nothing was requested. */
   readonly resources: (
     settings: z.output<Schema>,
-    context: Pick<Place, 'nodes' | 'bundle'> & { readonly first: Pick<ComponentNode, 'name' | 'nodeAddress'> },
+    context: Pick<ComponentContext, 'nodes' | 'bundle'> & { readonly first: Pick<ComponentNode, 'name' | 'nodeAddress'> },
     node: ComponentNode,
   ) => Resource[];
 }

@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import type { Content, DeferredValue } from '../../model/content.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { Words } from '../../plan/step-kind.ts';
-import type { Choice, ComponentNode, Place, Planned, Port } from '../component.ts';
+import type { LocalizedText } from '../../plan/step-kind.ts';
+import type { Choice, ComponentNode, ComponentContext, StepPlanner, Port } from '../component.ts';
 
 /** How a node's container runtime reaches a registry that it tries before the one in the image's name. */
 export interface Mirror {
@@ -17,21 +17,21 @@ export interface Mirror {
   /** The PEM certificate of its CA, if the hosts do not trust it already. */
   readonly authority?: Content | undefined;
   /** How long to wait for a server that does not answer. By default the runtime decides. */
-  readonly patienceSeconds?: number;
+  readonly dialTimeoutSeconds?: number;
   /** `user:password` in base64, for HTTP basic authentication. */
   readonly login?: DeferredValue | undefined;
 }
 
 /** A registry's mirror configuration, binaries, ports and steps, computed from its settings. */
 export interface RegistryPart {
-  readonly mirror?: (place: Place, node: ComponentNode) => Mirror;
+  readonly mirror?: (place: ComponentContext, node: ComponentNode) => Mirror;
   /** The binaries that a bundle must have for it. */
   readonly programs: readonly string[];
   /** The ports that it uses on every master. */
   readonly ports: readonly Port[];
-  readonly steps: Planned;
+  readonly steps: StepPlanner;
   /** The steps with its health checks. */
-  readonly proofs: Planned;
+  readonly healthChecks: StepPlanner;
   /** Its certificate, if the masters run the registry. The certificate is signed by the cluster. */
   readonly serves?: {
     readonly certificate: string;
@@ -45,7 +45,7 @@ export interface RegistryPart {
 export const registry = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<RegistryPart, Id, Schema> & {
     /** What it means to choose this registry. */
-    readonly about: Words;
+    readonly about: LocalizedText;
     /**
      * Removes the registry from a master when the spec no longer has it. On a master without it, these resources are satisfied.
      */
@@ -54,4 +54,4 @@ export const registry = <const Id extends string, Schema extends z.ZodObject>(
 ) => definition;
 
 /** For a registry that needs nothing on the hosts, and for no registry. */
-export const nothingToRun: RegistryPart = { programs: [], ports: [], steps: () => [], proofs: () => [] };
+export const emptyRegistryPart: RegistryPart = { programs: [], ports: [], steps: () => [], healthChecks: () => [] };

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { Choice, ComponentNode, Place } from '../component.ts';
+import type { Choice, ComponentNode, ComponentContext } from '../component.ts';
 import type { Mirror } from '../registry/registry.ts';
 
 /** What a container runtime needs on a node. */
@@ -14,9 +14,9 @@ export interface RuntimePart {
   /** The systemd unit that the kubelet starts after. */
   readonly unit: string;
   /** Everything to install and run it on a node. @param mirror the registry to try first, if there is one */
-  readonly resources: (place: Place, node: ComponentNode, mirror: Mirror | undefined) => Resource[];
+  readonly resources: (place: ComponentContext, node: ComponentNode, mirror: Mirror | undefined) => Resource[];
   /** The files with the servers of a registry. Nodes get them again when masters join or leave. */
-  readonly servers: (place: Place, mirror: Mirror) => Resource[];
+  readonly servers: (place: ComponentContext, mirror: Mirror) => Resource[];
 }
 
 /** Defines a container runtime. */

@@ -1,4 +1,4 @@
-import { lackWords, stateWords } from '../../cluster/problems/words.ts';
+import { formatMissingComponents, clusterStateLabels } from '../../cluster/problems/labels.ts';
 import { list } from '../../problems/define.ts';
 import { finding, repair } from './define.ts';
 
@@ -42,13 +42,13 @@ export const clusterHealthProblems = {
   'health.cluster-state': finding<{ state: keyof typeof stateRemedies.en }>(
     (p) => [
       'The cluster is not in its normal state',
-      stateWords.en[p.state] ?? p.state,
+      clusterStateLabels.en[p.state] ?? p.state,
       p.state === 'upgrade-paused' ? 'Its components run different versions.' : 'It does not serve as one cluster.',
       stateRemedies.en[p.state],
     ],
     (p) => [
       '集群不处于正常状态',
-      stateWords.zh[p.state] ?? p.state,
+      clusterStateLabels.zh[p.state] ?? p.state,
       p.state === 'upgrade-paused' ? '各组件的版本不一致。' : '它无法作为一个整体提供服务。',
       stateRemedies.zh[p.state],
     ],
@@ -249,13 +249,13 @@ export const clusterHealthProblems = {
   'health.single-point': finding<{ lacks: readonly string[] }>(
     (p) => [
       'The cluster would not survive the loss of this master',
-      `Without it there is no ${lackWords(p.lacks, 'en')}.`,
+      `Without it there is no ${formatMissingComponents(p.lacks, 'en')}.`,
       'A power cut or a reboot of this host is an outage.',
       'Resolve the other findings before any maintenance on it',
     ],
     (p) => [
       '集群无法承受此 master 故障',
-      `没有它就缺少：${lackWords(p.lacks, 'zh')}。`,
+      `没有它就缺少：${formatMissingComponents(p.lacks, 'zh')}。`,
       '此主机断电或重启将导致服务中断。',
       '对其进行任何维护之前，请先解决其他问题',
     ],

@@ -1,10 +1,10 @@
-import type { Sentence } from '../../model/sentence.ts';
-import { kind, type ProblemKind, type ProblemParams, type ProblemWords } from '../../problems/define.ts';
+import type { FrontEndMessage } from '../../model/front-end-message.ts';
+import { kind, type ProblemKind, type ProblemParams, type ProblemMessages } from '../../problems/define.ts';
 
 /** A finding of the health check: its cause as a title, what was observed, the consequence, and the remedies. */
-type FindingTexts = readonly [cause: string, observed: string, consequence: string, ...remedies: Sentence[]];
+type FindingTexts = readonly [cause: string, observed: string, consequence: string, ...remedies: FrontEndMessage[]];
 
-const toProblemTexts = ([what, found, expected, ...remedies]: FindingTexts): ProblemWords => ({
+const toProblemTexts = ([what, found, expected, ...remedies]: FindingTexts): ProblemMessages => ({
   what,
   found,
   expected,

@@ -1,4 +1,4 @@
-import { sizeText } from '../../model/text/size.ts';
+import { formatSize } from '../../model/text/size.ts';
 import { list } from '../../problems/define.ts';
 import { discard, finding, repair, replace } from './define.ts';
 
@@ -131,13 +131,13 @@ export const hostHealthProblems = {
   'health.disk-low': finding<{ path: string; free: number; size: number }>(
     (p) => [
       'A disk is nearly full',
-      `${p.path} has ${sizeText(p.free)} of ${sizeText(p.size)} free (${Math.floor((100 * p.free) / p.size)} %).`,
+      `${p.path} has ${formatSize(p.free)} of ${formatSize(p.size)} free (${Math.floor((100 * p.free) / p.size)} %).`,
       'By default the kubelet evicts pods below 10 % free, or 15 % on the disk of the images. etcd stops on a full disk.',
       `Free space or grow the disk. \`du -xh --max-depth=2 ${p.path}\` shows what uses it`,
     ],
     (p) => [
       '磁盘空间不足',
-      `${p.path} 可用 ${sizeText(p.free)}，共 ${sizeText(p.size)}（${Math.floor((100 * p.free) / p.size)}%）。`,
+      `${p.path} 可用 ${formatSize(p.free)}，共 ${formatSize(p.size)}（${Math.floor((100 * p.free) / p.size)}%）。`,
       '默认情况下，可用空间低于 10%（镜像所在磁盘为 15%）时 kubelet 会驱逐 Pod；磁盘写满时 etcd 会停止。',
       `请释放空间或扩容。\`du -xh --max-depth=2 ${p.path}\` 可查看占用情况`,
     ],

@@ -1,5 +1,5 @@
 /** Parses JSON; returns undefined if the text is invalid. */
-export function jsonIn(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { documentsIn, ManifestError, type YamlDocument } from './yaml-documents.ts';
+import { parseYamlDocuments, ManifestError, type YamlDocument } from './yaml-documents.ts';
 
 // Facts: kubectl decodes a document with the unstructured scheme of k8s.io/apimachinery.
 
@@ -27,7 +27,7 @@ export const isMapping = (value: unknown): value is Readonly<Record<string, unkn
 export type Entry = YamlDocument;
 
 /** The documents of a manifest, with lists replaced by their items. @throws {ManifestError} */
-export const entriesIn = (manifest: string): Entry[] => documentsIn(manifest).flatMap(expandLists);
+export const parseManifestEntries = (manifest: string): Entry[] => parseYamlDocuments(manifest).flatMap(expandLists);
 
 function expandLists(document: YamlDocument): Entry[] {
   const { data } = list.safeParse(document.value);
@@ -70,11 +70,12 @@ export function parseEntry<T>(schema: z.ZodType<T>, { value, lineOf }: Entry): T
 }
 
 /** @throws {ManifestError} */
-export function objectOf(entry: Entry): KubernetesObject {
+export function toKubernetesObject(entry: Entry): KubernetesObject {
   const object = parseEntry(kubernetesObject, { ...entry, value: withoutNulls(entry.value) });
   parseEntry(labelsSchema, entry);
   return object;
 }
 
 /** Parses the objects in a manifest as kubectl does. @throws {ManifestError} */
-export const objectsIn = (manifest: string): KubernetesObject[] => entriesIn(manifest).map(objectOf);
+export const parseKubernetesObjects = (manifest: string): KubernetesObject[] =>
+  parseManifestEntries(manifest).map(toKubernetesObject);

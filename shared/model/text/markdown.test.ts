@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { blocksOf, markdownCell } from './markdown.ts';
+import { parseMarkdown, markdownCell } from './markdown.ts';
 
 test('parses headings, paragraphs, lists and tables, with bold text and inline code', () => {
   const text =
     '# Report\n\n**Practice.** See `a|b`\n\n- one\n- two\n\n| Node | Roles |\n| --- | --- |\n| m1 | master |\n| w1 |  |\n';
-  expect(blocksOf(text)).toEqual([
+  expect(parseMarkdown(text)).toEqual([
     { kind: 'heading', level: 1, line: [{ text: 'Report' }] },
     {
       kind: 'paragraph',
@@ -25,7 +25,7 @@ test('parses headings, paragraphs, lists and tables, with bold text and inline c
 
 test('parses numbered and wrapped lists, links and code blocks', () => {
   const text = '1. See [the log](logs.md#first)\n   of `m1`\n2. Then\n\n```yaml\na: 1\n\n- b\n```\n\n- one\n  more\n- two\n';
-  expect(blocksOf(text)).toEqual([
+  expect(parseMarkdown(text)).toEqual([
     {
       kind: 'list',
       numbered: true,
@@ -43,7 +43,7 @@ test('any text round-trips through an escaped table cell', () => {
   fc.assert(
     fc.property(fc.string({ minLength: 1, unit: fc.constantFrom(...'ab1|\\`*_[]<> -#'.split('')) }), (typed) => {
       const text = typed.replace(/\s+/g, ' ').trim();
-      const [table] = blocksOf(`| a |\n| --- |\n| ${markdownCell(text)} |`);
+      const [table] = parseMarkdown(`| a |\n| --- |\n| ${markdownCell(text)} |`);
       const cell = table?.kind === 'table' ? table.rows[0]?.[0] : undefined;
       expect(cell?.map((span) => span.text).join('')).toBe(text);
     }),
@@ -51,5 +51,7 @@ test('any text round-trips through an escaped table cell', () => {
 });
 
 test('parses bold inline code as code, without the backticks', () => {
-  expect(blocksOf('**`nfs`** stores')).toEqual([{ kind: 'paragraph', line: [{ text: 'nfs', as: 'code' }, { text: ' stores' }] }]);
+  expect(parseMarkdown('**`nfs`** stores')).toEqual([
+    { kind: 'paragraph', line: [{ text: 'nfs', as: 'code' }, { text: ' stores' }] },
+  ]);
 });

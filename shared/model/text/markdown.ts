@@ -19,7 +19,7 @@ export type Block =
  * Parses the Markdown subset of Barque's reports and handbook: headings, paragraphs, lists, tables and fenced code, with bold
  * text, inline code, links and backslash escapes. Anything else becomes a paragraph.
  */
-export const blocksOf = (markdown: string): Block[] =>
+export const parseMarkdown = (markdown: string): Block[] =>
   markdown
     // every second piece is the content of a fence, which may have empty lines
     .split(/^```.*\n([^]*?)^```$/m)

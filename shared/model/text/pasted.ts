@@ -2,23 +2,23 @@
 // line numbers.
 
 /** Spaces that YAML treats as text (no-break, typographic, ideographic), as the body of a regex character class. */
-export const oddSpaces = '\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000';
+export const unicodeSpaces = '\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000';
 /** Zero-width characters: soft hyphen, joiners, direction marks, a byte-order mark inside the text. */
 export const zeroWidth = '\\u00ad\\u200b-\\u200f\\u202a-\\u202e\\u2060\\u2066-\\u2069\\ufeff';
 
-const anySpace = new RegExp(`[${oddSpaces}]`, 'g');
+const anySpace = new RegExp(`[${unicodeSpaces}]`, 'g');
 const anyZeroWidth = new RegExp(`[${zeroWidth}]`, 'g');
 
 /** Replaces Unicode spaces with ASCII spaces, and removes zero-width characters. */
 export const withPlainSpaces = (text: string): string => text.replace(anyZeroWidth, '').replace(anySpace, ' ');
 
-export const linesOf = (text: string): string[] => text.split(/\r\n?|\n/);
+export const splitTextLines = (text: string): string[] => text.split(/\r\n?|\n/);
 
 export const isFence = (line: string): boolean => /^(`{3,}|~{3,}) ?[\w-]*$/.test(withPlainSpaces(line).trim());
 
 /** Splits a text into lines, and blanks the Markdown code fence around it. */
 export function unfencedLines(text: string): string[] {
-  const lines = linesOf(text);
+  const lines = splitTextLines(text);
   const isNonBlank = (line: string): boolean => withPlainSpaces(line).trim() !== '';
   const [first, last] = [lines.findIndex(isNonBlank), lines.findLastIndex(isNonBlank)];
   // an indented fence at the end may belong to a block scalar, unless the text begins with one
@@ -28,19 +28,19 @@ export function unfencedLines(text: string): string[] {
 }
 
 /** Formats a character's code point: U+00A0. */
-export const codePointOf = (character: string): string =>
+export const formatCodePoint = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 const quoted = /(?<=^|[\s:,[{])(?:"(?:[^"\\]|\\.){0,4096}"|'(?:[^']|''){0,4096}')/.source;
-const quotedOrBlank = new RegExp(`(${quoted})|[ \\t${oddSpaces}${zeroWidth}]+`, 'g');
+const quotedOrBlank = new RegExp(`(${quoted})|[ \\t${unicodeSpaces}${zeroWidth}]+`, 'g');
 /** In a block scalar, ideographic spaces after plain ones begin a Chinese paragraph. */
-const indentation = new RegExp(`^(?! +\\u3000)[ ${oddSpaces}${zeroWidth}]+`);
+const indentation = new RegExp(`^(?! +\\u3000)[ ${unicodeSpaces}${zeroWidth}]+`);
 
 /**
  * Removes a code fence from YAML and normalises the spaces between its tokens. Quoted strings and spaces inside values are
  * preserved.
  */
-export function repairedYaml(text: string): string {
+export function repairPastedYaml(text: string): string {
   /** The indentation of the line that began a block scalar. */
   let block: number | undefined;
   const lines = unfencedLines(text).map((line) => {
@@ -73,22 +73,22 @@ const artifacts: readonly (readonly [ArtifactKind, RegExp])[] = [
   ['encoding', /\ufffd/],
   ['zero-width', new RegExp(`[${zeroWidth}]`)],
   ['full-width', /：(?<=(?:^[ -]{0,80}|[{,] ?)[\w.-]{1,80} ?：)|(?<=[\w\]}"'])[，。．](?= ?\w)|(?<=: )[［｛【]|^ *[－–—](?= )/],
-  ['space', new RegExp(`[${oddSpaces}]`)],
+  ['space', new RegExp(`[${unicodeSpaces}]`)],
   ['quote', /(?<=^|[ :,[{])[“”‘’„«]/],
 ];
 
 /** Finds the first artifact in a line, including inside comments and quotes. */
-export function artifactIn(text: string, line: number): Artifact | undefined {
-  if (isFence(text)) return { line, kind: 'fence', character: codePointOf(text.trim()) };
+export function findLineArtifact(text: string, line: number): Artifact | undefined {
+  if (isFence(text)) return { line, kind: 'fence', character: formatCodePoint(text.trim()) };
   for (const [kind, pattern] of artifacts) {
     const found = pattern.exec(text)?.[0];
-    if (found !== undefined) return { line, kind, character: codePointOf(found.slice(-1)) };
+    if (found !== undefined) return { line, kind, character: formatCodePoint(found.slice(-1)) };
   }
   return undefined;
 }
 
 /** Finds the artifacts outside comments and quoted strings, at most one per line. */
-export const artifactsIn = (text: string): Artifact[] =>
-  linesOf(text).flatMap(
-    (line, i) => artifactIn(line.replace(new RegExp(quoted, 'g'), '""').replace(/(^|\s)#.*/, ''), i + 1) ?? [],
+export const findArtifacts = (text: string): Artifact[] =>
+  splitTextLines(text).flatMap(
+    (line, i) => findLineArtifact(line.replace(new RegExp(quoted, 'g'), '""').replace(/(^|\s)#.*/, ''), i + 1) ?? [],
   );

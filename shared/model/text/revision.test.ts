@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { revisionOf } from './revision.ts';
+import { hashRevision } from './revision.ts';
 
 // Facts: draft-eastlake-fnv, test vectors of 64-bit FNV-1a
 test.each([
@@ -8,14 +8,14 @@ test.each([
   ['a', 'af63dc4c8601ec8c'],
   ['foobar', '85944171f73967e8'],
 ])('the revision of %j is %s', (text, revision) => {
-  expect(revisionOf(text)).toBe(revision);
+  expect(hashRevision(text)).toBe(revision);
 });
 
 test('different texts have different revisions', () => {
   fc.assert(
     fc.property(fc.string(), fc.string(), (a, b) => {
-      expect(revisionOf(a) === revisionOf(b)).toBe(a === b);
-      expect(revisionOf(a)).toMatch(/^[0-9a-f]{16}$/);
+      expect(hashRevision(a) === hashRevision(b)).toBe(a === b);
+      expect(hashRevision(a)).toMatch(/^[0-9a-f]{16}$/);
     }),
   );
 });

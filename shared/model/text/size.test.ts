@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { sizeText } from './size.ts';
+import { formatSize } from './size.ts';
 
 test('formats a size in the largest decimal unit that fits', () => {
-  expect([0, 93, 12e6, 2_147_483_648, 5e9, 3.2e15].map(sizeText)).toEqual([
+  expect([0, 93, 12e6, 2_147_483_648, 5e9, 3.2e15].map(formatSize)).toEqual([
     '0 bytes',
     '93 bytes',
     '12 MB',

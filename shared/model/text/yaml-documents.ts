@@ -73,7 +73,7 @@ const maxDepth = 200;
  * last duplicate key wins. Empty documents are skipped.
  * @throws {ManifestError}
  */
-export function documentsIn(input: string): YamlDocument[] {
+export function parseYamlDocuments(input: string): YamlDocument[] {
   const budget = { expanded: nodeCost * input.length + 2 ** 22, reread: 4 * input.length + 2 ** 25 };
   // concatenated files may each have a byte-order mark
   const text = input

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { Words } from '../../model/language.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
 
-export const passedAllTests = (exports: string): Words => ({
+export const passedAllTests = (exports: string): LocalizedText => ({
   en: `The cluster is deployed and passed all tests. Kubeconfig, certificates and configuration are in ${exports}`,
   zh: `集群已建成并通过验证。kubeconfig、证书与配置文件位于 ${exports}`,
 });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { foundWith } from '../../../test/fixtures/found-cluster.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { backUp } from './back-up.ts';
-import { nameAt } from '../../cluster/backups/backup.ts';
+import { formatBackupName } from '../../cluster/backups/backup.ts';
 import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
 
-const cluster = foundWith({ ...specOf(), backup: { interval: '6h', retention: 14 } });
-const nameHoursAgo = (hours: number): string => nameAt(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
+const cluster = buildFoundCluster({ ...buildTestSpec(), backup: { interval: '6h', retention: 14 } });
+const nameHoursAgo = (hours: number): string => formatBackupName(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
 const listing = (...hours: readonly number[]): HostQueryResult => ({
   status: 0,
   output: hours.map((one) => `${nameHoursAgo(one)}.db\n`).join(''),

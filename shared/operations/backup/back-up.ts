@@ -1,15 +1,28 @@
-import type { Words } from '../../model/language.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import * as steps from '../../plan/steps/backup.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
-import { timeOf } from '../../cluster/backups/backup.ts';
-import { pathOfScheduled, scheduledQuery, type Scheduled, scheduledIn } from '../../cluster/backups/scheduled.ts';
+import { parseBackupTime } from '../../cluster/backups/backup.ts';
+import {
+  scheduledBackupPath,
+  scheduledQuery,
+  type ScheduledSnapshots,
+  findNewestSnapshot,
+} from '../../cluster/backups/scheduled.ts';
 import type { AnswerTo, HostQueryResult } from '../queries.ts';
-import { hoursBetween, isOverdue } from '../../spec/backup-interval.ts';
-import { backupsIn, snapshotCleanup, writing, largest, backupOf, verifiedAndSaved, whoToAsk } from '../planner/snapshot/steps.ts';
+import { backupIntervalHours, isBackupOverdue } from '../../spec/backup-interval.ts';
+import {
+  backupNamesInStep,
+  snapshotCleanup,
+  inEmptyDirectory,
+  maxEtcdBytes,
+  planBackup,
+  verifyAndSaveSteps,
+  chooseSnapshotSource,
+} from '../planner/snapshot/steps.ts';
 
 /**
  * Takes an etcd snapshot on a master, downloads it into the workspace, and deletes it from the master. With `fetch`, downloads
@@ -24,13 +37,13 @@ export const backUp: Planner<BackUpRequest> = {
       ? planFetch(cluster, answerTo)
       : existing
         ? planSnapshotDeletion(cluster, existing.host)
-        : backupOf(cluster, name);
+        : planBackup(cluster, name);
     const drafts = 'refused' in planned ? [] : planned;
     return {
       refused: 'refused' in planned ? [planned.refused] : [],
       steps: drafts,
       cleanup: snapshotCleanup(drafts),
-      notes: (now) => (fetch ? drafts.flatMap(backupsIn).map((one) => describeAge(one, now)) : []),
+      notes: (now) => (fetch ? drafts.flatMap(backupNamesInStep).map((one) => describeAge(one, now)) : []),
       warnings: [
         ...(fetch ? fetchWarnings(cluster, findScheduled(cluster, answerTo)) : []),
         ...(existing?.tested === false ? [problem('backup.untested', { name })] : []),
@@ -40,8 +53,8 @@ export const backUp: Planner<BackUpRequest> = {
   },
 };
 
-function describeAge(name: string, now: number): Words {
-  const hours = (Math.max(0, now - timeOf(name)) / 3_600_000).toFixed(1);
+function describeAge(name: string, now: number): LocalizedText {
+  const hours = (Math.max(0, now - parseBackupTime(name)) / 3_600_000).toFixed(1);
   return {
     en: `The newest scheduled backup, ${name}, was made ${hours} h ago.`,
     zh: `最新的定时备份 ${name} 生成于 ${hours} 小时前。`,
@@ -78,20 +91,20 @@ function planFetch(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { r
           kind: 'command',
           unit: `snapshot-${newest.name}`,
           // a hard link, because the master's retention may delete the original during the download
-          argv: writing(path, ['ln', pathOfScheduled(newest), path]),
+          argv: inEmptyDirectory(path, ['ln', scheduledBackupPath(newest), path]),
           done: ['test', '-f', path],
           timeoutSeconds: 60,
           undo: 'none-needed',
         },
       ],
     },
-    ...verifiedAndSaved(cluster, node, newest.name, path, whoToAsk(cluster)?.size ?? largest),
+    ...verifyAndSaveSteps(cluster, node, newest.name, path, chooseSnapshotSource(cluster)?.size ?? maxEtcdBytes),
   ];
 }
 
 /** Finds the newest scheduled snapshot on the masters. */
-const findScheduled = ({ masters, away: unreachable, observed }: FoundCluster, answerTo: AnswerTo): Scheduled =>
-  scheduledIn(
+const findScheduled = ({ masters, unreachable, observed }: FoundCluster, answerTo: AnswerTo): ScheduledSnapshots =>
+  findNewestSnapshot(
     new Map<string, HostQueryResult | undefined>([
       ...masters.map(({ name }) => [name, answerTo({ host: name, argv: scheduledQuery })] as const),
       ...unreachable.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
@@ -100,14 +113,14 @@ const findScheduled = ({ masters, away: unreachable, observed }: FoundCluster, a
   );
 
 /** Warns if the newest scheduled snapshot is old, or if a master that did not answer may have a newer one. */
-function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: Scheduled): Problem[] {
+function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: ScheduledSnapshots): Problem[] {
   const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
   if (newest === undefined) return warnings;
   const { name, host } = newest;
   // snapshots stay when the schedule is switched off
   const backup = spec.backup ?? { interval: '24h', retention: 1 };
-  const age = observed.at - timeOf(name);
-  if (!isOverdue(backup, age)) return warnings;
-  const params = { name, hours: Math.floor(age / 3_600_000), interval: hoursBetween(backup) };
+  const age = observed.at - parseBackupTime(name);
+  if (!isBackupOverdue(backup, age)) return warnings;
+  const params = { name, hours: Math.floor(age / 3_600_000), interval: backupIntervalHours(backup) };
   return [problem('backup.scheduled-old', params, { host }), ...warnings];
 }

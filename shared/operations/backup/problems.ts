@@ -1,4 +1,4 @@
-import { sizeText } from '../../model/text/size.ts';
+import { formatSize } from '../../model/text/size.ts';
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** What prevents a backup of etcd. */
@@ -88,14 +88,14 @@ export const backupProblems = {
     retry: true,
     en: (p) => ({
       what: 'The host has too little disk space',
-      found: `${sizeText(p.free)} free for ${p.path}`,
-      expected: `${sizeText(p.needed)}; nothing was started`,
+      found: `${formatSize(p.free)} free for ${p.path}`,
+      expected: `${formatSize(p.needed)}; nothing was started`,
       remedies: ['Free space on that file system'],
     }),
     zh: (p) => ({
       what: '主机磁盘空间不足',
-      found: `${p.path} 可用 ${sizeText(p.free)}`,
-      expected: `${sizeText(p.needed)}；尚未开始任何操作`,
+      found: `${p.path} 可用 ${formatSize(p.free)}`,
+      expected: `${formatSize(p.needed)}；尚未开始任何操作`,
       remedies: ['清理该文件系统的空间'],
     }),
   }),
@@ -103,14 +103,14 @@ export const backupProblems = {
     retry: true,
     en: (p) => ({
       what: 'This machine has too little space for the backup',
-      found: `${sizeText(p.free)} free for ${p.path}`,
-      expected: sizeText(p.needed),
+      found: `${formatSize(p.free)} free for ${p.path}`,
+      expected: formatSize(p.needed),
       remedies: ['Free space here', 'Move backups that are not needed any more out of `backups` in the workspace'],
     }),
     zh: (p) => ({
       what: '本机磁盘空间不足，无法保存备份',
-      found: `${p.path} 可用 ${sizeText(p.free)}`,
-      expected: sizeText(p.needed),
+      found: `${p.path} 可用 ${formatSize(p.free)}`,
+      expected: formatSize(p.needed),
       remedies: ['清理本机空间', '将工作区 `backups` 中不再需要的备份移走'],
     }),
   }),

@@ -1,15 +1,15 @@
 import { isServing } from '../../cluster/state.ts';
-import { mountOf } from '../../cluster/facts/mount-of.ts';
+import { findMount } from '../../cluster/facts/find-mount.ts';
 import type { EtcdView } from '../../model/observed.ts';
 import { barqueFiles } from '../../model/layout.ts';
-import { idsOf } from '../planner/components.ts';
-import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { disarmStep, etcdRollingUpdate, etcdctlWithLongTimeout, rewritingSeconds } from '../planner/etcd-maintenance.ts';
+import { stepIds } from '../planner/components.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
+import { disarmStep, etcdRollingUpdate, etcdctlWithLongTimeout, rewriteTimeoutSeconds } from '../planner/etcd-maintenance.ts';
 import { healthCheck } from '../planner/restart.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { etcdQuotaIn, etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
+import { parseEtcdQuota, etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as kinds from '../../plan/steps/etcd.ts';
@@ -39,7 +39,7 @@ const headroomBytes = 256 * 2 ** 20;
  */
 export const defrag: Planner<DefragRequest> = {
   // under a NOSPACE alarm, the health of API servers and nodes flaps
-  mayBecome: () => true,
+  toleratesState: () => true,
   queries: ({ masters }, { ordered: requestedAt }) =>
     masters.flatMap(({ name: host, layout }) =>
       [isDoneQuery(requestedAt), etcdQuotaQuery(layout)].map((argv) => ({ host, argv })),
@@ -47,7 +47,7 @@ export const defrag: Planner<DefragRequest> = {
   plan: (cluster, { ordered: requestedAt }, answerTo) => {
     const members = cluster.masters.map((node): Member => {
       const etcd = cluster.observed.hosts.find(({ host }) => host === node.name)?.etcd;
-      const quota = etcd?.quota ?? etcdQuotaIn(answerTo({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
+      const quota = etcd?.quota ?? parseEtcdQuota(answerTo({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
       return { node, etcd, quota, isDone: answerTo({ host: node.name, argv: isDoneQuery(requestedAt) }).status === 0 };
     });
     const refused = findBlockers(cluster, members);
@@ -60,7 +60,7 @@ export const defrag: Planner<DefragRequest> = {
   },
 };
 
-function findBlockers({ away: unreachable }: FoundCluster, members: readonly Member[]): Problem[] {
+function findBlockers({ unreachable }: FoundCluster, members: readonly Member[]): Problem[] {
   if (members.some(({ etcd }) => etcd?.alarms?.includes('CORRUPT'))) return [problem('etcd.corrupt', {})];
   const unavailable = [
     ...unreachable.filter(({ master }) => master),
@@ -71,7 +71,7 @@ function findBlockers({ away: unreachable }: FoundCluster, members: readonly Mem
 
 /** etcd copies the data in use into a new file beside the old one. */
 function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: Member): Problem[] {
-  const free = mountOf(storage.etcd, facts.mounts)?.freeBytes;
+  const free = findMount(storage.etcd, facts.mounts)?.freeBytes;
   if (etcd === undefined || free === undefined || isDone) return [];
   const needed = (etcd.dbSizeInUse ?? etcd.dbSize) + headroomBytes;
   return free < needed ? [problem('etcd.no-room', { path: storage.etcd, free, needed }, { host })] : [];
@@ -80,8 +80,8 @@ function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: 
 const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
 function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
-  const pki = etcdClientPkiOf(cluster.spec, cluster.first.layout);
-  const seconds = rewritingSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
+  const pki = etcdClientPki(cluster.spec, cluster.first.layout);
+  const seconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
   const nodesInOrder = members.toSorted((a, b) => sortRank(a) - sortRank(b)).map(({ node }) => node);
   const defragResources = ({ layout }: SiteNode): Resource[] => [
@@ -94,7 +94,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
         '-c',
         '"$@" && touch "$0"',
         `${progressDirectory}/${requestedAt}`,
-        ...etcdctlWithLongTimeout(layout, etcdClientPkiOf(cluster.spec, layout)),
+        ...etcdctlWithLongTimeout(layout, etcdClientPki(cluster.spec, layout)),
         'defrag',
       ],
       done: isDoneQuery(requestedAt),
@@ -108,7 +108,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
     node: cluster.first,
     resources: [healthCheck({ name: 'etcd-compacted', pki }, seconds)],
   };
-  const update = { kind: kinds.defragment, back: kinds.serveAgain, needs: idsOf([compaction]) };
+  const update = { kind: kinds.defragment, returnStep: kinds.returnEtcdToService, needs: stepIds([compaction]) };
   const memberSteps = etcdRollingUpdate(cluster, nodesInOrder, update, (node) =>
     members.some((member) => member.node === node && member.isDone) ? [] : defragResources(node),
   );
@@ -117,21 +117,21 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
     phase: 'etcd',
     kind: kinds.clearProgress,
     node,
-    needs: idsOf(memberSteps),
+    needs: stepIds(memberSteps),
     resources: [{ kind: 'absent', path: progressDirectory }],
   }));
-  const disarm = disarmStep(cluster, quotas.length === 0 ? undefined : Math.min(...quotas), idsOf(markerCleanup));
+  const disarm = disarmStep(cluster, quotas.length === 0 ? undefined : Math.min(...quotas), stepIds(markerCleanup));
   return [compaction, ...memberSteps, ...markerCleanup, disarm, ...healthChecksAfter(excludeUnhealthyWorkers(cluster), [disarm])];
 }
 
 /** A worker that was already not Ready must not fail the defragmentation. */
 function excludeUnhealthyWorkers(cluster: FoundCluster): FoundCluster {
-  const { state, nodes, away: unreachable } = cluster;
+  const { state, nodes, unreachable } = cluster;
   const unhealthyHosts = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
   const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);
   return {
     ...cluster,
     nodes: nodes.filter((node) => !isUnhealthyWorker(node)),
-    away: [...unreachable, ...nodes.filter(isUnhealthyWorker)],
+    unreachable: [...unreachable, ...nodes.filter(isUnhealthyWorker)],
   };
 }

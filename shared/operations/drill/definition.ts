@@ -13,8 +13,8 @@ export const drillOperation = clusterOperation(drillRequest, {
   rebootsHosts: true,
   hasReport: true,
   eventFormatter: async () => {
-    const { faultLine } = await import('./verdict.ts');
-    return (event, language) => (event.type === 'fault-measured' ? faultLine(event.result, language) : undefined);
+    const { formatFaultResult } = await import('./verdict.ts');
+    return (event, language) => (event.type === 'fault-measured' ? formatFaultResult(event.result, language) : undefined);
   },
   titles: {
     en: { name: 'Failover drill', running: 'Running the drill', success: 'The drill passed', failed: 'The drill failed' },

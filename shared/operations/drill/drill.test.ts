@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { memberOf } from '../../../test/fixtures/cluster.ts';
-import { foundWith } from '../../../test/fixtures/found-cluster.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildEtcdMember } from '../../../test/fixtures/cluster.ts';
+import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { withAccessOf } from '../../spec/with-access.ts';
+import { withCurrentAccess } from '../../spec/with-access.ts';
 import type { FoundCluster } from '../operation.ts';
-import { planOf } from '../planner/plan.ts';
+import { buildPlan } from '../planner/plan.ts';
 import { drill } from './drill.ts';
-import { faultsFor } from './faults.ts';
-import { probesOf } from './probes.ts';
+import { supportedFaults } from './faults.ts';
+import { buildDrillProbes } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
 import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
 
-const spec = specOf({ masters: 3, workers: 2 });
+const spec = buildTestSpec({ masters: 3, workers: 2 });
 const addressOf = (name: string) => spec.nodes.find((node) => node.name === name)?.address ?? '';
 type Answers = Readonly<Record<string, string | HostQueryResult>>;
 
@@ -26,7 +26,11 @@ const healthy: Answers = {
   test: { status: 1, output: '' },
 };
 
-function planDrill(answers: Answers = {}, overrides: Partial<DrillRequest> = {}, cluster: FoundCluster = foundWith(spec)) {
+function planDrill(
+  answers: Answers = {},
+  overrides: Partial<DrillRequest> = {},
+  cluster: FoundCluster = buildFoundCluster(spec),
+) {
   const request = { operation: 'drill', ordered: '20260131-093005', ...overrides } as const;
   const all = { ...healthy, ...answers };
   return planWith(drill, cluster, request, ({ host, argv }) => {
@@ -40,7 +44,7 @@ const refusals = (...args: Parameters<typeof planDrill>) =>
 describe('the plan of a drill', () => {
   test('injects one fault at a time, unplugs a host last, and isolates the worker that has a DNS pod', () => {
     const intent = planDrill({}, { unplug: 'm2' });
-    const { steps } = planOf(foundWith(spec), intent.steps);
+    const { steps } = buildPlan(buildFoundCluster(spec), intent.steps);
     expect(intent.refused).toEqual([]);
     expect(steps.map(({ needs }) => needs)).toEqual([[], ...steps.slice(0, -1).map(({ id }) => [id])]);
     expect(
@@ -63,19 +67,19 @@ describe('the plan of a drill', () => {
     [{ ...spec.endpoint, balancer: 'nginx' }, ['keepalived', 'backend-network']],
     [{ kind: 'external', address: 'lb.example', port: 443 }, []],
   ])('includes the faults that apply to the endpoint %j', (endpoint, faults) => {
-    const endpointFaults = faultsFor({ ...spec, endpoint } as ClusterSpec).filter(
+    const endpointFaults = supportedFaults({ ...spec, endpoint } as ClusterSpec).filter(
       (one) => one === 'keepalived' || one === 'backend-network',
     );
     expect(endpointFaults).toEqual(faults);
   });
 
   test('takes the downtime budget from the current spec, and makes each fault last longer', () => {
-    const currentSpec = withAccessOf(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
-    expect(planDrill({}, {}, { ...foundWith(spec), spec: currentSpec }).setup).toMatchObject({
+    const currentSpec = withCurrentAccess(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
+    expect(planDrill({}, {}, { ...buildFoundCluster(spec), spec: currentSpec }).setup).toMatchObject({
       seconds: 30,
       budget: { apiSeconds: 2.5 },
     });
-    expect(withAccessOf(currentSpec, spec)).not.toHaveProperty('drill');
+    expect(withCurrentAccess(currentSpec, spec)).not.toHaveProperty('drill');
   });
 
   test('warns if the image of the test pods is missing', () => {
@@ -87,13 +91,13 @@ describe('the plan of a drill', () => {
 
 describe('a drill is refused', () => {
   test('with fewer than three masters, a learner, or a node that does not answer', () => {
-    expect(refusals({}, {}, foundWith(specOf({ masters: 2, workers: 1 })))).toEqual(['drill.too-few-masters']);
-    const etcdView = memberOf('m1', ['m1', 'm2', 'm3']);
+    expect(refusals({}, {}, buildFoundCluster(buildTestSpec({ masters: 2, workers: 1 })))).toEqual(['drill.too-few-masters']);
+    const etcdView = buildEtcdMember('m1', ['m1', 'm2', 'm3']);
     const members = etcdView.members?.map((member) => ({ ...member, learner: member.name === 'm3' }));
-    expect(planDrill({}, {}, foundWith(spec, { m1: { etcd: { ...etcdView, members } } })).refused).toMatchObject([
+    expect(planDrill({}, {}, buildFoundCluster(spec, { m1: { etcd: { ...etcdView, members } } })).refused).toMatchObject([
       { code: 'drill.learner', params: { name: 'm3', voters: 2 } },
     ]);
-    expect(refusals({}, {}, foundWith(spec, { w1: { reached: false } }))).toEqual(['drill.degraded']);
+    expect(refusals({}, {}, buildFoundCluster(spec, { w1: { reached: false } }))).toEqual(['drill.degraded']);
   });
 
   test('if all DNS pods are on one node, not counting terminating pods', () => {
@@ -129,7 +133,7 @@ test('probes pod-to-pod traffic between unaffected nodes, and pins reused connec
   const { setup } = planDrill();
   const node = (name: string) => setup.nodes.find((one) => one.name === name) ?? expect.unreachable();
   const addresses = 'Service 10.96.0.9 \nPod 10.244.0.5 m1\nPod 10.244.1.5 w1\nPod $(x) w2\nPod 10.244.2.5 w2\n';
-  const probes = probesOf({ ...setup, isBalanced: true }, node('w1'), node('m1'), addresses);
+  const probes = buildDrillProbes({ ...setup, isBalanced: true }, node('w1'), node('m1'), addresses);
   expect(probes.at(-1)).toMatchObject({ id: 'pod-to-pod', address: '10.244.1.5', path: '/cgi-bin/peer?10.244.2.5' });
   expect(probes.flatMap((probe) => ('servedBy' in probe ? [[probe.id, probe.servedBy]] : []))).toEqual([
     ['api-read-reused', addressOf('m1')],
@@ -139,7 +143,7 @@ test('probes pod-to-pod traffic between unaffected nodes, and pins reused connec
 
 describe('with LVS', () => {
   const withDirectors = (inSpec: readonly number[], reachable = inSpec): FoundCluster => ({
-    ...foundWith(lvsSpec(...inSpec)),
+    ...buildFoundCluster(lvsSpec(...inSpec)),
     endpointHosts: reachable.map((host) => runningDirector(host)),
   });
 

@@ -1,10 +1,10 @@
 import { practiceKernel } from '../../bundle/practice/practice.ts';
 import { repositories } from '../../catalog/repositories.ts';
-import { dnsNodes } from '../../cluster/health/dns-spread.ts';
+import { parseDnsPlacement } from '../../cluster/health/dns-spread.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { endpointOf } from '../../components/chosen.ts';
-import type { Words } from '../../model/language.ts';
-import { commandLine } from '../../model/text/shell-words.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
+import type { LocalizedText } from '../../model/language.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import { type HostLayout, kubectl, ctr } from '../../model/host-layout.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { FaultName, FaultResource } from '../../plan/resources/fault.ts';
@@ -15,19 +15,19 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { drillBudget } from '../../spec/cluster-spec.ts';
 import type { CleanupStep, FoundCluster, Intent, Planner } from '../operation.ts';
-import { etcdClientPkiOf } from '../planner/etcd.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
-import { api, healthCheck } from '../planner/restart.ts';
+import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
+import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
-import { dnsQuery, obstacles, preflightQueries } from './preflight.ts';
+import { dnsQuery, findDrillBlockers, preflightQueries } from './preflight.ts';
 import { drillLabel, drillManifest } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { faultDirectory, healScript } from './scripts.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 import * as kinds from './steps.ts';
-import { faultsFor } from './faults.ts';
+import { supportedFaults } from './faults.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
@@ -50,14 +50,14 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
   queries: (cluster) => [servicesQuery(cluster), imagesQuery(cluster), ...preflightQueries(cluster)],
   plan: (cluster, request, answerTo) => {
     const { spec, first, nodes } = cluster;
-    const { nodes: dnsHostnames } = dnsNodes(answerTo(dnsQuery(cluster)).output);
+    const { nodes: dnsHostnames } = parseDnsPlacement(answerTo(dnsQuery(cluster)).output);
     const worker = cluster.workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? cluster.workers[0];
     const endpointHosts = wantedEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
       'worker-network': [worker ?? []].flat(),
       ...(listedEndpointHosts(spec).length > 0 && { keepalived: endpointHosts }),
     };
-    const supported = faultsFor(spec).map((fault): Fault => ({
+    const supported = supportedFaults(spec).map((fault): Fault => ({
       fault,
       hosts: (targets[fault] ?? cluster.masters).map(({ name }) => name),
     }));
@@ -68,7 +68,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
         return node === undefined ? [] : [{ fault, hosts: [node] }];
       }),
     ];
-    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
+    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
     const senders = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
     const setup = buildSetup(
       cluster,
@@ -111,7 +111,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
             ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
             ...checkFaultsSupported(request, supported, faults),
             ...unknownServices,
-            ...obstacles(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), answerTo),
+            ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), answerTo),
           ],
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
       steps,
@@ -146,7 +146,7 @@ function buildSetup(
   probes: DrillSetup['probes'],
 ): DrillSetup {
   const budget = spec.drill ?? drillBudget.parse({});
-  const { virtualAddress, virtualService, serving } = endpointOf(spec.endpoint);
+  const { vip, virtualService, serving } = resolveEndpoint(spec.endpoint);
   const toDrillNode = ({ name, hostname, nodeAddress, master }: SiteNode): DrillNode => ({ name, hostname, nodeAddress, master });
   return {
     budget,
@@ -154,10 +154,10 @@ function buildSetup(
     nodes: nodes.map(toDrillNode),
     senders: senders.map(({ name }) => name),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
-    isBalanced: virtualAddress === undefined || serving !== undefined,
-    vip: virtualAddress ?? virtualService?.address,
+    isBalanced: vip === undefined || serving !== undefined,
+    vip: vip ?? virtualService?.address,
     endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(toDrillNode),
-    etcd: { pki: etcdClientPkiOf(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },
+    etcd: { pki: etcdClientPki(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
     podSubnet: spec.network.podSubnet,
@@ -167,7 +167,7 @@ function buildSetup(
 }
 
 const buildHealthChecks = (cluster: FoundCluster): HealthCheckResource[] => [
-  healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => api(cluster, node)) }, 240),
+  healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => apiServerUrl(cluster, node)) }, 240),
   ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'proof')),
 ];
 
@@ -204,7 +204,7 @@ const deleteProbeResources = (layout: HostLayout): Resource[] => [
   { kind: 'absent', path: probesManifest },
 ];
 
-function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): Words[] {
+function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): LocalizedText[] {
   const hosts = (...names: FaultName[]) => faults.filter(({ fault }) => names.includes(fault)).flatMap((one) => one.hosts);
   const stoppedHosts = [...new Set(hosts('reboot', 'unplug'))].join(', ');
   return [

@@ -1,12 +1,12 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster } from '../operation.ts';
-import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
+import { parseDnsPlacement, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
-import { declaredHostsOf } from '../../components/chosen.ts';
+import { findDeclaredHosts } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
 export const dnsQuery = ({ first }: FoundCluster): HostQuery => ({
@@ -34,7 +34,7 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  * healing.
  * @param isolated the hosts whose network may be cut
  */
-export function obstacles(cluster: FoundCluster, isolated: ReadonlySet<string>, answerTo: AnswerTo): Problem[] {
+export function findDrillBlockers(cluster: FoundCluster, isolated: ReadonlySet<string>, answerTo: AnswerTo): Problem[] {
   const { masters, nodes } = cluster;
   const checkPinnedClient = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
@@ -43,7 +43,7 @@ export function obstacles(cluster: FoundCluster, isolated: ReadonlySet<string>, 
       ? [problem('drill.pinned-client', { client, master: master.name }, clientNode && { host: clientNode.name })]
       : [];
   };
-  const [dnsNode, ...otherDnsNodes] = dnsNodes(answerTo(dnsQuery(cluster)).output).nodes;
+  const [dnsNode, ...otherDnsNodes] = parseDnsPlacement(answerTo(dnsQuery(cluster)).output).nodes;
   const quorumProblems = checkQuorum(cluster);
   return [
     ...quorumProblems,
@@ -66,7 +66,7 @@ export function obstacles(cluster: FoundCluster, isolated: ReadonlySet<string>, 
 }
 
 function checkQuorum(cluster: FoundCluster): Problem[] {
-  const { spec, masters, away: unreachable, observed, state } = cluster;
+  const { spec, masters, unreachable, observed, state } = cluster;
   const count = masters.length + unreachable.filter(({ master }) => master).length;
   if (count < 3) return [problem('drill.too-few-masters', { masters: count })];
   const members = observed.hosts.find(({ etcd }) => etcd?.members)?.etcd?.members ?? [];
@@ -74,7 +74,7 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
   if (learners.length > 0)
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
   const endpointHostCount = listedEndpointHosts(spec).length;
-  const declared = declaredHostsOf(spec.endpoint.kind);
+  const declared = findDeclaredHosts(spec.endpoint.kind);
   if (declared && endpointHostCount === 1) return [declared.problems.single()];
   return state.kind === 'standing' && unreachable.length === 0 && wantedEndpointHosts(cluster).length === endpointHostCount
     ? []

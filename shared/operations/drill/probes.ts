@@ -78,7 +78,7 @@ export const addressesQuery = (namespace: string): string[] => [
  * Builds the probes that a node sends during a fault. Reused connections go to the faulty node if possible, which is the worst
  * case.
  */
-export function probesOf(setup: DrillSetup, sender: DrillNode, victim: DrillNode, addresses: string): Probe[] {
+export function buildDrillProbes(setup: DrillSetup, sender: DrillNode, victim: DrillNode, addresses: string): Probe[] {
   const { endpoint, namespace, isBalanced } = setup;
   const api = (['new', 'reused'] as const).flatMap((connection): Probe[] => {
     const reused = connection === 'reused' && {

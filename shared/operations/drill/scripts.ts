@@ -1,4 +1,4 @@
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
 // See: ip-xfrm(8), systemd-run(1).
@@ -10,26 +10,26 @@ const armedMarker = `${faultDirectory}/armed`;
 const unit = 'barque-heal';
 
 /** Shell commands that break something, and those that undo it. Undoing may be repeated, and needs nothing but the kernel. */
-export interface Breakage {
+export interface FaultCommands {
   readonly inject: readonly string[];
   readonly undo: readonly string[];
 }
 
 /** Kills processes. There is nothing to undo, because the kubelet restarts them. */
-export const killed = (pids: readonly number[]): Breakage => ({ inject: [`kill -KILL ${pids.join(' ')}`], undo: [] });
+export const killProcesses = (pids: readonly number[]): FaultCommands => ({ inject: [`kill -KILL ${pids.join(' ')}`], undo: [] });
 
 /**
  * Freezes processes. Unlike a killed process, a frozen one is down for a known time and closes no connections, which is worse for
  * clients.
  */
-export const frozen = (pids: readonly number[]): Breakage => ({
+export const freezeProcesses = (pids: readonly number[]): FaultCommands => ({
   // a short-lived child may have ended since it was listed
   inject: [`kill -STOP ${pids.join(' ')} || kill -STOP ${pids[0] ?? ''}`],
   undo: [`kill -CONT ${pids.join(' ')}`],
 });
 
 /** Removes the VIP, since a failed host would not answer ARP for it. Keepalived notices the missing address when it resumes. */
-export const withoutAddress = (address: string): Breakage => ({
+export const removeAddress = (address: string): FaultCommands => ({
   inject: [`ip -o -4 address show to ${address}/32 | while read -r _ nic _ cidr _; do ip address del "$cidr" dev "$nic"; done`],
   // so that Keepalived resumes with the new holder's VRRP advertisements waiting
   undo: ['sleep 0.5'],
@@ -39,7 +39,7 @@ export const withoutAddress = (address: string): Breakage => ({
  * Drops all IPv4 traffic of a host except SSH, loopback and pod traffic (failing liveness probes would restart the pods). IPsec
  * policies need only iproute2, coexist with any firewall, and are deleted by the kernel when they expire.
  */
-export function isolated(sshPorts: readonly number[], podSubnet: string, seconds: number): Breakage {
+export function isolateHost(sshPorts: readonly number[], podSubnet: string, seconds: number): FaultCommands {
   const any = 'src 0.0.0.0/0 dst 0.0.0.0/0';
   const allowed = [
     ...sshPorts.flatMap((port) =>
@@ -69,7 +69,7 @@ export function isolated(sshPorts: readonly number[], podSubnet: string, seconds
 }
 
 /** Reboots after a second, so that the command returns first. */
-export const rebooted: Breakage = {
+export const rebootHost: FaultCommands = {
   inject: ['systemd-run --quiet --on-active=1 --timer-property=AccuracySec=100ms systemctl reboot'],
   undo: [],
 };
@@ -78,7 +78,7 @@ export const rebooted: Breakage = {
  * Builds the script that injects a fault. It first arms a systemd timer, in the same process, so that the fault heals whatever
  * happens to Barque or its connection. If any part fails, the script undoes the others.
  */
-export function injection(parts: readonly Breakage[], seconds: number): string {
+export function buildInjectionScript(parts: readonly FaultCommands[], seconds: number): string {
   const undo = parts.toReversed().flatMap((part) => part.undo);
   const heal = [`rm -f ${armedMarker}`, ...undo, `systemctl stop ${unit}.timer`, `rm -rf ${faultDirectory}`].join('\n');
   const steps = [

@@ -1,4 +1,4 @@
-import { type FaultName, faultNames, faultWords } from '../../plan/resources/fault.ts';
+import { type FaultName, faultNames, faultLabels } from '../../plan/resources/fault.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 
 export const startProbes: StepKind = {
@@ -7,7 +7,11 @@ export const startProbes: StepKind = {
   usualMs: 4_000,
 };
 
-export const faultStep = (fault: FaultName): StepKind => ({ title: `fault-${fault}`, words: faultWords[fault], usualMs: 24_000 });
+export const faultStep = (fault: FaultName): StepKind => ({
+  title: `fault-${fault}`,
+  words: faultLabels[fault],
+  usualMs: 24_000,
+});
 
 export const healFault: StepKind = { title: 'heal-fault', words: { en: 'heal the fault', zh: '恢复故障' } };
 

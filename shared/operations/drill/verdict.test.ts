@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
-import { faultWith, injectedAt } from '../../../test/fixtures/drill.ts';
+import { buildFaultResult, injectedAt } from '../../../test/fixtures/drill.ts';
 import { probeResult } from '../run/fault-result.ts';
-import { faultLine, findingsOf, hasPassed } from './verdict.ts';
+import { formatFaultResult, evaluateFault, hasPassed } from './verdict.ts';
 
-const findingCodes = (...args: Parameters<typeof faultWith>) => findingsOf(faultWith(...args)).map(({ code }) => code);
+const findingCodes = (...args: Parameters<typeof buildFaultResult>) =>
+  evaluateFault(buildFaultResult(...args)).map(({ code }) => code);
 const isApi = (probe: string) => probe.startsWith('api');
 const everyThird = (probe: string, seconds: number, n: number) => probe === 'api-write-new' && seconds < 15 && n % 3 === 0;
 
 test('an outage passes up to its budget, and fails beyond it', () => {
   expect(findingCodes((probe, seconds) => seconds <= (isApi(probe) ? 10 : 5))).toEqual([]);
-  expect(findingsOf(faultWith((probe, seconds) => isApi(probe) && seconds <= 10.1))).toEqual([
+  expect(evaluateFault(buildFaultResult((probe, seconds) => isApi(probe) && seconds <= 10.1))).toEqual([
     {
       code: 'drill.over-budget',
       host: 'm1',
@@ -42,15 +43,17 @@ test('reports split brain if two masters hold the VIP, and a missing VIP if none
 test('a probe that sent nothing, or a cluster that did not recover, does not pass', () => {
   const unsent = probeResult({ id: 'dns', periodMs: 250, budgetMs: 5000 }, [], { from: injectedAt, to: injectedAt + 20_000 });
   expect(findingCodes(() => false, { probes: [unsent] })).toEqual(['drill.probe-failed']);
-  expect(hasPassed(faultWith(() => false, { recoveredAt: undefined }))).toBe(false);
+  expect(hasPassed(buildFaultResult(() => false, { recoveredAt: undefined }))).toBe(false);
 });
 
 test("formats a fault's result as one line", () => {
-  const result = faultWith((probe, seconds) => probe === 'api-write-new' && seconds <= 0.8);
-  expect(faultLine(result, 'en')).toBe('Master isolated (m1): passed; longest outage 0.8 s (API writes, new connections)');
+  const result = buildFaultResult((probe, seconds) => probe === 'api-write-new' && seconds <= 0.8);
+  expect(formatFaultResult(result, 'en')).toBe(
+    'Master isolated (m1): passed; longest outage 0.8 s (API writes, new connections)',
+  );
   expect(
-    faultLine(
-      faultWith(() => false),
+    formatFaultResult(
+      buildFaultResult(() => false),
       'zh',
     ),
   ).toBe('隔离 master 网络（m1）：通过；无中断');

@@ -1,6 +1,6 @@
 import type { Language } from '../../model/language.ts';
 import { probeName } from '../../model/probe-names.ts';
-import { faultWords } from '../../plan/resources/fault.ts';
+import { faultLabels } from '../../plan/resources/fault.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { longestOutage } from '../run/availability.ts';
 import type { FaultResult, ProbeResult } from '../run/fault-result.ts';
@@ -13,7 +13,7 @@ export const isOverBudget = (probe: ProbeResult): boolean => longestOutage(probe
 export const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
 
 /** Returns the most likely reasons why a fault fails the drill; empty if it passes. */
-export function findingsOf({ fault, host, holders, isBalanced, injectedAt, healedAt, probes }: FaultResult): Problem[] {
+export function evaluateFault({ fault, host, holders, isBalanced, injectedAt, healedAt, probes }: FaultResult): Problem[] {
   const location = { host };
   const findWorstOutage = (candidates: readonly ProbeResult[]) => {
     const [first] = candidates.filter(isOverBudget).toSorted((a, b) => longestOutage(b) - longestOutage(a));
@@ -45,13 +45,13 @@ export function findingsOf({ fault, host, holders, isBalanced, injectedAt, heale
   ];
 }
 
-export const hasPassed = (result: FaultResult): boolean => result.recoveredAt !== undefined && findingsOf(result).length === 0;
+export const hasPassed = (result: FaultResult): boolean => result.recoveredAt !== undefined && evaluateFault(result).length === 0;
 
 /** Formats a fault's result as one line: its longest outage, and whether it passed. */
-export function faultLine(result: FaultResult, language: Language): string {
+export function formatFaultResult(result: FaultResult, language: Language): string {
   const [worst] = result.probes.toSorted((a, b) => longestOutage(b) - longestOutage(a));
   const ms = worst ? longestOutage(worst) : 0;
-  const [name, probe, seconds] = [faultWords[result.fault][language], probeName(worst?.probe ?? '', language), inSeconds(ms)];
+  const [name, probe, seconds] = [faultLabels[result.fault][language], probeName(worst?.probe ?? '', language), inSeconds(ms)];
   return {
     en: `${name} (${result.host}): ${hasPassed(result) ? 'passed' : 'FAILED'}; ${ms === 0 ? 'no outage' : `longest outage ${seconds} s (${probe})`}`,
     zh: `${name}（${result.host}）：${hasPassed(result) ? '通过' : '未通过'}；${ms === 0 ? '无中断' : `最长中断 ${seconds} 秒，${probe}`}`,

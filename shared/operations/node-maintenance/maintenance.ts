@@ -1,17 +1,17 @@
 import { stepId } from '../../plan/step-draft.ts';
-import * as kinds from '../../plan/steps/leaving.ts';
+import * as kinds from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import {
-  cordoned,
+  cordonCommand,
   cordonLabels,
-  drainCosts,
+  checkDrain,
   drainQueries,
   drainSeconds,
-  drainsInTurn,
-  notReadyNodes,
-  uncordoned,
+  sequentialDrains,
+  notReadyNodeProblems,
+  uncordonCommand,
 } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
@@ -27,12 +27,12 @@ const cordonQuery = (layout: HostLayout, { hostname }: NamedNode): string[] => [
   `jsonpath={.spec.unschedulable}/${labels.map((label) => `{.metadata.labels.${label}}`).join('')}`,
 ];
 
-const selectNodes = ({ nodes, away: unreachable }: FoundCluster, request: MaintenanceRequest): NamedNode[] =>
+const selectNodes = ({ nodes, unreachable }: FoundCluster, request: MaintenanceRequest): NamedNode[] =>
   [...nodes, ...unreachable].filter(({ name }) => request.nodes.includes(name));
 
 /** Cordons, drains or uncordons nodes. Only the API is used, so their hosts may be unreachable. */
 export const maintenance: Planner<MaintenanceRequest> = {
-  mayBecome: () => true,
+  toleratesState: () => true,
   queries: (cluster, request) => {
     const [{ first }, nodes] = [cluster, selectNodes(cluster, request)];
     if (request.action === 'uncordon') return nodes.map((node) => ({ host: first.name, argv: cordonQuery(first.layout, node) }));
@@ -42,11 +42,11 @@ export const maintenance: Planner<MaintenanceRequest> = {
     const nodes = selectNodes(cluster, request);
     const { refused, warnings } =
       request.action === 'drain'
-        ? drainCosts(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
+        ? checkDrain(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
         : { refused: request.action === 'uncordon' ? checkForeignCordons(cluster, nodes, answerTo) : [], warnings: [] };
     return {
       refused: [...unknownNodes(cluster, request.nodes), ...refused],
-      warnings: [...(request.action === 'drain' ? notReadyNodes(cluster, nodes) : []), ...warnings],
+      warnings: [...(request.action === 'drain' ? notReadyNodeProblems(cluster, nodes) : []), ...warnings],
       steps: buildSteps(cluster, nodes, request),
       after: (record) => record,
     };
@@ -69,16 +69,19 @@ function buildSteps(
       ...onMaster,
       of: node,
       kind: kinds.uncordon,
-      resources: labels.map((label) => uncordoned(first.layout, node, label)),
+      resources: labels.map((label) => uncordonCommand(first.layout, node, label)),
     }));
   const cordons = nodes.map((node): StepDraft => ({
     ...onMaster,
     of: node,
     kind: kinds.cordon,
-    resources: [cordoned(first.layout, node, cordonLabels.maintenance)],
+    resources: [cordonCommand(first.layout, node, cordonLabels.maintenance)],
   }));
   if (action === 'cordon') return cordons;
   // all are cordoned first, so that no pod is evicted twice
   const cordonIds = nodes.map((node) => stepId(kinds.cordon, node));
-  return [...cordons, ...drainsInTurn(onMaster, nodes, { losesPods: losePods, timeoutSeconds: drainSeconds }, cordonIds).flat()];
+  return [
+    ...cordons,
+    ...sequentialDrains(onMaster, nodes, { losesPods: losePods, timeoutSeconds: drainSeconds }, cordonIds).flat(),
+  ];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Change, found, params, siteWith } from '../../../test/fixtures/findings.ts';
+import { type SiteOverrides, runCheckSummary, runCheckParams, buildTestSite } from '../../../test/fixtures/findings.ts';
 import { bundle as check } from '../../preflight/bundle.ts';
 import { runChecks } from '../../preflight/run.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
@@ -20,12 +20,12 @@ const filterParts = (keep: (part: BundleManifest['parts'][number]) => boolean) =
   parts: withBothArchitectures(manifest).parts.filter(keep),
 });
 
-test.each<Change>([
+test.each<SiteOverrides>([
   { facts, bundle: withBothArchitectures },
   { facts: { m1: facts.m2 }, bundle: withBothArchitectures, topology: 'stacked' },
   { facts: { ...facts, m1: facts.m2, m3: facts.m2 }, bundle: filterParts(({ arch }) => arch === 'arm64') },
 ])('every host receives binaries and images for its own architecture only: %j', (change) => {
-  const site = siteWith(change);
+  const site = buildTestSite(change);
   expect(runChecks(site)).toEqual([]);
   const { steps } = planSite(site);
   for (const node of site.nodes) {
@@ -35,13 +35,13 @@ test.each<Change>([
 });
 
 test('preflight rejects a bundle that is missing an architecture, or one part for it', () => {
-  expect(found(check, { facts })).toEqual(['blocker m2 check.arch', 'blocker w1 check.arch']);
+  expect(runCheckSummary(check, { facts })).toEqual(['blocker m2 check.arch', 'blocker w1 check.arch']);
   const bundle = filterParts(({ name, arch }) => name !== 'runc' || arch !== 'arm64');
-  expect(params(check, { facts, bundle })).toMatchObject([{ part: 'runc', arch: 'arm64' }]);
+  expect(runCheckParams(check, { facts, bundle })).toMatchObject([{ part: 'runc', arch: 'arm64' }]);
 });
 
 test('preflight rejects the built-in registry with mixed architectures, since it would serve the wrong images', () => {
-  expect(found(check, { facts, bundle: withBothArchitectures, spec: { registry: { kind: 'cluster', port: 5000 } } })).toEqual([
-    'blocker - check.registry-arch',
-  ]);
+  expect(
+    runCheckSummary(check, { facts, bundle: withBothArchitectures, spec: { registry: { kind: 'cluster', port: 5000 } } }),
+  ).toEqual(['blocker - check.registry-arch']);
 });

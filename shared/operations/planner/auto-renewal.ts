@@ -7,7 +7,7 @@ import { nodesReady } from '../../plan/steps/health-checks.ts';
 import { renewalTimer as kind } from '../../plan/steps/renewal.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { autoRenewal, renewalDocuments, renewalScript, renewalService, renewalTimer } from '../../templates/auto-renewal.ts';
-import { etcdClientPkiOf } from './etcd.ts';
+import { etcdClientPki } from './etcd.ts';
 import type { StepDraft } from './step.ts';
 
 const { directory, script, kubeadmConfig, etcdAuthorityKey, service, timer } = autoRenewal;
@@ -29,7 +29,7 @@ export function renewalTimers(site: Site): StepDraft[] {
       { kind: 'directory', path: directory, mode: 0o700 },
       ...(spec.etcd.topology === 'external' ? authority : []),
       { kind: 'file', path: kubeadmConfig, mode: 0o600, content: renewalDocuments(spec, node) },
-      { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPkiOf(spec, layout)) },
+      { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPki(spec, layout)) },
       { kind: 'file', path: unitPath(service), mode: 0o644, content: renewalService },
       { kind: 'file', path: unitPath(timer), mode: 0o644, content: renewalTimer },
       { kind: 'service', unit: timer, started: true, watch: [unitPath(service), unitPath(timer)] },
@@ -38,8 +38,8 @@ export function renewalTimers(site: Site): StepDraft[] {
 }
 
 /** Removes the renewal timer from a master, if a previous spec enabled it and this one does not. */
-export const noRenewalTimer = ({ spec, formerly }: Site): Resource[] =>
-  spec.certificates.autoRenew !== true && formerly.some(({ certificates }) => certificates.autoRenew === true)
+export const removeRenewalTimer = ({ spec, previousSpecs }: Site): Resource[] =>
+  spec.certificates.autoRenew !== true && previousSpecs.some(({ certificates }) => certificates.autoRenew === true)
     ? [
         { kind: 'no-service', unit: timer },
         { kind: 'no-service', unit: service },

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { siteWith, type Change } from '../../../test/fixtures/findings.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestSite, type SiteOverrides } from '../../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { certificates, etcdMemberPki } from './certificates.ts';
-import { etcdClientPkiOf } from './etcd.ts';
+import { etcdClientPki } from './etcd.ts';
 import { layout } from '../../model/layout.ts';
 
 const pki = '/etc/kubernetes/pki';
 /** The files that the step for the first master writes. */
-function planFiles(change: Change = {}): FileResource[] {
-  const [step] = certificates(siteWith(change));
+function planFiles(change: SiteOverrides = {}): FileResource[] {
+  const [step] = certificates(buildTestSite(change));
   return step?.resources.filter((resource) => resource.kind === 'file') ?? [];
 }
 const inPkiDirectory = (...names: string[]) => names.map((name) => `${pki}/${name}`).sort();
@@ -54,14 +54,14 @@ describe('the certificates installed on a master for kubeadm', () => {
 
   test("include the self-signed CA certificate if the company's CA signed the cluster's", () => {
     const certificate = '-----BEGIN CERTIFICATE-----\nTUlJ\n-----END CERTIFICATE-----\n';
-    const spec = { certificates: { ...specOf().certificates, parent: { certificate, secret: 'company-ca' } } };
+    const spec = { certificates: { ...buildTestSpec().certificates, parent: { certificate, secret: 'company-ca' } } };
     expect(planFiles({ spec }).map((f) => f.path)).toContain(`${pki}/ca-self-signed.crt`);
   });
 });
 
 describe('the files of an external etcd member', () => {
   const planMemberFiles = (files: 'standard' | 'classic') => {
-    const site = siteWith({ spec: { etcd: { ...specOf().etcd, files } } });
+    const site = buildTestSite({ spec: { etcd: { ...buildTestSpec().etcd, files } } });
     return { site, paths: etcdMemberPki(site, site.first).map((file) => file.path) };
   };
 
@@ -80,7 +80,7 @@ describe('the files of an external etcd member', () => {
     for (const files of ['standard', 'classic'] as const) {
       const { site, paths } = planMemberFiles(files);
       expect(certificates(site)[0]?.resources.filter((r) => r.kind === 'file' && paths.includes(r.path))).toEqual([]);
-      expect(paths).toEqual(expect.arrayContaining(Object.values(etcdClientPkiOf(site.spec, layout))));
+      expect(paths).toEqual(expect.arrayContaining(Object.values(etcdClientPki(site.spec, layout))));
       expect(paths).toContain(etcdFiles(site.spec).ca);
     }
   });

@@ -1,5 +1,5 @@
 import * as core from '../../plan/steps/core.ts';
-import { leavesOfMasters } from '../../cluster/certificates/leaves.ts';
+import { listKubeadmLeaves } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import { layout } from '../../model/layout.ts';
 import { kubernetesAnchor, pkiNames, type PairNames } from '../../model/pki-names.ts';
@@ -16,7 +16,7 @@ const keyPairFiles = (paths: { readonly certificate: string; readonly key: strin
 ];
 
 /** A certificate beside its key, with the file names of kubeadm and etcd. */
-export const pair = (directory: string, name: string, names: PairNames, ending = 'crt'): FileResource[] =>
+export const certificatePair = (directory: string, name: string, names: PairNames, ending = 'crt'): FileResource[] =>
   keyPairFiles({ certificate: `${directory}/${name}.${ending}`, key: `${directory}/${name}.key` }, names);
 
 /**
@@ -29,13 +29,13 @@ export const isBootstrapped = ({ scope }: Pick<Site, 'scope'>): boolean => scope
  * Whether a node's existing leaf certificates are preserved. Those left by a failed join are replaced: the node's names may have
  * been corrected, and kubeadm rejects certificates without the names of all masters.
  */
-export const keepsLeaves = (site: Site, node: SiteNode): boolean => isBootstrapped(site) && !isJoining(site, node);
+export const preservesLeafCertificates = (site: Site, node: SiteNode): boolean => isBootstrapped(site) && !isJoining(site, node);
 
 /** The leaf certificates of a master. kubeadm uses existing files instead of issuing its own. */
 const leafCertificates = (site: Site, node: SiteNode): FileResource[] =>
-  leavesOfMasters(site).flatMap(({ names, on }) =>
+  listKubeadmLeaves(site).flatMap(({ names, on }) =>
     on.host === node.name
-      ? keyPairFiles(on.lies, names).map((file) => ({ ...file, unlessPresent: keepsLeaves(site, node) }))
+      ? keyPairFiles(on.storage, names).map((file) => ({ ...file, unlessPresent: preservesLeafCertificates(site, node) }))
       : [],
   );
 
@@ -59,14 +59,14 @@ export const certificates = (site: Site): StepDraft[] =>
     needs: [stepId(core.prepare, node)],
     resources: [
       { kind: 'directory', path: layout.kubernetesPki, mode: 0o755 },
-      ...pair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
+      ...certificatePair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
       ...(site.spec.certificates.parent ? [trustAnchor] : []),
-      ...pair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
-      ...pair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
+      ...certificatePair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
+      ...certificatePair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
       ...(site.spec.etcd.topology === 'stacked'
         ? [
             { kind: 'directory', path: `${layout.kubernetesPki}/etcd`, mode: 0o755 } as const,
-            ...pair(`${layout.kubernetesPki}/etcd`, 'ca', pkiNames.etcdAuthority),
+            ...certificatePair(`${layout.kubernetesPki}/etcd`, 'ca', pkiNames.etcdAuthority),
           ]
         : []),
       ...leafCertificates(site, node),

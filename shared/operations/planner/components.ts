@@ -1,16 +1,16 @@
 import * as addOns from '../../components/add-ons.ts';
 import { archOf, imagesResource } from '../../bundle/resources.ts';
 import {
-  applicationOf,
-  choiceOf,
+  resolveApplication,
+  findChoice,
   endpointChoices,
-  endpointOf,
-  hardeningOf,
-  networkOf,
-  registryOf,
-  runtimeOf,
+  resolveEndpoint,
+  resolveHardening,
+  resolveNetwork,
+  resolveRegistry,
+  resolveRuntime,
 } from '../../components/chosen.ts';
-import type { Needs } from '../../cluster/facts/query.ts';
+import type { FactsNeeds } from '../../cluster/facts/query.ts';
 import { layout } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
@@ -21,20 +21,20 @@ import { changeEndpoint } from '../../plan/steps/settings.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { manifestPath } from '../../model/host-layout.ts';
-import { placeOf } from './place.ts';
-import { kubeletSeconds } from './reconfigure/written-by-kubeadm.ts';
+import { componentContext } from './component-context.ts';
+import { kubeletSeconds } from './reconfigure/kubeadm-manifests.ts';
 import { staticPods } from './restart.ts';
 import type { StepDraft } from './step.ts';
 
 /** Probes for the file that shows whether a master's endpoint can reload its peers without a restart. */
-export const endpointNeeds: Needs = { paths: endpointChoices.flatMap(({ noted: revisionFile }) => revisionFile ?? []) };
+export const endpointNeeds: FactsNeeds = { paths: endpointChoices.flatMap(({ revisionFile }) => revisionFile ?? []) };
 
 /** Phase 9: the endpoint. Its steps on the first master come before init. */
 export function endpoint(site: Site): StepDraft[] {
   const { spec } = site;
-  const place = placeOf(site);
-  const { steps, peers } = endpointOf(spec.endpoint);
-  const { noted: revisionFile } = choiceOf(endpointChoices, spec.endpoint.kind);
+  const place = componentContext(site);
+  const { steps, peers } = resolveEndpoint(spec.endpoint);
+  const { revisionFile } = findChoice(endpointChoices, spec.endpoint.kind);
   return steps(place).map((draft): StepDraft => {
     const { node, resources } = draft;
     if (!peers) return draft;
@@ -49,7 +49,7 @@ export function endpoint(site: Site): StepDraft[] {
  * otherwise no master would hold the VIP.
  */
 function runningEndpointResources({ spec, bundle }: Site, node: SiteNode, resources: readonly Resource[]): Resource[] {
-  const { images, pod } = choiceOf(endpointChoices, spec.endpoint.kind);
+  const { images, pod } = findChoice(endpointChoices, spec.endpoint.kind);
   return [
     imagesResource(
       bundle,
@@ -64,9 +64,9 @@ function runningEndpointResources({ spec, bundle }: Site, node: SiteNode, resour
 }
 
 /** Applies changed endpoint settings to these masters of an existing cluster, one at a time. */
-export const changedEndpoint = (site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] =>
-  endpointOf(site.spec.endpoint)
-    .steps(placeOf(site))
+export const reconfigureEndpoint = (site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] =>
+  resolveEndpoint(site.spec.endpoint)
+    .steps(componentContext(site))
     .filter(({ node }) => masters.includes(node))
     .map(({ phase, node, resources }, i, drafts) => {
       const previous = drafts[i - 1];
@@ -77,12 +77,12 @@ export const changedEndpoint = (site: Site, masters: readonly SiteNode[], needs:
     });
 
 /** Phase 11: the pod network. */
-export const network = (site: Site): StepDraft[] => networkOf(site.spec.network.plugin).steps(placeOf(site));
+export const network = (site: Site): StepDraft[] => resolveNetwork(site.spec.network.plugin).steps(componentContext(site));
 
 /** Phase 13: the add-ons. */
 export const addOnSteps = (site: Site): StepDraft[] => [
-  ...Object.values(addOns).flatMap(({ plan }) => plan(placeOf(site)).map((draft) => afterSystemPods(site, draft))),
-  ...registryOf(site.spec.registry).steps(placeOf(site)),
+  ...Object.values(addOns).flatMap(({ plan }) => plan(componentContext(site)).map((draft) => afterSystemPods(site, draft))),
+  ...resolveRegistry(site.spec.registry).steps(componentContext(site)),
   ...roles(site),
   ...applications(site),
 ];
@@ -97,14 +97,14 @@ const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
     : draft;
 
 function roles({ spec, first }: Site): StepDraft[] {
-  const content = hardeningOf(spec.hardening)?.roles?.();
+  const content = resolveHardening(spec.hardening)?.roles?.();
   if (content === undefined) return [];
   const resources = [{ kind: 'manifest', path: `${layout.manifests}/roles.yaml`, content } as const];
   return [{ phase: 'add-ons', kind: core.roles, node: first, needs: [stepId(nodesReady, first)], resources }];
 }
 
 function runtimeClasses({ runtime }: Site['spec']): Resource[] {
-  const objects = runtimeOf(runtime).classes.map((name) => ({
+  const objects = resolveRuntime(runtime).classes.map((name) => ({
     apiVersion: 'node.k8s.io/v1',
     kind: 'RuntimeClass',
     metadata: { name },
@@ -119,11 +119,11 @@ function runtimeClasses({ runtime }: Site['spec']): Resource[] {
 function applications({ spec, bundle, first }: Site): StepDraft[] {
   const resources = [
     ...runtimeClasses(spec),
-    ...spec.applications.flatMap((application) => applicationOf(application).resources({ bundle })),
+    ...spec.applications.flatMap((application) => resolveApplication(application).resources({ bundle })),
   ];
   const needs = [stepId(nodesReady, first), stepId(addOns.helm.step, first)];
   return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: first, needs, resources }];
 }
 
 /** The ids of these steps, for steps that wait for them. */
-export const idsOf = (drafts: readonly StepDraft[]): StepId[] => drafts.map(({ kind, node, of = node }) => stepId(kind, of));
+export const stepIds = (drafts: readonly StepDraft[]): StepId[] => drafts.map(({ kind, node, of = node }) => stepId(kind, of));

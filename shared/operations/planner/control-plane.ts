@@ -1,6 +1,6 @@
-import { endpoint, idsOf } from './components.ts';
+import { endpoint, stepIds } from './components.ts';
 import * as core from '../../plan/steps/core.ts';
-import { leavesInstead } from '../../cluster/certificates/leaves.ts';
+import { listCustomValidityLeaves } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import { layout } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
@@ -10,18 +10,18 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
 import { ignoredForCgroup } from '../../spec/system-verification.ts';
-import { addOnsOf } from '../../templates/add-ons.ts';
+import { listKubeadmAddOns } from '../../templates/add-ons.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
-import { type Attempt, ignoredAtFirst, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../../templates/kubeadm.ts';
+import { type Attempt, ignoredOnFirstAttempt, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../../templates/kubeadm.ts';
 import { memberName } from '../../templates/etcd.ts';
 import { kubeProxyPatches } from '../../templates/kube-proxy-patch.ts';
 import { withKubeadmTimeouts } from '../../templates/kubeadm-timeouts.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
-import { keepsLeaves } from './certificates.ts';
-import { etcdClientPkiOf } from './etcd.ts';
+import { preservesLeafCertificates } from './certificates.ts';
+import { etcdClientPki } from './etcd.ts';
 import { hardeningFiles } from './hardening.ts';
 import { kubeletFiles } from './kubelet.ts';
-import { filesOf } from './leaf-files.ts';
+import { leafCertificateFiles } from './leaf-files.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
@@ -81,10 +81,10 @@ export function workers(site: Site): StepDraft[] {
  * their own.
  */
 function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
-  const all = leavesInstead(site);
+  const all = listCustomValidityLeaves(site);
   return (node) => {
-    const unlessPresent = keepsLeaves(site, node);
-    const files = all.filter(({ on }) => on.host === node.name).flatMap(filesOf);
+    const unlessPresent = preservesLeafCertificates(site, node);
+    const files = all.filter(({ on }) => on.host === node.name).flatMap(leafCertificateFiles);
     if (files.length === 0) return [];
     return [{ kind: 'directory', path: layout.kubeletPki, mode: 0o755 }, ...files.map((file) => ({ ...file, unlessPresent }))];
   };
@@ -107,8 +107,8 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     needs: [
       ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, first)),
       ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),
-      ...idsOf(endpoint(site).filter(({ node }) => node === first)),
-      ...idsOf(reconcileEndpointHosts(site)),
+      ...stepIds(endpoint(site).filter(({ node }) => node === first)),
+      ...stepIds(reconcileEndpointHosts(site)),
     ],
     risk: 'irreversible',
     resources: [
@@ -122,7 +122,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
         // init installs the add-ons last
         done: kubectl(
           layout.adminConf,
-          ...['-n', 'kube-system', 'get', 'configmap/kubeadm-config', ...addOnsOf(spec), '-o', 'name'],
+          ...['-n', 'kube-system', 'get', 'configmap/kubeadm-config', ...listKubeadmAddOns(spec), '-o', 'name'],
         ),
         guard: {
           absent: layout.completed,
@@ -140,7 +140,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
 /** Prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
 const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
   `${layout.bin}/etcdctl`,
-  ...etcdctl(etcdClientPkiOf(spec, layout)),
+  ...etcdctl(etcdClientPki(spec, layout)),
   ...['get', '/registry/', '--prefix', '--keys-only', '--limit=1'],
 ];
 
@@ -160,7 +160,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
     needs: [
       predecessor,
       ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, node)),
-      ...(external ? [stepId(core.etcd, node), stepId(core.etcdVote, node)] : []),
+      ...(external ? [stepId(core.etcd, node), stepId(core.etcdPromoteLearner, node)] : []),
     ],
     risk: 'irreversible',
     resources: [
@@ -191,7 +191,7 @@ const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
     ? { kind: 'absent', path: layout.etcdFounding }
     : {
         kind: 'proof',
-        proof: { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPkiOf(spec, layout) },
+        proof: { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPki(spec, layout) },
         timeoutSeconds: 60,
       };
 
@@ -295,7 +295,7 @@ const ignorePreflightFlag = (errors: readonly string[]): string[] =>
   errors.length === 0 ? [] : [`--ignore-preflight-errors=${errors.join(',')}`];
 
 const preflightErrorsOnFirstRun = ({ spec }: Site, node: SiteNode): string[] =>
-  ignoredAtFirst(
+  ignoredOnFirstAttempt(
     spec,
     node,
     node.facts.mounts.map(({ path }) => path),

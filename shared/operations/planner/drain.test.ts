@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { foundWith } from '../../../test/fixtures/found-cluster.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { podsNotReady } from '../../cluster/health/pods-ready.ts';
 import { maintenance } from '../node-maintenance/maintenance.ts';
 import type { Planner } from '../operation.ts';
 import { reboot } from '../reboot/reboot.ts';
-import { leave } from '../remove-node/leave.ts';
-import { cordonsQuery, drainCosts } from './drain.ts';
-import { planOf } from './plan.ts';
-import { unreadyPods, unreadyPodsQuery } from './unready-pods.ts';
+import { removeNodes } from '../remove-node/remove-node.ts';
+import { cordonsQuery, checkDrain } from './drain.ts';
+import { buildPlan } from './plan.ts';
+import { findUnreadyPods, unreadyPodsQuery } from './unready-pods.ts';
 import { type HostQuery, type HostQueryResult, indexAnswers } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
 import { budgetsQuery, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
@@ -31,7 +31,7 @@ function checkDrainWith({
     [podsQuery(barqueLayout, 'w1'), pods],
     [nodeImagesQuery(barqueLayout), images],
   ] as const;
-  return drainCosts(
+  return checkDrain(
     m1,
     [{ name: 'w1', hostname: 'w1' }],
     indexAnswers(results.map(([argv, result]) => [{ host: 'm1', argv }, result])),
@@ -137,7 +137,7 @@ describe('the drain preflight check', () => {
   });
 });
 
-const cluster = foundWith(specOf({ workers: 3 }));
+const cluster = buildFoundCluster(buildTestSpec({ workers: 3 }));
 const [w1 = '', w2 = ''] = cluster.workers.map(({ hostname }) => hostname);
 
 /** Plans an operation. Queries without a stubbed answer return an empty list. */
@@ -146,7 +146,7 @@ function planWithAnswers<R>(planner: Planner<R>, request: R, ...stubs: (readonly
     const [, output] = stubs.find(([query]) => query.argv.join() === argv.join()) ?? [];
     return output === undefined ? { ...listResult(), status: argv[0] === 'test' ? 1 : 0 } : { status: 0, output };
   });
-  const { steps } = planOf(cluster, intent.steps);
+  const { steps } = buildPlan(cluster, intent.steps);
   return { ...intent, steps, needsOf: (id: string) => steps.find((step) => step.id === id)?.needs };
 }
 const rebootRequest = { operation: 'reboot', ordered: '20260301-120000' } as const;
@@ -157,7 +157,7 @@ test('a node is drained only after the workloads of the previous node are availa
   expect(planWithAnswers(maintenance, { operation: 'node-maintenance', action: 'drain', nodes }).needsOf('drain/w2')).toEqual([
     'await-shared-workloads/w1',
   ]);
-  expect(planWithAnswers(leave, { operation: 'leave', nodes }).needsOf('drain/w2')).toEqual(['await-shared-workloads/w1']);
+  expect(planWithAnswers(removeNodes, { operation: 'leave', nodes }).needsOf('drain/w2')).toEqual(['await-shared-workloads/w1']);
 });
 
 test('warns about a cordoned node, unless an interrupted rolling update cordoned it', () => {
@@ -192,8 +192,8 @@ describe('a pod that is not Ready before the run', () => {
       status: 0,
       output: line(`kube-scheduler-${w1}`, 'Node', w1) + line('kube-proxy-aaaaa', 'DaemonSet', 'kube-proxy'),
     };
-    expect(unreadyPods(cluster, () => answer, false).warnings).toMatchObject([{ params: { count: 2 } }]);
-    expect(unreadyPods(cluster, () => answer, true).warnings).toEqual([]);
+    expect(findUnreadyPods(cluster, () => answer, false).warnings).toMatchObject([{ params: { count: 2 } }]);
+    expect(findUnreadyPods(cluster, () => answer, true).warnings).toEqual([]);
   });
 });
 

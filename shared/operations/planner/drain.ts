@@ -1,7 +1,7 @@
 import {
   budgetsQuery,
   claimsBoundTo,
-  evictionOf,
+  analyzeEviction,
   isListOf,
   podsQuery,
   slowPods,
@@ -9,12 +9,12 @@ import {
   volumesQuery,
 } from '../../cluster/eviction.ts';
 import { evictedAnnotation, evictedQuery } from '../../cluster/health/workloads.ts';
-import { imagesOnlyOn, nodeImagesIn, nodeImagesQuery } from '../../cluster/node-images.ts';
+import { imagesOnlyOn, parseNodeImages, nodeImagesQuery } from '../../cluster/node-images.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import { type HostLayout, kubectl } from '../../model/host-layout.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import * as kinds from '../../plan/steps/leaving.ts';
+import * as kinds from '../../plan/steps/node-lifecycle.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { DrainedResource } from '../../plan/resources/drained.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -35,13 +35,13 @@ export const drainSeconds = 600;
 export type Drain = Pick<DrainedResource, 'losesPods' | 'timeoutSeconds'>;
 
 /** How a rolling update drains its nodes; undefined if it does not. The pods of a cluster's only node have nowhere to go. */
-export const drainOf = (
+export const drainPolicy = (
   { record }: Pick<FoundCluster, 'record'>,
   { skipDrain = false, losePods = false }: DrainFields,
 ): Drain | undefined =>
   skipDrain || record.nodes.length === 1 ? undefined : { losesPods: losePods, timeoutSeconds: drainSeconds };
 
-/** The queries that `drainCosts` needs, run on a master. */
+/** The queries that `checkDrain` needs, run on a master. */
 export const drainQueries = ({ name: host, layout }: Master, nodes: readonly DrainedNode[]): HostQuery[] =>
   [
     volumesQuery(layout),
@@ -68,7 +68,7 @@ export interface DrainOptions {
  * Reports what draining these nodes would lose or be blocked by. A failed query blocks the drain, because it does not show that
  * nothing is lost.
  */
-export function drainCosts(
+export function checkDrain(
   { name: master, layout }: Master,
   nodes: readonly DrainedNode[],
   answerTo: AnswerTo,
@@ -76,11 +76,11 @@ export function drainCosts(
 ): Pick<Intent, 'refused' | 'warnings'> {
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
   const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
-  const nodeImages = nodeImagesIn(answer(nodeImagesQuery(layout)).output);
+  const nodeImages = parseNodeImages(answer(nodeImagesQuery(layout)).output);
   const problems = nodes.flatMap(({ name: host, hostname }): Problem[] => {
     const pods = answer(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);
-    const eviction = isOff ? undefined : evictionOf(pods, budgets.output);
+    const eviction = isOff ? undefined : analyzeEviction(pods, budgets.output);
     const { bare: barePods = [], scratch: emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
     const evicted = eviction?.leaving.map(({ name }) => name) ?? [];
@@ -110,12 +110,12 @@ export function drainCosts(
 }
 
 /** The Node objects, as listed by the first API server that responds. */
-export const kubeNodesOf = ({ observed }: Pick<FoundCluster, 'observed'>): readonly KubeNode[] =>
+export const listKubeNodes = ({ observed }: Pick<FoundCluster, 'observed'>): readonly KubeNode[] =>
   observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
 
 /** Reports NotReady nodes: an evicted pod is deleted only when its kubelet confirms the termination. */
-export const notReadyNodes = (cluster: Pick<FoundCluster, 'observed'>, nodes: readonly DrainedNode[]): Problem[] => {
-  const notReady = new Set(kubeNodesOf(cluster).flatMap(({ name, ready }) => (ready ? [] : [name])));
+export const notReadyNodeProblems = (cluster: Pick<FoundCluster, 'observed'>, nodes: readonly DrainedNode[]): Problem[] => {
+  const notReady = new Set(listKubeNodes(cluster).flatMap(({ name, ready }) => (ready ? [] : [name])));
   return nodes.filter(({ hostname }) => notReady.has(hostname)).map(({ name: host }) => problem('leave.not-ready', {}, { host }));
 };
 
@@ -129,7 +129,7 @@ export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
 });
 
 /** Warns about nodes that are already cordoned and will stay cordoned. @param answer to `cordonsQuery` */
-export function cordonedNodes(answer: HostQueryResult): Problem[] {
+export function cordonedNodeWarnings(answer: HostQueryResult): Problem[] {
   const nodes = [...answer.output.matchAll(/^([a-z0-9.-]{1,253}) true\/$/gm)].map(([, name = '']) => name);
   return nodes.length === 0 ? [] : [problem('node.stays-cordoned', { nodes })];
 }
@@ -152,7 +152,7 @@ export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: reado
 });
 
 /** Removes the annotation that a drain wrote for `workloadsAvailable`. */
-export const workloadsForgotten = (layout: HostLayout, { name, hostname }: DrainedNode): CommandResource => ({
+export const clearEvictedAnnotation = (layout: HostLayout, { name, hostname }: DrainedNode): CommandResource => ({
   kind: 'command',
   unit: `forget-evicted-${name}`,
   argv: kubectl(layout, 'annotate', 'node', hostname, `${evictedAnnotation}-`),
@@ -167,7 +167,7 @@ export const workloadsForgotten = (layout: HostLayout, { name, hostname }: Drain
  * for the workloads that it would take another replica from.
  * @returns the steps of each node; the node is empty after the last of them
  */
-export function drainsInTurn(
+export function sequentialDrains(
   placement: Pick<StepDraft, 'phase' | 'node'>,
   nodes: readonly DrainedNode[],
   drain: Drain,
@@ -187,7 +187,7 @@ export function drainsInTurn(
     };
     const waitStep: StepDraft = {
       ...{ ...placement, of: target, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, target)] },
-      resources: [workloadsAvailable(target, hostnames), workloadsForgotten(placement.node.layout, target)],
+      resources: [workloadsAvailable(target, hostnames), clearEvictedAnnotation(placement.node.layout, target)],
     };
     return hasNext ? [drainStep, waitStep] : [drainStep];
   });
@@ -221,7 +221,7 @@ export const cordonLabels = { turn: 'barque-cordoned', maintenance: 'barque-main
 type CordonLabel = (typeof cordonLabels)[keyof typeof cordonLabels];
 
 /** Cordons and labels a node. A node that is already cordoned does not get the label. */
-export const cordoned = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
+export const cordonCommand = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
   patchNode(layout, node, 'cordon', { field: '.spec.unschedulable', wanted: 'true' }, [
     { op: 'test', path: '/spec/unschedulable', value: null },
     { op: 'add', path: '/spec/unschedulable', value: true },
@@ -229,7 +229,7 @@ export const cordoned = (layout: HostLayout, node: DrainedNode, label: CordonLab
   ]);
 
 /** Uncordons a node only if it has the label. */
-export const uncordoned = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
+export const uncordonCommand = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
   patchNode(layout, node, 'uncordon', { field: `.metadata.labels.${label}`, wanted: '' }, [
     { op: 'remove', path: `/metadata/labels/${label}` },
     { op: 'add', path: '/spec/unschedulable', value: false },

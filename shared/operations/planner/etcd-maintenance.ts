@@ -4,14 +4,14 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { disarm } from '../../plan/steps/etcd.ts';
 import type { StepId } from '../../plan/plan.ts';
-import { etcdClientPkiOf } from './etcd.ts';
-import { api, healthCheck, type RenewalSite } from './restart.ts';
+import { etcdClientPki } from './etcd.ts';
+import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
 import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 
 /** The timeout in seconds for rewriting a database of this size in bytes. It assumes a slow disk with 5 MB/s. */
-export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
+export const rewriteTimeoutSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
 
 /** etcdctl for a command whose timeout Barque enforces. Its default timeout is 5 s. */
 export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): string[] => [
@@ -27,9 +27,9 @@ export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): 
  * @param changesFor the changes to a member; empty if it only has to return to service
  */
 export function etcdRollingUpdate(
-  site: RenewalSite,
+  site: RestartSite,
   masters: readonly SiteNode[],
-  update: Pick<RollingUpdate, 'kind' | 'back' | 'needs'>,
+  update: Pick<RollingUpdate, 'kind' | 'returnStep' | 'needs'>,
   changesFor: (node: SiteNode) => readonly Resource[],
 ): StepDraft[] {
   return rollingUpdate(site, masters, { ...update, phase: 'etcd', despiteNospace: true }, (node) => {
@@ -39,17 +39,17 @@ export function etcdRollingUpdate(
 }
 
 /** Disarms NOSPACE if the databases fit this quota in bytes, and waits for the API servers, which may be in a restart back-off. */
-export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: readonly StepId[]): StepDraft => ({
+export const disarmStep = (site: RestartSite, quota: number | undefined, needs: readonly StepId[]): StepDraft => ({
   phase: 'etcd',
   kind: disarm,
   node: site.first,
   needs,
   resources: [
     healthCheck(
-      { name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec, site.first.layout), ...(quota !== undefined && { quota }) },
+      { name: 'etcd-disarmed', pki: etcdClientPki(site.spec, site.first.layout), ...(quota !== undefined && { quota }) },
       60,
     ),
-    healthCheck({ name: 'api-servers-ready', servers: site.masters.map((node) => api(site, node)) }, 360),
+    healthCheck({ name: 'api-servers-ready', servers: site.masters.map((node) => apiServerUrl(site, node)) }, 360),
   ],
 });
 
@@ -58,16 +58,16 @@ export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: 
  * file size. Does nothing to a healthy etcd.
  * @param size the database size in bytes
  */
-export function nospaceCleared(layout: HostLayout, pki: EtcdClientPki, members: number, size: number): Resource[] {
+export function clearNospaceAlarm(layout: HostLayout, pki: EtcdClientPki, members: number, size: number): Resource[] {
   return [
     healthCheck({ name: 'etcd-quorum', members, pki, despiteNospace: true }, 120),
-    healthCheck({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewritingSeconds(size)),
+    healthCheck({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewriteTimeoutSeconds(size)),
     {
       kind: 'command',
       unit: 'etcd-disarm',
       argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...etcdctlWithLongTimeout(layout, pki)],
       done: [layout.etcdctl, ...etcdctl(pki), 'endpoint', 'health'],
-      timeoutSeconds: members * rewritingSeconds(size),
+      timeoutSeconds: members * rewriteTimeoutSeconds(size),
       undo: 'none-needed',
     },
   ];

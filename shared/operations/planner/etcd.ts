@@ -1,6 +1,6 @@
 import * as core from '../../plan/steps/core.ts';
 import { findBinary } from '../../bundle/find.ts';
-import { etcdProgram, etcdToolPrograms } from '../../catalog/programs.ts';
+import { etcdBinaryName, etcdToolBinaries } from '../../catalog/binaries.ts';
 import type { EtcdFiles, HostLayout } from '../../model/host-layout.ts';
 import { barqueFiles, unitPath } from '../../model/layout.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
@@ -15,7 +15,7 @@ import { etcdFiles, etcdFilesOn } from '../../spec/etcd-files.ts';
 import { etcdEnvironment, etcdUnit, memberName } from '../../templates/etcd.ts';
 import { etcdMemberPki } from './certificates.ts';
 import { afterPrepare } from './prepare.ts';
-import { archOf, programs } from '../../bundle/resources.ts';
+import { archOf, binaryResources } from '../../bundle/resources.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
@@ -38,7 +38,7 @@ export function etcd(site: Site): StepDraft[] {
       resources: [
         {
           kind: 'proof',
-          proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPkiOf(site.spec, site.first.layout) },
+          proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPki(site.spec, site.first.layout) },
           timeoutSeconds: 60,
         },
       ],
@@ -61,7 +61,7 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
  */
 const memberReadinessProbe = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
   // the same read as `endpoint health`, which fails while an alarm is active
-  argv: [node.layout.etcdctl, ...etcdctl(etcdClientPkiOf(spec, node.layout)), 'get', 'health'],
+  argv: [node.layout.etcdctl, ...etcdctl(etcdClientPki(spec, node.layout)), 'get', 'health'],
   restart: false,
   others: masters
     .filter((master) => master !== node)
@@ -70,8 +70,8 @@ const memberReadinessProbe = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>,
 });
 
 /** A learner serves only status requests, and only after it has reached its peers. */
-export const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>, { layout }: SiteNode): ReadinessProbe => ({
-  argv: [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPkiOf(spec, layout))],
+export const etcdLearnerProbe = ({ spec }: Pick<Site, 'spec'>, { layout }: SiteNode): ReadinessProbe => ({
+  argv: [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPki(spec, layout))],
   restart: false,
   timeoutSeconds: 300,
 });
@@ -95,7 +95,7 @@ const watchedFiles = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
 const stackedPki = (layout: HostLayout): string => `${layout.kubernetesPki}/etcd`;
 
 /** The files that etcdctl needs on a master, in either topology. */
-export function etcdClientPkiOf(spec: ClusterSpec, layout: HostLayout): EtcdClientPki {
+export function etcdClientPki(spec: ClusterSpec, layout: HostLayout): EtcdClientPki {
   const { ca, client } = etcdFilesOn(spec, layout);
   if (spec.etcd.topology === 'external') return { ca, ...client };
   return {
@@ -106,7 +106,7 @@ export function etcdClientPkiOf(spec: ClusterSpec, layout: HostLayout): EtcdClie
 }
 
 /** The serving certificate and key of a master's etcd member. */
-export function etcdServerFilesOf(spec: ClusterSpec, layout: HostLayout): EtcdFiles['server'] {
+export function etcdServerFiles(spec: ClusterSpec, layout: HostLayout): EtcdFiles['server'] {
   if (spec.etcd.topology === 'external') return etcdFilesOn(spec, layout).server;
   return { certificate: `${stackedPki(layout)}/server.crt`, key: `${stackedPki(layout)}/server.key` };
 }
@@ -120,7 +120,7 @@ const installBinariesStep = (site: Site, node: SiteNode): StepDraft => ({
   kind: core.etcdProgram,
   node,
   needs: afterPrepare(site)(node),
-  resources: programs(site.bundle, archOf(node), [etcdProgram, ...etcdToolPrograms]),
+  resources: binaryResources(site.bundle, archOf(node), [etcdBinaryName, ...etcdToolBinaries]),
 });
 
 /** Whether a node has the data of an etcd member. */
@@ -141,21 +141,21 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
     kind: 'etcd-member',
     member: memberName(node),
     wanted,
-    pki: etcdClientPkiOf(spec, first.layout),
+    pki: etcdClientPki(spec, first.layout),
     timeoutSeconds,
   });
   return [
     {
       phase: 'etcd',
-      kind: core.etcdPlace,
+      kind: core.etcdAddLearner,
       node: first,
       of: node,
-      needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdVote, previous)])],
+      needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdPromoteLearner, previous)])],
       resources: [change(hasData(node) ? 'listed' : 'unstarted', addMemberTimeoutSeconds)],
     },
     {
       phase: 'etcd',
-      kind: core.etcdVote,
+      kind: core.etcdPromoteLearner,
       node: first,
       of: node,
       needs: [stepId(core.etcd, node)],
@@ -166,7 +166,7 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
 
 /** The file with the flags of an external member. */
 export function etcdSettings(site: Site, node: SiteNode): FileResource {
-  const version = findBinary(site.bundle, etcdProgram, archOf(node))?.version ?? '';
+  const version = findBinary(site.bundle, etcdBinaryName, archOf(node))?.version ?? '';
   const content = etcdEnvironment(site, node, version, isJoining(site, node));
   return { kind: 'file', path: etcdFiles(site.spec).environment, mode: 0o644, content };
 }
@@ -181,7 +181,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
     kind: core.etcd,
     node,
     // all members start at about the same time, so that none waits for another's binary to be installed
-    needs: isJoiningMember ? [stepId(core.etcdPlace, node)] : site.masters.map((master) => stepId(core.etcdProgram, master)),
+    needs: isJoiningMember ? [stepId(core.etcdAddLearner, node)] : site.masters.map((master) => stepId(core.etcdProgram, master)),
     resources: [
       { kind: 'directory', path: directory, mode: 0o755 },
       ...pki,
@@ -192,7 +192,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
         : []),
       etcdSettings(site, node),
       { kind: 'file', path: unit, mode: 0o644, content: etcdUnit(site, node) },
-      isJoiningMember ? { ...etcdService(site, node), serves: etcdLearnerServes(site, node) } : etcdService(site, node),
+      isJoiningMember ? { ...etcdService(site, node), serves: etcdLearnerProbe(site, node) } : etcdService(site, node),
     ],
   };
 }

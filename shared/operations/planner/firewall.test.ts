@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { recordFor } from '../../../test/fixtures/cluster.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
-import { siteOf } from '../../cluster/site.ts';
-import { rulesFor } from './firewall.ts';
+import { assembleSite } from '../../cluster/site.ts';
+import { nodeFirewallRules } from './firewall.ts';
 import { planSite } from './plan.ts';
 
-const spec = specOf({ workers: 2 });
+const spec = buildTestSpec({ workers: 2 });
 const withUfw = { firewalls: ['ufw'] };
-const facts = factsOfAll(spec, { m1: withUfw, m2: withUfw, w1: withUfw });
-const site = siteOf(spec, clusterUid, facts, bundleOf(spec));
+const facts = buildAllFacts(spec, { m1: withUfw, m2: withUfw, w1: withUfw });
+const site = assembleSite(spec, clusterUid, facts, buildTestBundle(spec));
 const rulesOn = (name: string) => {
   const node = site.nodes.find((one) => one.name === name);
-  return node === undefined ? [] : rulesFor(site, node);
+  return node === undefined ? [] : nodeFirewallRules(site, node);
 };
 
 describe('the firewall rules of a node', () => {
@@ -37,15 +37,15 @@ describe('the firewall rules of a node', () => {
   });
 
   test('allow VRRP from a master that was removed while offline, so that two hosts never hold the VIP', () => {
-    const rules = rulesFor({ ...site, gone: ['10.0.0.99'] }, site.first);
+    const rules = nodeFirewallRules({ ...site, gone: ['10.0.0.99'] }, site.first);
     expect(rules.filter((rule) => rule.includes('10.0.0.99'))).toEqual(['vrrp - 10.0.0.99/32']);
   });
 
   test('include unreachable nodes', () => {
-    const record = recordFor(spec, 'standing');
+    const record = buildTestRecord(spec, 'standing');
     const reached = new Map([...facts].filter(([name]) => name !== 'm3'));
-    const degraded = siteOf(spec, clusterUid, reached, bundleOf(spec), { record });
-    expect(rulesFor(degraded, degraded.first)).toEqual(rulesOn('m1'));
+    const degraded = assembleSite(spec, clusterUid, reached, buildTestBundle(spec), { record });
+    expect(nodeFirewallRules(degraded, degraded.first)).toEqual(rulesOn('m1'));
   });
 });
 
@@ -61,16 +61,16 @@ describe('a plan', () => {
 
   test('does not touch firewalls with `firewall: leave`', () => {
     const unmanaged = clusterSpec.parse({ ...spec, firewall: 'leave' });
-    expect(firewallStepIds(planSite(siteOf(unmanaged, clusterUid, facts, bundleOf(unmanaged))))).toEqual([]);
+    expect(firewallStepIds(planSite(assembleSite(unmanaged, clusterUid, facts, buildTestBundle(unmanaged))))).toEqual([]);
   });
 
   test('opens the firewalls of existing nodes for a joining node before it continues', () => {
     const scope = { kind: 'follow', joining: new Set(['w1']), started: new Set<string>() } as const;
     const known = {
-      record: recordFor(spec, 'standing'),
-      scope: { ...scope, settings: new Set<never>(), ailing: new Set<never>(), left: new Set<string>() },
+      record: buildTestRecord(spec, 'standing'),
+      scope: { ...scope, settings: new Set<never>(), brokenMasters: new Set<never>(), left: new Set<string>() },
     };
-    const plan = planSite(siteOf(spec, clusterUid, facts, bundleOf(spec), known));
+    const plan = planSite(assembleSite(spec, clusterUid, facts, buildTestBundle(spec), known));
     expect(plan.steps.find(({ id }) => id === 'firewall/w1')?.needs).toEqual(['prepare/w1', 'firewall/m1', 'firewall/m2']);
     expect(plan.steps.find(({ id }) => id === 'firewall/m2')?.needs).toEqual(['prepare/m2']);
   });

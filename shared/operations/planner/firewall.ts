@@ -1,43 +1,45 @@
-import { networkOf } from '../../components/chosen.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
 import type { Rule } from '../../components/firewall/firewall.ts';
-import { opened } from '../../components/firewall/opened.ts';
-import { networksOf } from '../../model/cidr.ts';
-import { flowsTo } from '../../needs/flows.ts';
+import { firewallResources } from '../../components/firewall/resources.ts';
+import { aggregateCidrs } from '../../model/cidr.ts';
+import { flowsToRole } from '../../needs/flows.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 
 /** Opens a node's firewalls for cluster traffic. Empty if none is active, or if the spec leaves them to the operator. */
-export const openings = (site: Site, node: SiteNode): Resource[] =>
-  site.spec.firewall === 'leave' || node.facts.firewalls.length === 0 ? [] : opened(node.facts.firewalls, rulesFor(site, node));
+export const nodeFirewallResources = (site: Site, node: SiteNode): Resource[] =>
+  site.spec.firewall === 'leave' || node.facts.firewalls.length === 0
+    ? []
+    : firewallResources(node.facts.firewalls, nodeFirewallRules(site, node));
 
 /** The rules for a node's firewalls: each flow from its clients' addresses, and pod traffic in both directions. */
-export function rulesFor(
+export function nodeFirewallRules(
   {
     spec,
     nodes,
     masters,
-    away: unreachable,
+    unreachable,
     gone: removedAddresses = [],
-  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'away' | 'gone'>,
+  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'unreachable' | 'gone'>,
   node: SiteNode,
 ): Rule[] {
   const { podSubnet } = spec.network;
   const addresses = (hosts: readonly { readonly name: string; readonly nodeAddress: string }[]) =>
-    networksOf(hosts.filter(({ name }) => name !== node.name).map(({ nodeAddress }) => nodeAddress));
+    aggregateCidrs(hosts.filter(({ name }) => name !== node.name).map(({ nodeAddress }) => nodeAddress));
   const sources = {
     masters: addresses([...masters, ...unreachable.filter(({ master }) => master)]),
     nodes: addresses([...nodes, ...unreachable]),
     pods: [podSubnet],
     anybody: ['0.0.0.0/0'],
   };
-  const rules = flowsTo(node.master ? 'master' : 'worker', spec, node.port).flatMap((flow) =>
+  const rules = flowsToRole(node.master ? 'master' : 'worker', spec, node.port).flatMap((flow) =>
     flow.clients.who
       .flatMap((client) => sources[client])
       // VRRP from a removed master that is powered on again must get through, or two hosts would hold the VIP
-      .concat(flow.protocol === 'vrrp' ? networksOf(removedAddresses) : [])
+      .concat(flow.protocol === 'vrrp' ? aggregateCidrs(removedAddresses) : [])
       .map((from): Rule => (flow.port === undefined ? `${flow.protocol} - ${from}` : `${flow.protocol} ${flow.port} ${from}`)),
   );
-  const { podCard: podInterface } = networkOf(spec.network.plugin);
+  const { podCard: podInterface } = resolveNetwork(spec.network.plugin);
   const routed: Rule[] = podInterface !== undefined && node.card ? [`routed ${node.card.name} ${podInterface}`] : [];
   return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`, ...routed])];
 }

@@ -1,10 +1,10 @@
-import { endpointOf } from '../../components/chosen.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import { healthCheckHosts, type HealthCheckResource } from '../../plan/resources/health-check.ts';
 import type { Site } from '../../cluster/site.ts';
 import * as healthCheckKinds from '../../plan/steps/health-checks.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
-import { etcdClientPkiOf } from './etcd.ts';
+import { etcdClientPki } from './etcd.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 import { verifyEndpointHosts } from './endpoint-hosts.ts';
@@ -16,12 +16,12 @@ export function healthChecksAfter(
     nodes,
     masters,
     first,
-    away: unreachable,
+    unreachable,
     endpointHosts,
-  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away' | 'endpointHosts'>,
+  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'endpointHosts'>,
   steps: readonly StepDraft[],
 ): StepDraft[] {
-  const { virtualAddress } = endpointOf(spec.endpoint);
+  const { vip } = resolveEndpoint(spec.endpoint);
   const needs = steps.map(({ kind, node, of = node }) => stepId(kind, of));
   const checkStep = (kind: StepKind, healthCheck: HealthCheckResource['proof'], timeoutSeconds: number): StepDraft => ({
     phase: 'verify',
@@ -33,25 +33,19 @@ export function healthChecksAfter(
   });
   return [
     checkStep(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),
-    checkStep(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, away: unreachable }), 240),
+    checkStep(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, unreachable }), 240),
     ...(unreachable.some(({ master }) => master)
       ? []
       : [
           checkStep(
             healthCheckKinds.etcdHealth,
-            { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, first.layout) },
+            { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, first.layout) },
             60,
           ),
         ]),
-    ...(virtualAddress === undefined
+    ...(vip === undefined
       ? []
-      : [
-          checkStep(
-            healthCheckKinds.singleVip,
-            { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) },
-            60,
-          ),
-        ]),
+      : [checkStep(healthCheckKinds.singleVip, { name: 'single-vip', address: vip, hosts: masters.map((m) => m.name) }, 60)]),
     ...verifyEndpointHosts({ spec, masters, first, endpointHosts }, needs),
   ];
 }

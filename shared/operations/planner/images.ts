@@ -1,5 +1,5 @@
 import * as core from '../../plan/steps/core.ts';
-import { imagesOf, podImages } from '../../needs/images.ts';
+import { imagesForNode, podImages } from '../../needs/images.ts';
 import type { Site } from '../../cluster/site.ts';
 import { archOf, imagesResource } from '../../bundle/resources.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -14,6 +14,6 @@ export function images(site: Site): StepDraft[] {
     kind: core.images,
     node,
     needs: [stepId(core.runtime, node)],
-    resources: [imagesResource(bundle, archOf(node), imagesOf(node, spec, workloadImages))],
+    resources: [imagesResource(bundle, archOf(node), imagesForNode(node, spec, workloadImages))],
   }));
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../templates/sample.fixture.ts';
-import { kubeletServing } from './kubelet.ts';
+import { sampleCluster } from '../../templates/sample.fixture.ts';
+import { kubeletHealthProbe } from './kubelet.ts';
 import { barqueLayout } from '../../model/layout.ts';
 
 const probedUrl = (kubelet: Record<string, string | number>) => {
-  const { argv } = kubeletServing(sample({ merge: { kubeadm: { kubelet } } }).spec, barqueLayout) ?? {};
+  const { argv } = kubeletHealthProbe(sampleCluster({ merge: { kubeadm: { kubelet } } }).spec, barqueLayout) ?? {};
   return argv?.[argv.indexOf('--server') + 1];
 };
 

@@ -4,9 +4,9 @@ import type { ReadinessProbe } from '../../plan/resources/service.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { systemOf, systems } from '../../catalog/systems/all.ts';
+import { systemId, systems } from '../../catalog/systems/all.ts';
 import { type KubeletHost, kubeletPatch, kubeletPatchFile } from '../../templates/kubeadm.ts';
-import { resolverOf } from '../../templates/resolver.ts';
+import { podResolvConf } from '../../templates/resolver.ts';
 import type { StepDraft } from './step.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 
@@ -17,7 +17,7 @@ const healthz = { address: '127.0.0.1', port: 10248 };
  * Probes the kubelet's healthz endpoint on its own host; undefined if the spec disables it. Use it only after the node has
  * joined: before that the kubelet has no configuration and cannot start. kubectl is the HTTP client, since every node has it.
  */
-export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>, layout: HostLayout): ReadinessProbe | undefined {
+export function kubeletHealthProbe({ merge }: Pick<ClusterSpec, 'merge'>, layout: HostLayout): ReadinessProbe | undefined {
   const { healthzPort, healthzBindAddress } = merge.kubeadm.kubelet;
   const port = typeof healthzPort === 'number' ? healthzPort : healthz.port;
   if (port === 0) return undefined;
@@ -35,13 +35,13 @@ export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>, layout: Ho
 }
 
 export function kubeletHost(node: SiteNode): KubeletHost {
-  const { cgroupDriver } = systems[systemOf(node.facts)] ?? {};
-  return { resolvConf: resolverOf(node).path, ...(cgroupDriver && { cgroupDriver }) };
+  const { cgroupDriver } = systems[systemId(node.facts)] ?? {};
+  return { resolvConf: podResolvConf(node).path, ...(cgroupDriver && { cgroupDriver }) };
 }
 
 /** The node-specific kubelet files: its configuration patch, and a resolv.conf for pods if the host has no usable one. */
 export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] {
-  const { path, own: content } = resolverOf(node);
+  const { path, own: content } = podResolvConf(node);
   return [
     { kind: 'file', path: kubeletPatchFile, mode: 0o644, content: kubeletPatch(spec, node, kubeletHost(node)) },
     ...(content === undefined ? [] : [{ kind: 'file', path, mode: 0o644, content } as const]),
@@ -54,7 +54,7 @@ export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] 
  */
 export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
   nodes.map((node) => {
-    const probe = kubeletServing(spec, node.layout);
+    const probe = kubeletHealthProbe(spec, node.layout);
     return {
       phase: node.master ? 'control-plane' : 'workers',
       kind: core.kubelet,

@@ -3,12 +3,12 @@ import { certificate, secret } from '../../model/content.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 
 /** The target of the kubelet's client certificate symlink, until the kubelet rotates the certificate itself. */
-export const renewedClient = (link: string): string => link.replace(/[^/]+$/, 'kubelet-client-renewed.pem');
+export const renewedClientCertificatePath = (link: string): string => link.replace(/[^/]+$/, 'kubelet-client-renewed.pem');
 
 /** The files of a leaf certificate on its node. */
-export function filesOf({ names, on: location }: Leaf): FileResource[] {
+export function leafCertificateFiles({ names, on: location }: Leaf): FileResource[] {
   if (location === undefined) return [];
-  const { lies: storage } = location;
+  const { storage } = location;
   switch (storage.as) {
     case 'pair':
       return [
@@ -23,7 +23,7 @@ export function filesOf({ names, on: location }: Leaf): FileResource[] {
       return [
         {
           kind: 'file',
-          path: renewedClient(storage.path),
+          path: renewedClientCertificatePath(storage.path),
           mode: 0o600,
           content: [certificate(names.certificate), secret(names.key)],
         },

@@ -8,7 +8,7 @@ import { kubectl } from '../../model/host-layout.ts';
 
 const dns = 'kube-system/kube-dns';
 
-/** The query that `monitoringOf` needs: each Service with its cluster IP and its first TCP port. */
+/** The query that `planMonitoring` needs: each Service with its cluster IP and its first TCP port. */
 export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery => ({
   host: first.name,
   argv: [
@@ -18,7 +18,7 @@ export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery
 });
 
 /** Probes the API through its endpoint, the cluster's DNS, and the Services that the request names. */
-export function monitoringOf(
+export function planMonitoring(
   { spec, workers, masters, first }: FoundCluster,
   { services = [] }: MonitorFields,
   answerTo: AnswerTo,

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { siteWith } from '../../../test/fixtures/findings.ts';
+import { buildTestSite } from '../../../test/fixtures/findings.ts';
 import { planSite } from './plan.ts';
 
 test("disables podman's CNI configuration during the deployment, and restores it afterwards", () => {
   const podman = '87-podman-bridge.conflist';
   for (const existingFile of [podman, `${podman}.until-deployed`]) {
     const { steps } = planSite(
-      siteWith({ facts: { w1: { cniConfigurations: [existingFile, 'calico-kubeconfig', '99-a;b.conf'] } } }),
+      buildTestSite({ facts: { w1: { cniConfigurations: [existingFile, 'calico-kubeconfig', '99-a;b.conf'] } } }),
     );
     const moves = steps.flatMap(({ id, resources }) =>
       resources.flatMap((one) => (one.kind === 'moved' ? [[id, one.from, one.to]] : [])),

@@ -1,4 +1,4 @@
-import { networkOf } from '../../components/chosen.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
 import type { MovedResource } from '../../plan/resources/moved.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { SiteNode } from '../../cluster/site.ts';
@@ -14,7 +14,7 @@ const configFileName = /^[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(conf|conflist|json)$
  * they are renamed temporarily.
  */
 function otherCniConfigs({ network }: ClusterSpec, { facts: { cniConfigurations = [] } }: SiteNode): readonly string[] {
-  const { configuration } = networkOf(network.plugin);
+  const { configuration } = resolveNetwork(network.plugin);
   const names = cniConfigurations.map((name) => (name.endsWith(suffix) ? name.slice(0, -suffix.length) : name));
   return names.filter((name) => configFileName.test(name) && name > configuration);
 }

@@ -1,7 +1,7 @@
-import { registryProgram, etcdProgram } from '../../catalog/programs.ts';
-import { endpointChoices, networkOf } from '../../components/chosen.ts';
+import { registryBinaryName, etcdBinaryName } from '../../catalog/binaries.ts';
+import { endpointChoices, resolveNetwork } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
-import { wantedOf } from '../../needs/wanted.ts';
+import { requiredBundleParts } from '../../needs/required-parts.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
@@ -10,7 +10,7 @@ import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
 // before.
 
 /** A directory, and shell patterns for the cluster's entries in it. The directory itself is removed once it is empty. */
-export type Owned = readonly [directory: string, name: string, ...more: string[]];
+export type OwnedPaths = readonly [directory: string, name: string, ...more: string[]];
 
 type Host = Pick<NamedNode, 'master' | 'storage'>;
 
@@ -19,7 +19,7 @@ const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 const anyCharacters = (length: number): string => '?'.repeat(length);
 
 /** The temporary files left by an interrupted write of the node helper. */
-export const partial = '.barque.*';
+export const tempFilePattern = '.barque.*';
 /** Adds the temporary files left by an interrupted automatic certificate renewal. */
 const withRenewalTempFiles = (...names: string[]): string[] => names.flatMap((name) => [name, `${name}.renewed`]);
 const pairs = (...stems: string[]): string[] => withRenewalTempFiles(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
@@ -31,7 +31,7 @@ const endpointPods = endpointChoices.flatMap(({ leftovers }) =>
 const endpointNames = (directory: 'config' | 'run'): string[] =>
   endpointChoices.flatMap(({ ownedNames }) => ownedNames?.[directory] ?? []);
 
-function kubelet(directory: string): Owned[] {
+function kubelet(directory: string): OwnedPaths[] {
   const states = ['cpu_manager', 'memory_manager', 'dra_manager', 'pod_status_manager', 'allocated_pods', 'actuated_pods'];
   const names = [
     ...[
@@ -52,30 +52,30 @@ function kubelet(directory: string): Owned[] {
     // drivers choose their own directory names; a wildcard is safe only in the kubelet's default directory
     [`${directory}/plugins`, directory === defaultStorage.kubelet ? '*' : 'kubernetes.io'],
     // container checkpoints are created by users, and are preserved
-    [`${directory}/checkpoints`, partial],
-    [directory, partial, ...names],
+    [`${directory}/checkpoints`, tempFilePattern],
+    [directory, tempFilePattern, ...names],
   ];
 }
 
-function etcd(spec: ClusterSpec, { storage }: Host): Owned[] {
+function etcd(spec: ClusterSpec, { storage }: Host): OwnedPaths[] {
   const { directory, ca, server, peer, client, environment } = etcdFiles(spec);
   const files = [ca, ...[server, peer, client].flatMap(({ certificate, key }) => [certificate, key])].map(baseName);
-  const external: Owned[] = [
-    [directory, partial, ...withRenewalTempFiles(...files)],
+  const external: OwnedPaths[] = [
+    [directory, tempFilePattern, ...withRenewalTempFiles(...files)],
     [parentOf(environment), baseName(environment)],
   ];
   return [
     [storage.etcd, 'member', 'barque-before-*', 'barque-restore-*'],
     ...(spec.etcd.topology === 'external' ? external : []),
-    [`${layout.kubernetesPki}/etcd`, partial, ...pairs('ca', 'server', 'peer', 'healthcheck-client')],
+    [`${layout.kubernetesPki}/etcd`, tempFilePattern, ...pairs('ca', 'server', 'peer', 'healthcheck-client')],
   ];
 }
 
 /** The data and the configuration of Kubernetes on a node, inner directories first. */
-export function kubernetesPaths(spec: ClusterSpec, node: Host): Owned[] {
+export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
   const { storage, master } = node;
   const kubeconfigs = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'];
-  const all: Owned[] = [
+  const all: OwnedPaths[] = [
     ...(master ? etcd(spec, node) : []),
     [storage.containerd, 'io.containerd.*', 'tmpmounts'],
     // kubeadm writes into the default directory regardless of the kubelet's root directory
@@ -83,24 +83,31 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): Owned[] {
     // namespace, name and uid of a pod
     [storage.logs, `*_*_${anyCharacters(32)}`, `*_*_${[8, 4, 4, 4, 12].map(anyCharacters).join('-')}`],
     ['/var/log/containers', `*_*_*-${anyCharacters(64)}.log`],
-    ...['networks', 'results', 'flannel'].map((name): Owned => [`/var/lib/cni/${name}`, '*']),
+    ...['networks', 'results', 'flannel'].map((name): OwnedPaths => [`/var/lib/cni/${name}`, '*']),
     ['/var/lib/cni', 'multus'],
-    ...['/kubelet-plugins/volume/exec', '/kubelet-plugins/volume', '/kubelet-plugins', ''].map((subpath): Owned => [
+    ...['/kubelet-plugins/volume/exec', '/kubelet-plugins/volume', '/kubelet-plugins', ''].map((subpath): OwnedPaths => [
       `/usr/libexec/kubernetes${subpath}`,
-      partial,
+      tempFilePattern,
     ]),
-    [layout.staticPods, partial, ...controlPlane, ...endpointPods],
-    ['/etc/kubernetes/hardening', partial, 'admission.yaml', 'audit-policy.yaml', 'authentication.yaml', 'encryption.yaml'],
+    [layout.staticPods, tempFilePattern, ...controlPlane, ...endpointPods],
+    [
+      '/etc/kubernetes/hardening',
+      tempFilePattern,
+      'admission.yaml',
+      'audit-policy.yaml',
+      'authentication.yaml',
+      'encryption.yaml',
+    ],
     [
       layout.kubernetesPki,
-      partial,
+      tempFilePattern,
       ...pairs('ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-ca', 'front-proxy-client'),
       ...['sa.key', 'sa.pub', 'decryption.yaml', baseName(layout.kubernetesAnchor)],
     ],
     ['/etc/kubernetes/tmp', 'kubeadm-*'],
     [
       '/etc/kubernetes',
-      partial,
+      tempFilePattern,
       'barque-restore-*.yaml',
       'barque-repair-etcd.yaml',
       ...withRenewalTempFiles(...kubeconfigs.map((name) => `${name}.conf`)),
@@ -110,28 +117,33 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): Owned[] {
 }
 
 /** Barque's configuration and binaries. */
-export const programPaths = (spec: ClusterSpec): Owned[] => [
+export const installationPaths = (spec: ClusterSpec): OwnedPaths[] => [
   [
     layout.config,
-    partial,
+    tempFilePattern,
     ...[
       ...['backup-etcd', 'containerd.toml', 'control-plane.yaml', 'crictl.yaml', 'etcd.yaml', 'firewall', 'join.conf'],
       ...['kubeadm.yaml', 'kubelet.yaml', 'manifests', 'patches', 'registry', 'renewal', 'resolv.conf', 'time.conf'],
       ...endpointNames('config'),
     ].toSorted(),
   ],
-  [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm']), 'kubeadm-1.*'],
+  [
+    layout.bin,
+    tempFilePattern,
+    ...new Set([...requiredBundleParts(spec).binaries, etcdBinaryName, registryBinaryName, 'crictl', 'helm']),
+    'kubeadm-1.*',
+  ],
 ];
 
 /** Barque's state. The backups of the host's original state and the cluster marker are removed last. */
-export const statePaths: readonly Owned[] = [
+export const statePaths: readonly OwnedPaths[] = [
   // containerd creates this empty directory next to the binaries
-  [`${parentOf(layout.bin)}/lib`, partial],
+  [`${parentOf(layout.bin)}/lib`, tempFilePattern],
   [parentOf(layout.bin), baseName(layout.programStore)],
   [layout.run, 'containerd', 'nri', ...endpointNames('run'), 'stamps', 'digests', '.kube', 'reboot-pending'],
   [
     layout.state,
-    partial,
+    tempFilePattern,
     ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
     ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'repair', 'discarded', baseName(layout.baseline)],
     ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
@@ -141,7 +153,12 @@ export const statePaths: readonly Owned[] = [
 
 /** The directories that are inventoried before a node first uses them. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
-  const cniDirectories = networkOf(spec.network.plugin).traces.flatMap((one) => (one.what === 'tree' ? one.of.slice(0, 1) : []));
-  const all = [...[...kubernetesPaths(spec, node), ...programPaths(spec)].map(([directory]) => directory), ...cniDirectories];
+  const cniDirectories = resolveNetwork(spec.network.plugin).traces.flatMap((one) =>
+    one.what === 'tree' ? one.of.slice(0, 1) : [],
+  );
+  const all = [
+    ...[...kubernetesPaths(spec, node), ...installationPaths(spec)].map(([directory]) => directory),
+    ...cniDirectories,
+  ];
   return [...new Set(all)].filter((path) => !path.startsWith(`${layout.state}/`) && !path.startsWith('/run/'));
 }

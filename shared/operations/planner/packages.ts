@@ -1,14 +1,14 @@
 import * as core from '../../plan/steps/core.ts';
-import { registryOf, runtimeOf } from '../../components/chosen.ts';
-import { etcdToolPrograms, kubernetesPrograms } from '../../catalog/programs.ts';
+import { resolveRegistry, resolveRuntime } from '../../components/chosen.ts';
+import { etcdToolBinaries, kubernetesBinaries } from '../../catalog/binaries.ts';
 import { layout } from '../../model/layout.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { crictlConfig } from '../../templates/crictl.ts';
 import { kubeletDropIn, kubeletUnit } from '../../templates/kubelet.ts';
 import { findBinary } from '../../bundle/find.ts';
-import { archOf, cniPlugins, programs } from '../../bundle/resources.ts';
+import { archOf, cniPlugins, binaryResources } from '../../bundle/resources.ts';
 import { afterPrepare } from './prepare.ts';
-import { placeOf } from './place.ts';
+import { componentContext } from './component-context.ts';
 import type { StepDraft } from './step.ts';
 
 /**
@@ -22,10 +22,10 @@ export function packages(site: Site): StepDraft[] {
 
 export function runtime(site: Site, node: SiteNode): StepDraft {
   const { runtime, registry } = site.spec;
-  const place = placeOf(site);
-  const { mirror: buildMirror, serves } = registryOf(registry);
+  const place = componentContext(site);
+  const { mirror: buildMirror, serves } = resolveRegistry(registry);
   const mirror = buildMirror?.(place, node);
-  const { resources, servers } = runtimeOf(runtime);
+  const { resources, servers } = resolveRuntime(runtime);
   return {
     phase: 'packages',
     kind: core.runtime,
@@ -47,16 +47,21 @@ export function kubernetes(site: Site, node: SiteNode): StepDraft {
     kind: core.kubernetes,
     node,
     resources: [
-      ...programs(bundle, archOf(node), [
-        ...kubernetesPrograms,
-        ...(node.master && spec.etcd.topology === 'stacked' ? etcdToolPrograms : []),
+      ...binaryResources(bundle, archOf(node), [
+        ...kubernetesBinaries,
+        ...(node.master && spec.etcd.topology === 'stacked' ? etcdToolBinaries : []),
         // kubeadm needs it before 1.31
         ...(findBinary(bundle, 'crictl', archOf(node)) ? ['crictl'] : []),
       ]),
       ...cniPlugins(bundle, archOf(node)),
       { kind: 'file', path: unit, mode: 0o644, content: kubeletUnit(spec, node) },
       { kind: 'file', path: dropIn, mode: 0o644, content: kubeletDropIn(spec) },
-      { kind: 'file', path: `${layout.config}/crictl.yaml`, mode: 0o644, content: crictlConfig(runtimeOf(spec.runtime).socket) },
+      {
+        kind: 'file',
+        path: `${layout.config}/crictl.yaml`,
+        mode: 0o644,
+        content: crictlConfig(resolveRuntime(spec.runtime).socket),
+      },
       { kind: 'link', path: '/etc/crictl.yaml', to: `${layout.config}/crictl.yaml`, unlessPresent: true },
       { kind: 'link', path: '/usr/local/bin/kubectl', to: `${layout.bin}/kubectl`, unlessPresent: true },
       // kubeadm starts it after writing its configuration; the `kubelet` step then probes it

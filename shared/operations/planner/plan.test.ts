@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { specOf, type FixtureOptions, planFor } from '../../../test/fixtures/site.ts';
+import { buildTestSpec, type FixtureOptions, buildTestPlan } from '../../../test/fixtures/site.ts';
 import { layout } from '../../model/layout.ts';
 import type { Plan, Step } from '../../plan/plan.ts';
 import { phases } from '../../plan/phases.ts';
@@ -7,8 +7,8 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
 
 function plan(options?: FixtureOptions): Plan {
-  const spec = specOf(options);
-  return planFor(spec);
+  const spec = buildTestSpec(options);
+  return buildTestPlan(spec);
 }
 
 function stepOf({ steps }: Plan, id: string): Step {
@@ -50,8 +50,8 @@ describe('the plan of a cluster', () => {
     (hardening, leaves) => {
       for (const topology of ['external', 'stacked'] as const) {
         const validity = { leaves, authorities: 3650 };
-        const spec = clusterSpec.parse({ ...specOf({ topology }), hardening, certificates: { validity } });
-        for (const { id, resources } of planFor(spec).steps) {
+        const spec = clusterSpec.parse({ ...buildTestSpec({ topology }), hardening, certificates: { validity } });
+        for (const { id, resources } of buildTestPlan(spec).steps) {
           const paths = resources.flatMap((one) => (one.kind === 'file' ? [one.path] : []));
           expect([id, ...paths]).toEqual([id, ...new Set(paths)]);
         }
@@ -141,8 +141,8 @@ describe('the plan of a cluster', () => {
   });
 
   test('configures time sync, if the spec enables it, in a skippable step that later steps wait for', () => {
-    const spec = { ...specOf(), time: { source: 'servers' as const, servers: ['10.0.0.1'] } };
-    const p = planFor(spec);
+    const spec = { ...buildTestSpec(), time: { source: 'servers' as const, servers: ['10.0.0.1'] } };
+    const p = buildTestPlan(spec);
     expect(stepOf(p, 'time/w1')).toMatchObject({ phase: 'prepare', needs: ['prepare/w1'], skippable: true });
     expect(stepOf(p, 'runtime/w1').needs).toEqual(['time/w1', 'time/m1']);
     expect(stepOf(p, 'prepare/w1')).toMatchObject({ skippable: false });

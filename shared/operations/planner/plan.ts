@@ -3,19 +3,19 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { certificates } from './certificates.ts';
 import { controlPlane, workers } from './control-plane.ts';
 import { etcd } from './etcd.ts';
-import { handOver } from './hand-over.ts';
+import { handoverSteps } from './handover.ts';
 import { images } from './images.ts';
 import { kubelets } from './kubelet.ts';
 import { addOnSteps, endpoint, network } from './components.ts';
 import { packages } from './packages.ts';
 import { prepare } from './prepare.ts';
 import { inScope } from './scope.ts';
-import { placeLabels } from './reconfigure/labels.ts';
+import { topologyLabels } from './reconfigure/labels.ts';
 import { renewalTimers } from './auto-renewal.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
 import { step } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
-import { topological } from './topological.ts';
+import { sortTopologically } from './topological.ts';
 import { trust } from './trust.ts';
 import { verify } from './verify.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
@@ -34,17 +34,17 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   network,
   workers,
   kubelets,
-  placeLabels,
+  topologyLabels,
   addOnSteps,
   scheduledBackup,
   renewalTimers,
   verify,
-  handOver,
+  handoverSteps,
 ];
 
 /** The plan for a site. Pure: the same site always gives the same plan. */
 export function planSite(site: Site): Plan {
-  return planOf(
+  return buildPlan(
     site,
     inScope(
       site,
@@ -54,10 +54,10 @@ export function planSite(site: Site): Plan {
 }
 
 /** Builds a plan from step drafts. */
-export const planOf = (site: Pick<Site, 'spec' | 'first'>, drafts: readonly StepDraft[]): Plan => ({
+export const buildPlan = (site: Pick<Site, 'spec' | 'first'>, drafts: readonly StepDraft[]): Plan => ({
   cluster: site.spec.name,
   kubernetes: site.spec.kubernetes.version,
-  steps: topological(drafts.map((draft) => step(draft, priority(site, draft)))),
+  steps: sortTopologically(drafts.map((draft) => step(draft, priority(site, draft)))),
 });
 
 /**

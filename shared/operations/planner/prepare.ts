@@ -1,9 +1,9 @@
-import { choiceOf, endpointChoices, networkChoices, runtimeOf } from '../../components/chosen.ts';
-import { offloadOff, usesVmxnet3 } from '../../components/network/vmware.ts';
+import { findChoice, endpointChoices, networkChoices, resolveRuntime } from '../../components/chosen.ts';
+import { disableChecksumOffload, usesVmxnet3 } from '../../components/network/vmware.ts';
 import * as core from '../../plan/steps/core.ts';
-import { hardeningOf } from '../../components/chosen.ts';
+import { resolveHardening } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
-import { noTime } from '../../components/preparation/time/definition.ts';
+import { undoTimeSettings } from '../../components/preparation/time/definition.ts';
 import * as preparations from '../../components/preparations.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -12,11 +12,11 @@ import { hostLines, hostsTemplates } from '../../templates/hosts.ts';
 import { modules, modulesFile } from '../../templates/modules.ts';
 import { noProxyDropIn } from '../../templates/no-proxy.ts';
 import { unmanagedNics } from '../../templates/unmanaged-nics.ts';
-import { changedSettings, laterSysctlFiles, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../../templates/sysctl.ts';
+import { changedSysctls, laterSysctlFiles, oldKernelSysctls, raisedLimits, sysctlFile, sysctls } from '../../templates/sysctl.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { openings } from './firewall.ts';
+import { nodeFirewallResources } from './firewall.ts';
 import { disableOtherCnis } from './other-cni.ts';
-import { placeOf } from './place.ts';
+import { componentContext } from './component-context.ts';
 import type { StepDraft } from './step.ts';
 import { newMachineIds } from '../../preflight/clones.ts';
 import { modulesFromPackage } from '../../preflight/modules.ts';
@@ -28,7 +28,7 @@ import { sharedDirectories } from './owned-paths.ts';
  */
 export function prepare(site: Site): StepDraft[] {
   // one shared list: a thousand nodes with a thousand lines each would be a million
-  const lines = hostLines(site.spec, [...site.nodes, ...site.away]);
+  const lines = hostLines(site.spec, [...site.nodes, ...site.unreachable]);
   const ids = newMachineIds(site);
   return site.nodes.flatMap((node) => {
     const names = { whom: 'nodes', resources: hostNames(node, lines) } as const;
@@ -48,8 +48,8 @@ type PrepareStep = Pick<StepDraft, 'kind' | 'resources' | 'names'>;
 /** The optional preparation steps of a node, in order. They depend on the spec and on what already runs on the host. */
 function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
   const { packages } = preparations;
-  const place = placeOf(site);
-  const rules = openings(site, node);
+  const place = componentContext(site);
+  const rules = nodeFirewallResources(site, node);
   const setsPermissive = site.spec.selinux === 'permissive' && ['enforcing', 'permissive'].includes(node.facts.selinux);
   return [
     { kind: core.selinux, resources: setsPermissive ? [{ kind: 'selinux' } as const] : [] },
@@ -68,13 +68,13 @@ function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
 
 /** Applies the spec's time settings, or removes those of a previous spec. */
 function timeSyncStep(site: Site, node: SiteNode): PrepareStep {
-  const { spec, formerly, founder: bootstrapMaster } = site;
+  const { spec, previousSpecs, founder: bootstrapMaster } = site;
   const { step, resources: timeResources } = preparations.time;
-  const wanted = timeResources(spec.time, { ...placeOf(site), first: bootstrapMaster }, node);
-  const previousSpec = node.identity && formerly.find(({ time }) => time.source !== 'host');
+  const wanted = timeResources(spec.time, { ...componentContext(site), first: bootstrapMaster }, node);
+  const previousSpec = node.identity && previousSpecs.find(({ time }) => time.source !== 'host');
   return {
     kind: step,
-    resources: wanted.length === 0 && previousSpec ? noTime(previousSpec.time, bootstrapMaster, node) : wanted,
+    resources: wanted.length === 0 && previousSpec ? undoTimeSettings(previousSpec.time, bootstrapMaster, node) : wanted,
   };
 }
 
@@ -98,7 +98,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   // before any change, so that every changed host shows which cluster it belongs to
   { kind: 'file', path: layout.mark, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
-  { kind: 'noted', settings: changedSettings },
+  { kind: 'noted', settings: changedSysctls },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
     ? []
@@ -108,7 +108,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers }) => leftovers),
   ...disableOtherCnis(site.spec, node),
   { kind: 'swap-off' },
-  { kind: 'file', ...unmanagedNics(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
+  { kind: 'file', ...unmanagedNics(findChoice(networkChoices, site.spec.network.plugin.kind).nicPrefixes), mode: 0o644 },
   ...vxlanPreparation(site, node),
   ...withoutProxy(site, node),
   ...(waitsForModules(site, node) ? [] : kernelResources(site, node)),
@@ -117,7 +117,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
 /** Disables proxies for the units even if none is set now: one added later would cut the node off at its next boot. */
 const withoutProxy = ({ spec }: Site, { master }: SiteNode): Resource[] =>
   [
-    runtimeOf(spec.runtime).unit,
+    resolveRuntime(spec.runtime).unit,
     layout.kubeletUnit,
     ...(master && spec.etcd.topology === 'external' ? [layout.etcdUnit] : []),
   ].map((unit) => ({ kind: 'file', ...noProxyDropIn(unit), mode: 0o644 }));
@@ -134,8 +134,8 @@ const kernelResources = (site: Site, node: SiteNode): Resource[] => [
 
 /** The sysctls of a node, applied now and persisted across reboots. */
 export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
-  const hardened = hardeningOf(site.spec.hardening)?.sysctls ?? [];
-  const settings = [...sysctls, ...ofOldKernels(facts), ...hardened];
+  const hardened = resolveHardening(site.spec.hardening)?.sysctls ?? [];
+  const settings = [...sysctls, ...oldKernelSysctls(facts), ...hardened];
   return [
     { kind: 'file', ...sysctlFile(facts, hardened), mode: 0o644 },
     ...laterSysctlFiles(facts).map((path) => ({ kind: 'sysctl-conf', path, settings }) as const),
@@ -150,6 +150,6 @@ const formatIdentity = ({ name, hostname, nodeAddress, master, storage }: SiteNo
 
 /** Prepares a host before the CNI creates its VXLAN device. It also applies to a routed backend, which can be changed later. */
 function vxlanPreparation({ spec }: Site, node: SiteNode): Resource[] {
-  const { vxlanDevices } = choiceOf(networkChoices, spec.network.plugin.kind);
-  return vxlanDevices !== undefined && usesVmxnet3(node) ? offloadOff(vxlanDevices) : [];
+  const { vxlanDevices } = findChoice(networkChoices, spec.network.plugin.kind);
+  return vxlanDevices !== undefined && usesVmxnet3(node) ? disableChecksumOffload(vxlanDevices) : [];
 }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { type Site, type SiteNode, siteOf } from '../../cluster/site.ts';
+import { type Site, type SiteNode, assembleSite } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
 
 const externalRegistry = { kind: 'external', address: 'harbor.corp', project: 'k8s', login: { user: 'robot', secret: 'harbor' } };
 function siteWith(registry?: object) {
-  const spec = clusterSpec.parse({ ...specOf({ workers: 4 }), registry });
-  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+  const spec = clusterSpec.parse({ ...buildTestSpec({ workers: 4 }), registry });
+  return assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec));
 }
 const filesByPath = (resources: readonly Resource[]) =>
   new Map(resources.flatMap((r) => (r.kind === 'file' ? [[r.path, r] as const] : [])));

@@ -1,26 +1,29 @@
 import { expect, test } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { siteOf } from '../../cluster/site.ts';
+import { assembleSite } from '../../cluster/site.ts';
 import type { Step } from '../../plan/plan.ts';
-import { renew, takePart } from '../../plan/steps/renewal.ts';
+import { renew, returnMasterToService } from '../../plan/steps/renewal.ts';
 import { step } from '../../plan/step-draft.ts';
-import { type NodeTurn, rollingUpdate } from './rolling-update.ts';
+import { type NodeUpdate, rollingUpdate } from './rolling-update.ts';
 
-const spec = specOf();
-const site = siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+const spec = buildTestSpec();
+const site = assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec));
 const nodes = site.nodes.filter(({ name }) => ['m2', 'w1'].includes(name));
 const drain = { losesPods: false, timeoutSeconds: 300 };
-const restart: NodeTurn = {
+const restart: NodeUpdate = {
   releasesVip: true,
   etcdChanges: [{ kind: 'absent', path: '/change' }],
   healthChecks: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces: [] }, timeoutSeconds: 1 }],
 };
 
-const planUpdate = (nodeUpdate: NodeTurn): Step[] =>
-  rollingUpdate(site, nodes, { phase: 'etcd', kind: renew, back: takePart, needs: ['start'], drain }, () => nodeUpdate).map(
-    (draft) => step(draft, 1),
-  );
+const planUpdate = (nodeUpdate: NodeUpdate): Step[] =>
+  rollingUpdate(
+    site,
+    nodes,
+    { phase: 'etcd', kind: renew, returnStep: returnMasterToService, needs: ['start'], drain },
+    () => nodeUpdate,
+  ).map((draft) => step(draft, 1));
 const resourceName = (resource: Resource): string =>
   resource.kind === 'proof'
     ? resource.proof.name

@@ -1,17 +1,17 @@
-import { endpointOf } from '../../components/chosen.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import * as leaving from '../../plan/steps/leaving.ts';
+import * as leaving from '../../plan/steps/node-lifecycle.ts';
 import type { Risk, StepId } from '../../plan/plan.ts';
 import type { Phase } from '../../plan/phases.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { CleanupStep, FoundCluster } from '../operation.ts';
-import { cordoned, cordonLabels, type Drain, uncordoned, workloadsAvailable, workloadsForgotten } from './drain.ts';
-import { etcdClientPkiOf } from './etcd.ts';
-import { api, healthCheck, type RenewalSite } from './restart.ts';
+import { cordonCommand, cordonLabels, type Drain, uncordonCommand, workloadsAvailable, clearEvictedAnnotation } from './drain.ts';
+import { etcdClientPki } from './etcd.ts';
+import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 
@@ -20,7 +20,7 @@ export interface RollingUpdate {
   /** The step that changes a node. */
   readonly kind: StepKind;
   /** The step that returns it to service. */
-  readonly back: StepKind;
+  readonly returnStep: StepKind;
   /** What the first node waits for. */
   readonly needs: readonly StepId[];
   /** Evicts a node's pods before it is changed. A plan can have only one update that drains. */
@@ -36,7 +36,7 @@ export interface RollingUpdate {
 }
 
 /** The update of one node. A node without changes is only returned to service, in case an interrupted run did not do that. */
-export interface NodeTurn {
+export interface NodeUpdate {
   /** Whether the changes interrupt a master's API server. */
   readonly releasesVip: boolean;
   /** The changes leave the node's pods running, so it is not drained. */
@@ -60,14 +60,14 @@ export interface NodeTurn {
  * VIP stays released.
  */
 export function rollingUpdate(
-  site: RenewalSite,
+  site: RestartSite,
   nodes: readonly SiteNode[],
   update: RollingUpdate,
-  planNode: (node: SiteNode) => NodeTurn,
+  planNode: (node: SiteNode) => NodeUpdate,
 ): StepDraft[] {
   const batches = splitIntoBatches(nodes, update.batch ?? 1);
   return batches.flatMap((batch, i) => {
-    const last = update.drain ? leaving.awaitWorkloads : update.back;
+    const last = update.drain ? leaving.awaitWorkloads : update.returnStep;
     const needs = batches[i - 1]?.map((previous) => stepId(last, previous)) ?? update.needs;
     const nodeUpdates = batch.map((node) => ({ node, nodeUpdate: planNode(node) }));
     // nodes in a batch may run replicas of the same workload, so each drain waits for the workloads that the previous one evicted
@@ -89,7 +89,7 @@ export function rollingUpdate(
   });
 }
 
-const needsEviction = ({ keepsPods = false, etcdChanges = [], changes = [] }: NodeTurn): boolean =>
+const needsEviction = ({ keepsPods = false, etcdChanges = [], changes = [] }: NodeUpdate): boolean =>
   !keepsPods && etcdChanges.length + changes.length > 0;
 
 /** Splits nodes into batches. Each master and the first worker get a batch of their own. */
@@ -105,18 +105,18 @@ function splitIntoBatches(nodes: readonly SiteNode[], size: number): SiteNode[][
   return batches;
 }
 
-function nodeSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, nodeUpdate: NodeTurn): StepDraft[] {
-  const { phase, kind, back, needs, drain, risk, gated, despiteNospace } = update;
+function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nodeUpdate: NodeUpdate): StepDraft[] {
+  const { phase, kind, returnStep, needs, drain, risk, gated, despiteNospace } = update;
   const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = nodeUpdate;
-  const { aside: vipRelease } = endpointOf(site.spec.endpoint);
+  const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // only masters have credentials for kubectl and etcdctl
   const onMaster = { phase, node: node.master ? node : site.first, of: node };
   const { layout } = onMaster.node;
-  const pki = etcdClientPkiOf(site.spec, layout);
+  const pki = etcdClientPki(site.spec, layout);
   const others = site.masters.filter((master) => master !== node);
   const skipUnderNospace = despiteNospace && { unlessNospace: pki };
   const ready = (masters: readonly SiteNode[], seconds = 120): Resource => ({
-    ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => api(site, master)) }, seconds),
+    ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => apiServerUrl(site, master)) }, seconds),
     ...skipUnderNospace,
   });
   const quorum = (seconds: number): Resource =>
@@ -135,7 +135,10 @@ function nodeSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, nod
   const returnToService = [
     ...(node.master ? [...(vipRelease?.back ?? []), ready([node], after ? 360 : 120)] : []),
     ...(drain
-      ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(layout, node, cordonLabels.turn)]
+      ? [
+          healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
+          uncordonCommand(layout, node, cordonLabels.turn),
+        ]
       : []),
     // after the uncordon: system pods may have no other node to run on
     ...healthChecks,
@@ -143,7 +146,7 @@ function nodeSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, nod
 
   const drainResources = drain &&
     needsEviction(nodeUpdate) && [
-      cordoned(layout, node, cordonLabels.turn),
+      cordonCommand(layout, node, cordonLabels.turn),
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [
@@ -151,10 +154,16 @@ function nodeSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, nod
     ...(before ? [{ phase, node, ...before }] : []),
     { phase, kind, node, ...(risk && { risk }), resources: [...releaseVip, ...changeEtcd, ...changes] },
     ...(after ? [{ phase, node, ...after }] : []),
-    { ...onMaster, kind: back, resources: returnToService },
+    { ...onMaster, kind: returnStep, resources: returnToService },
     // even if this run does not drain: an interrupted run may have done so
     ...(drain
-      ? [{ ...onMaster, kind: leaving.awaitWorkloads, resources: [workloadsAvailable(node), workloadsForgotten(layout, node)] }]
+      ? [
+          {
+            ...onMaster,
+            kind: leaving.awaitWorkloads,
+            resources: [workloadsAvailable(node), clearEvictedAnnotation(layout, node)],
+          },
+        ]
       : []),
   ];
   return steps.map((step, i) => {
@@ -169,7 +178,7 @@ export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupSt
     resources.flatMap((resource): CleanupStep[] => {
       if (resource.kind !== 'drained') return [];
       const drain = stepId(kind, of);
-      const resources = [uncordoned(node.layout, { name: of.name, hostname: resource.node }, cordonLabels.turn)];
+      const resources = [uncordonCommand(node.layout, { name: of.name, hostname: resource.node }, cordonLabels.turn)];
       return [{ phase, kind: leaving.uncordon, node, of, after: drain, unless: drain, timeoutSeconds: 60, resources }];
     }),
   );
@@ -181,9 +190,12 @@ export function leaderLast({ observed }: Pick<FoundCluster, 'observed'>, nodes: 
 }
 
 /** Warns if etcd loses its quorum, and so the API is down, while one master is updated. */
-export const apiOutage = ({ masters: { length: masters } }: Pick<RenewalSite, 'masters'>): Problem[] =>
+export const apiOutageWarnings = ({ masters: { length: masters } }: Pick<RestartSite, 'masters'>): Problem[] =>
   masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
 
 /** The system pods on one node are Ready. */
-export const nodePodsReady = ({ spec, nodes, away: unreachable }: RenewalSite, node: SiteNode): Resource =>
-  healthCheck(systemPodsReady({ spec, nodes: [node], away: [...unreachable, ...nodes.filter((other) => other !== node)] }), 240);
+export const nodePodsReady = ({ spec, nodes, unreachable }: RestartSite, node: SiteNode): Resource =>
+  healthCheck(
+    systemPodsReady({ spec, nodes: [node], unreachable: [...unreachable, ...nodes.filter((other) => other !== node)] }),
+    240,
+  );

@@ -4,9 +4,9 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { scheduledBackup as kind } from '../../plan/steps/backup.ts';
 import { nodesReady } from '../../plan/steps/health-checks.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { systemOf } from '../../catalog/systems/all.ts';
+import { systemId } from '../../catalog/systems/all.ts';
 import { backupScript, backupService, backupTimer, scheduledBackups } from '../../templates/scheduled-backup.ts';
-import { etcdClientPkiOf } from './etcd.ts';
+import { etcdClientPki } from './etcd.ts';
 import type { StepDraft } from './step.ts';
 
 const { script, service, timer } = scheduledBackups;
@@ -16,9 +16,9 @@ export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
   const { backup } = spec;
   if (backup === undefined) return [];
   const backupFiles = ({ facts }: SiteNode) => [
-    { path: script, mode: 0o600, content: backupScript(backup, etcdClientPkiOf(spec, layout)) },
+    { path: script, mode: 0o600, content: backupScript(backup, etcdClientPki(spec, layout)) },
     { path: unitPath(service), mode: 0o644, content: backupService },
-    { path: unitPath(timer), mode: 0o644, content: backupTimer(backup, systemOf(facts)) },
+    { path: unitPath(timer), mode: 0o644, content: backupTimer(backup, systemId(facts)) },
   ];
   return masters.map((node) => {
     const files = backupFiles(node);
@@ -37,7 +37,7 @@ export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
 }
 
 /** Removes the backup timer. The snapshots stay until the host is removed from the cluster. */
-export const noScheduledBackup: readonly Resource[] = [
+export const removeScheduledBackup: readonly Resource[] = [
   { kind: 'no-service', unit: timer },
   { kind: 'no-service', unit: service },
   { kind: 'absent', path: script },

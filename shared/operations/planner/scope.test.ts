@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { recordFor } from '../../../test/fixtures/cluster.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
-import { followOf as follow } from '../../../test/fixtures/scope.ts';
+import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
+import { buildFollowScope as follow } from '../../../test/fixtures/scope.ts';
 import type { Scope } from '../../cluster/changes.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
-import { siteOf } from '../../cluster/site.ts';
+import { assembleSite } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
 import { deferredForUnreachable } from './scope.ts';
 
-const spec = clusterSpec.parse({ ...specOf({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
+const spec = clusterSpec.parse({ ...buildTestSpec({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
 const trust = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 ${name}`]));
 
 /** The file that exists if a master's Keepalived can reload its peers without a restart. */
@@ -18,8 +18,13 @@ const revisionFile = '/run/barque/keepalived/revision';
 /** A cluster of m1 to m3, w1 and w2; the hosts in `unreachable` were not reached. */
 function siteFor(scope: Scope, unreachable: readonly string[], present: readonly string[] = [revisionFile]) {
   const stage = scope.kind === 'create' ? 'founding' : 'standing';
-  const facts = new Map([...factsOfAll(spec, { m1: { present: [...present] } })].filter(([name]) => !unreachable.includes(name)));
-  return { ...siteOf(spec, clusterUid, facts, bundleOf(spec), { record: recordFor(spec, stage), scope }), trust };
+  const facts = new Map(
+    [...buildAllFacts(spec, { m1: { present: [...present] } })].filter(([name]) => !unreachable.includes(name)),
+  );
+  return {
+    ...assembleSite(spec, clusterUid, facts, buildTestBundle(spec), { record: buildTestRecord(spec, stage), scope }),
+    trust,
+  };
 }
 
 function planFor(scope: Scope, unreachable: readonly string[] = [], present: readonly string[] = [revisionFile]): Plan {
@@ -157,8 +162,8 @@ describe('a plan for an existing cluster', () => {
 
 test('adds a new master to the node-local load balancers of all workers in parallel', () => {
   const balanced = clusterSpec.parse({ ...spec, endpoint: { kind: 'node-local' } });
-  const known = { record: recordFor(balanced, 'standing'), scope: follow({ joining: new Set(['m3']) }) };
-  const plan = planSite(siteOf(balanced, clusterUid, factsOfAll(balanced), bundleOf(balanced), known));
+  const known = { record: buildTestRecord(balanced, 'standing'), scope: follow({ joining: new Set(['m3']) }) };
+  const plan = planSite(assembleSite(balanced, clusterUid, buildAllFacts(balanced), buildTestBundle(balanced), known));
   expect(orderingOf(plan, 'node-local-balancer')).toEqual([
     ['w1', []],
     ['w2', []],

@@ -6,7 +6,7 @@ import { storeSettings } from '../../plan/steps/settings.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { scheduledBackup } from '../../plan/steps/backup.ts';
 import * as core from '../../plan/steps/core.ts';
-import type { Followed } from '../../cluster/changeable.ts';
+import type { MutableSetting } from '../../cluster/mutability.ts';
 import type { Scope } from '../../cluster/changes.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
@@ -14,7 +14,7 @@ import type { Site } from '../../cluster/site.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { endpoint } from './components.ts';
 import { packages } from './packages.ts';
-import { reconfigure, rolledOut } from './reconfigure/reconfigure.ts';
+import { reconfigure, rolloutCheckSteps } from './reconfigure/reconfigure.ts';
 import type { StepDraft } from './step.ts';
 
 /**
@@ -40,7 +40,7 @@ const isServing = ({ serving }: Extract<Scope, { kind: 'create' }>, { kind, node
 const registrySteps = registryChoices.flatMap(({ steps }) => steps);
 
 /** The deployment steps that apply each setting to an existing node. Other settings have dedicated steps in reconfigure/. */
-const stepsBySetting: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
+const stepsBySetting: Readonly<Partial<Record<MutableSetting, readonly StepKind[]>>> = {
   // the first master may start or stop serving NTP
   time: [core.firewall, preparations.time.step],
   packages: [preparations.packages.step],
@@ -61,19 +61,19 @@ const stepsBySetting: Readonly<Partial<Record<Followed, readonly StepKind[]>>> =
 };
 
 /** The steps that a joining master has completed if its etcd member is running. A member must not be started twice. */
-const etcdStartSteps: readonly StepKind[] = [core.etcdProgram, core.etcdPlace, core.etcd];
+const etcdStartSteps: readonly StepKind[] = [core.etcdProgram, core.etcdAddLearner, core.etcd];
 
 function stepsForExistingCluster(
   site: Site,
   scope: Extract<Scope, { kind: 'follow' }>,
   drafts: readonly StepDraft[],
 ): StepDraft[] {
-  const { away: unreachable, masters } = site;
+  const { unreachable, masters } = site;
   const { joining, started, settings, left: skipped } = scope;
   const hasChanged = { nodes: joining.size > 0, masters: masters.some(({ name }) => joining.has(name)), always: true };
   const kinds = new Set<StepKind>([...settings].flatMap((setting) => stepsBySetting[setting] ?? []));
   // handover removes what is no longer in the spec, and stores the new spec on the masters
-  if (settings.size > 0) kinds.add(core.handOver);
+  if (settings.size > 0) kinds.add(core.handover);
   // a node that is offline would lose its lines in the list of trusted keys
   if (joining.size > 0 && unreachable.length === 0) kinds.add(core.trust);
   const selected = drafts.flatMap((draft): StepDraft[] => {
@@ -94,7 +94,7 @@ function stepsForExistingCluster(
   const before = steps.filter(({ phase }) => phase !== 'add-ons' && phase !== 'hand-over').map(idOf);
   const changes = reconfigure(site, scope, before);
   if (steps.length + changes.length === 0) return parallelizeChecks(site, healthChecks);
-  const rolloutChecks = rolledOut(site, changes);
+  const rolloutChecks = rolloutCheckSteps(site, changes);
   const after = [...changes, ...rolloutChecks].map(idOf);
   return [
     ...joinAfterStoredSettings(steps, changes),
@@ -124,9 +124,9 @@ function joinAfterStoredSettings(steps: readonly StepDraft[], changes: readonly 
  * nodes miss the new host names, and the SSH key exchange needs all nodes.
  */
 export function deferredForUnreachable(site: Site): StepId[] {
-  const { away: unreachable, nodes, masters, scope, trust } = site;
+  const { unreachable, nodes, masters, scope, trust } = site;
   if (scope.kind !== 'follow' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
-  const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handOver, node));
+  const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handover, node));
   if (scope.joining.size === 0) return handovers;
   const newMasters = masters.some(({ name }) => scope.joining.has(name));
   const masterListSteps = newMasters
@@ -161,7 +161,7 @@ function addCrossNodeDependencies(drafts: readonly StepDraft[]): StepDraft[] {
   const idsOfKind = (wanted: StepKind) => drafts.filter(({ kind }) => kind === wanted).map(idOf);
   const extraNeeds = new Map([
     [core.applications, [...idsOfKind(core.images), ...idsOfKind(core.firewall), ...idsOfKind(core.runtime)]],
-    [core.handOver, idsOfKind(core.runtime)],
+    [core.handover, idsOfKind(core.runtime)],
   ]);
   return drafts.map((draft) => ({
     ...draft,

@@ -1,6 +1,6 @@
 import type { StepId } from '../../plan/plan.ts';
 import type { CleanupStep } from '../operation.ts';
-import { idsOf } from './components.ts';
+import { stepIds } from './components.ts';
 import type { StepDraft } from './step.ts';
 
 /** A part of a plan that is complete before the next one begins. */
@@ -21,13 +21,13 @@ export function inSequence(stages: readonly Stage[]): { readonly steps: StepDraf
       ...step,
       of: { name: labelled((step.of ?? step.node).name) },
     });
-    const stageIds = new Set(idsOf(steps));
+    const stageIds = new Set(stepIds(steps));
     const drafts = steps.map((step): StepDraft => {
       const needs = (step.needs ?? []).filter((id) => stageIds.has(id)).map(labelled);
       return { ...renamed(step), needs: needs.length > 0 ? needs : previous };
     });
     const needed = new Set(drafts.flatMap(({ needs = [] }) => needs));
-    if (drafts.length > 0) previous = idsOf(drafts).filter((id) => !needed.has(id));
+    if (drafts.length > 0) previous = stepIds(drafts).filter((id) => !needed.has(id));
     return {
       drafts,
       cleanup: cleanup.map((step): CleanupStep => ({

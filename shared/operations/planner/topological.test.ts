@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Step } from '../../plan/plan.ts';
-import { topological } from './topological.ts';
+import { sortTopologically } from './topological.ts';
 
 const step = (id: string, ...needs: string[]): Step => ({
   id,
@@ -25,7 +25,7 @@ describe('the topological sort of steps', () => {
       .chain((steps) => fc.shuffledSubarray(steps, { minLength: steps.length }));
     fc.assert(
       fc.property(graph, (steps) => {
-        const ordered = topological(steps);
+        const ordered = sortTopologically(steps);
         const done = new Set<string>();
         for (const s of ordered) {
           for (const need of s.needs) expect(done).toContain(need);
@@ -37,16 +37,16 @@ describe('the topological sort of steps', () => {
   });
 
   test('keeps the input order of independent steps', () => {
-    expect(ids(topological([step('b'), step('a'), step('c')]))).toEqual(['b', 'a', 'c']);
+    expect(ids(sortTopologically([step('b'), step('a'), step('c')]))).toEqual(['b', 'a', 'c']);
   });
 
   test('throws on a cycle or a missing dependency', () => {
-    expect(() => topological([step('a', 'b'), step('b', 'a'), step('c')])).toThrow('cycle');
-    expect(() => topological([step('a', 'gone')])).toThrow('a needs gone');
+    expect(() => sortTopologically([step('a', 'b'), step('b', 'a'), step('c')])).toThrow('cycle');
+    expect(() => sortTopologically([step('a', 'gone')])).toThrow('a needs gone');
   });
 
   test('sorts a reversed chain of 10,000 steps quickly', () => {
     const chain = Array.from({ length: 10_000 }, (_, i) => step(`s${i}`, ...(i > 0 ? [`s${i - 1}`] : [])));
-    expect(ids(topological(chain.toReversed()))).toEqual(ids(chain));
+    expect(ids(sortTopologically(chain.toReversed()))).toEqual(ids(chain));
   });
 });

@@ -1,7 +1,7 @@
 import type { Step } from '../../plan/plan.ts';
 
 /** Sorts steps so that each comes after all that it needs; otherwise their order stays. Takes linear time. */
-export function topological(steps: readonly Step[]): Step[] {
+export function sortTopologically(steps: readonly Step[]): Step[] {
   const byId = new Map(steps.map((s) => [s.id, s]));
   const waiting = new Map(steps.map((s) => [s.id, s.needs.length]));
   const dependants = new Map<string, Step[]>();

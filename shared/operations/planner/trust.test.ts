@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { type Site, siteOf } from '../../cluster/site.ts';
+import { type Site, assembleSite } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
 import { trust, trustPaths } from './trust.ts';
 
-const spec = specOf({ masters: 3, workers: 1 });
+const spec = buildTestSpec({ masters: 3, workers: 1 });
 const facts = (present: readonly string[] = []) =>
   new Map(
-    [...factsOfAll(spec)].map(([name, hostFacts]) => [
+    [...buildAllFacts(spec)].map(([name, hostFacts]) => [
       name,
       { ...hostFacts, sshHostKeys: [`ssh-ed25519 HOST${name}`], present: [...hostFacts.present, ...present] },
     ]),
   );
 const site = (change: Partial<Site> = {}, present: readonly string[] = []): Site => ({
-  ...siteOf(spec, clusterUid, facts(present), bundleOf(spec)),
+  ...assembleSite(spec, clusterUid, facts(present), buildTestBundle(spec)),
   ...change,
 });
 const keys = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 KEY${name}`]));

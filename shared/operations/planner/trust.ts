@@ -1,5 +1,5 @@
 import * as core from '../../plan/steps/core.ts';
-import type { Needs } from '../../cluster/facts/query.ts';
+import type { FactsNeeds } from '../../cluster/facts/query.ts';
 import { secret } from '../../model/content.ts';
 import { nodeTrustKeyFile } from '../../model/key-files.ts';
 import { nodeTrustKey } from '../../model/pki-names.ts';
@@ -20,7 +20,7 @@ export const trustPaths = {
 } as const;
 
 /** Probed on each node, because trust has to be removed once the spec disables it. */
-export const trustNeeds: Needs = { paths: [trustPaths.key] };
+export const trustNeeds: FactsNeeds = { paths: [trustPaths.key] };
 
 /**
  * Sets up SSH trust between the nodes, if the spec enables it: each node receives a key that all others accept, and all host

@@ -1,6 +1,6 @@
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
-import { type WorkloadPod, workloadPodsIn, workloadPodsQuery } from '../../cluster/health/workloads.ts';
-import { networkOf } from '../../components/chosen.ts';
+import { type WorkloadPod, parseWorkloadPods, workloadPodsQuery } from '../../cluster/health/workloads.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
 import type { UnreadyPod } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -20,26 +20,26 @@ export const unreadyPodsQuery = ({ name: host, layout }: Master): HostQuery => (
 export interface UnreadyPods {
   readonly warnings: readonly Problem[];
   /** Returns the steps with health checks that ignore these pods. The checks still wait for all other pods in kube-system. */
-  readonly excusedIn: (steps: readonly StepDraft[]) => StepDraft[];
+  readonly ignoreInSteps: (steps: readonly StepDraft[]) => StepDraft[];
 }
 
 /**
  * Finds the pods that are not Ready before a run.
  * @param isResumed if true, control plane, kube-proxy and CNI pods are not ignored: the run itself may have broken them
  */
-export function unreadyPods(
+export function findUnreadyPods(
   { spec, first }: Pick<FoundCluster, 'spec' | 'first'>,
   answerTo: AnswerTo,
   isResumed: boolean,
 ): UnreadyPods {
   const answer = answerTo(unreadyPodsQuery(first));
-  const { namespaces, watching = [] } = networkOf(spec.network.plugin);
+  const { namespaces, watching = [] } = resolveNetwork(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
     namespaces.includes(namespace) ||
     (namespace === 'kube-system' && ['kube-proxy', 'canal', ...watching].includes(owner?.name ?? ''));
   const isControlPlane = ({ name, node }: WorkloadPod): boolean =>
     [...controlPlanePods, 'etcd'].some((pod) => name === `${pod}-${node}`);
-  const pods = workloadPodsIn(answer.output).filter(
+  const pods = parseWorkloadPods(answer.output).filter(
     (pod) => !pod.isReady && !(isResumed && (isControlPlane(pod) || isNetwork(pod))),
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
@@ -66,7 +66,7 @@ export function unreadyPods(
       descriptions.length === 0
         ? []
         : [problem('cluster.unready-pods', { pods: descriptions.slice(0, 20), count: descriptions.length })],
-    excusedIn: (steps) => steps.map((step) => ({ ...step, resources: step.resources.flatMap(ignoreUnreadyPods) })),
+    ignoreInSteps: (steps) => steps.map((step) => ({ ...step, resources: step.resources.flatMap(ignoreUnreadyPods) })),
   };
 }
 

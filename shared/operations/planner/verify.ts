@@ -1,16 +1,16 @@
-import { endpointOf, networkOf, registryOf } from '../../components/chosen.ts';
-import { placesOf } from '../../cluster/certificates/inventory.ts';
-import { daysFor } from '../../cluster/certificates/validity.ts';
-import { endpoint, idsOf, network } from './components.ts';
+import { resolveEndpoint, resolveNetwork, resolveRegistry } from '../../components/chosen.ts';
+import { listCertificateLocations } from '../../cluster/certificates/inventory.ts';
+import { expectedValidityDays } from '../../cluster/certificates/validity.ts';
+import { endpoint, stepIds, network } from './components.ts';
 import * as healthChecks from '../../plan/steps/health-checks.ts';
 import * as core from '../../plan/steps/core.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type CertificatePlace, type HealthCheck, healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Site } from '../../cluster/site.ts';
-import { etcdClientPkiOf } from './etcd.ts';
-import { archOf, imageOf } from '../../bundle/resources.ts';
-import { placeOf } from './place.ts';
+import { etcdClientPki } from './etcd.ts';
+import { archOf, requireImage } from '../../bundle/resources.ts';
+import { componentContext } from './component-context.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts, verifyEndpointHosts } from './endpoint-hosts.ts';
@@ -21,16 +21,16 @@ import { barqueFiles } from '../../model/layout.ts';
  * a user-provided CNI, whose workload names are unknown.
  */
 export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
-  const { namespaces, watching } = networkOf(plugin);
+  const { namespaces, watching } = resolveNetwork(plugin);
   return namespaces.length === 0 && watching === undefined
     ? undefined
     : ['kube-proxy', 'coredns', ...(watching ? ['canal', ...watching] : [])];
 }
 
 /** Every system pod is Ready, except those on nodes that are offline. */
-export const systemPodsReady = ({ spec, nodes, away: unreachable }: Pick<Site, 'spec' | 'nodes' | 'away'>): HealthCheck => ({
+export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' | 'nodes' | 'unreachable'>): HealthCheck => ({
   name: 'system-pods-ready',
-  namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
+  namespaces: ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces],
   only: systemWorkloads(spec),
   hosts: healthCheckHosts(nodes),
   ...(unreachable.length > 0 && { away: unreachable.map(({ hostname }) => hostname) }),
@@ -38,8 +38,8 @@ export const systemPodsReady = ({ spec, nodes, away: unreachable }: Pick<Site, '
 
 /** The certificate files on the nodes, with their expected validity. */
 const certificatePlaces = (site: Site): CertificatePlace[] =>
-  placesOf(site).map(({ host, path, as, group }) => {
-    const days = daysFor(group, site.spec.certificates);
+  listCertificateLocations(site).map(({ host, path, as, group }) => {
+    const days = expectedValidityDays(group, site.spec.certificates);
     return { host, path, as, ...(days !== undefined && { days }) };
   });
 
@@ -48,8 +48,8 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
  * master to itself (hairpin), which many cannot. Each master sends enough requests to hit every backend. The check is skipped
  * while a master is unreachable, because a balancer without health checks would fail it, and in an apply that adds no master.
  */
-function balancerChecks({ spec, masters, away: unreachable, scope }: Site, needs: readonly string[]): StepDraft[] {
-  const { virtualService, balancer = virtualService?.address } = endpointOf(spec.endpoint);
+function balancerChecks({ spec, masters, unreachable, scope }: Site, needs: readonly string[]): StepDraft[] {
+  const { virtualService, balancer = virtualService?.address } = resolveEndpoint(spec.endpoint);
   const hasNewMaster = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
   if (balancer === undefined || !hasNewMaster || unreachable.some(({ master }) => master)) return [];
   const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
@@ -67,8 +67,8 @@ function balancerChecks({ spec, masters, away: unreachable, scope }: Site, needs
 /** Phase 14: the health checks of the cluster, run on the first master. */
 export function verify(site: Site): StepDraft[] {
   const { spec, nodes, masters, first } = site;
-  const { virtualAddress } = endpointOf(spec.endpoint);
-  const { vxlanPort } = networkOf(spec.network.plugin);
+  const { vip } = resolveEndpoint(spec.endpoint);
+  const { vxlanPort } = resolveNetwork(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
   const checkStep = (kind: StepKind, healthCheck: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
@@ -84,27 +84,20 @@ export function verify(site: Site): StepDraft[] {
   return [
     checkStep(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
       ...joined,
-      ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
-      ...idsOf(reconcileEndpointHosts(site)),
-      ...idsOf(network(site)),
+      ...stepIds(endpoint(site).filter(({ node }) => node !== first)),
+      ...stepIds(reconcileEndpointHosts(site)),
+      ...stepIds(network(site)),
     ]),
     checkStep(healthChecks.systemPodsReady, systemPodsReady(site), ready),
     checkStep(
       healthChecks.etcdHealth,
-      { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, first.layout) },
+      { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, first.layout) },
       ready,
       60,
     ),
-    ...(virtualAddress === undefined
+    ...(vip === undefined
       ? []
-      : [
-          checkStep(
-            healthChecks.singleVip,
-            { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) },
-            ready,
-            60,
-          ),
-        ]),
+      : [checkStep(healthChecks.singleVip, { name: 'single-vip', address: vip, hosts: masters.map((m) => m.name) }, ready, 60)]),
     ...verifyEndpointHosts(site, ready),
     ...balancerChecks(site, ready),
     // in clusters from an earlier Barque version, some certificates are valid for a year regardless of the spec; `certs list`
@@ -112,7 +105,7 @@ export function verify(site: Site): StepDraft[] {
     ...(site.scope.kind === 'create'
       ? [checkStep(healthChecks.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
       : []),
-    ...registryOf(spec.registry).proofs(placeOf(site)),
+    ...resolveRegistry(spec.registry).healthChecks(componentContext(site)),
     {
       phase: 'verify',
       kind: healthChecks.podNetwork,
@@ -125,7 +118,7 @@ export function verify(site: Site): StepDraft[] {
           proof: {
             name: 'pod-network',
             nodes: nodes.map((n) => n.hostname),
-            image: imageOf(site.bundle, archOf(site.first), repositories.busybox).name,
+            image: requireImage(site.bundle, archOf(site.first), repositories.busybox).name,
             dnsDomain: spec.network.dnsDomain,
             ...(vxlanPort !== undefined && nodes.length > 1 && { vxlanPort }),
           },

@@ -2,27 +2,27 @@ import type { SiteNode } from '../../cluster/site.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { returnToService } from '../../plan/steps/leaving.ts';
+import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
-import { idsOf } from '../planner/components.ts';
-import { cordonedNodes, cordonsQuery, drainCosts, drainOf, drainQueries, unfinishedFirst } from '../planner/drain.ts';
+import { stepIds } from '../planner/components.ts';
+import { cordonedNodeWarnings, cordonsQuery, checkDrain, drainPolicy, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { etcdQuorum, healthCheck } from '../planner/restart.ts';
 import {
-  apiOutage,
+  apiOutageWarnings,
   leaderLast,
   nodePodsReady,
-  type NodeTurn,
+  type NodeUpdate,
   rollingUpdate,
   uncordonAfterFailedDrain,
 } from '../planner/rolling-update.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { unreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
+import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
 import type { RebootRequest } from './request.ts';
 import * as kinds from './steps.ts';
-import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
+import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import type { HostQuery } from '../queries.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
@@ -46,7 +46,7 @@ const pendingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['t
 /** Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last. */
 export const reboot: Planner<RebootRequest> = {
   awaitsHosts: true,
-  mayBecome: () => true,
+  toleratesState: () => true,
   queries: (cluster, request) => [
     servicesQuery(cluster),
     cordonsQuery(cluster.first),
@@ -59,9 +59,9 @@ export const reboot: Planner<RebootRequest> = {
     const nodes = selectNodes(cluster, request);
     const requested = nodes.filter((node) => answerTo(requestedQuery(node, request)).status === 0);
     const rebooted = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
-    const drain = drainOf(cluster, request);
+    const drain = drainPolicy(cluster, request);
     const costs = drain
-      ? drainCosts(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
+      ? checkDrain(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
     const remaining = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter(
       (node) => !rebooted.includes(node),
@@ -70,7 +70,7 @@ export const reboot: Planner<RebootRequest> = {
     const update = {
       phase: 'maintenance',
       kind: kinds.prepareReboot,
-      back: returnToService,
+      returnStep: returnToService,
       needs: [],
       gated: true,
       ...(drain && { drain }),
@@ -79,12 +79,12 @@ export const reboot: Planner<RebootRequest> = {
       planNodeReboot(cluster, node, request, rebooted.includes(node)),
     );
     const markerCleanup = nodes.map((node): StepDraft => ({
-      ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: idsOf(nodeSteps.slice(-1)) },
+      ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: stepIds(nodeSteps.slice(-1)) },
       resources: [{ kind: 'absent', path: progressDirectory }],
     }));
-    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
+    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
     const isResumed = requested.length > 0;
-    const unready = unreadyPods(cluster, answerTo, isResumed);
+    const unready = findUnreadyPods(cluster, answerTo, isResumed);
     return {
       refused: [
         ...unknownNodes(cluster, request.nodes ?? []),
@@ -95,11 +95,11 @@ export const reboot: Planner<RebootRequest> = {
       ],
       warnings: [
         ...costs.warnings,
-        ...(drain ? cordonedNodes(cordons) : []),
+        ...(drain ? cordonedNodeWarnings(cordons) : []),
         ...unready.warnings,
-        ...(nodes.some(({ master }) => master) ? apiOutage(cluster) : []),
+        ...(nodes.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),
       ],
-      steps: unready.excusedIn([...nodeSteps, ...markerCleanup, ...healthChecksAfter(cluster, markerCleanup)]),
+      steps: unready.ignoreInSteps([...nodeSteps, ...markerCleanup, ...healthChecksAfter(cluster, markerCleanup)]),
       cleanup: uncordonAfterFailedDrain(nodeSteps),
       monitoring: { ...monitoring, disturbing: [kinds.prepareReboot.title] },
       after: (record) => record,
@@ -108,7 +108,7 @@ export const reboot: Planner<RebootRequest> = {
 };
 
 /** A master is rebooted only while all other masters are reachable. */
-function checkReachable({ away: unreachable, masters }: FoundCluster, request: RebootRequest): Problem[] {
+function checkReachable({ unreachable, masters }: FoundCluster, request: RebootRequest): Problem[] {
   const rebootsMaster = masters.some(({ name }) => isSelected(request, name));
   return unreachable
     .filter(({ name, master }) => isSelected(request, name) || (master && rebootsMaster))
@@ -120,7 +120,7 @@ function planNodeReboot(
   node: SiteNode,
   { ordered: requestedAt, command }: RebootRequest,
   isDone: boolean,
-): NodeTurn {
+): NodeUpdate {
   const healthChecks = [
     healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
     ...(node.master ? [etcdQuorum(cluster, node, 240)] : []),

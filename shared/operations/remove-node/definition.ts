@@ -1,9 +1,9 @@
 import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation } from '../operation.ts';
-import { leaveRequest } from './request.ts';
+import { removeNodeRequest } from './request.ts';
 
-export const leaveOperation = clusterOperation(leaveRequest, {
-  planner: async () => (await import('./leave.ts')).leave,
+export const removeNodeOperation = clusterOperation(removeNodeRequest, {
+  planner: async () => (await import('./remove-node.ts')).removeNodes,
   allowedIn: ['standing', 'degraded'],
   // an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
@@ -14,7 +14,7 @@ export const leaveOperation = clusterOperation(leaveRequest, {
           zh: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
         }
       : undefined,
-  leaves: (request, { joining }) => {
+  resultingCondition: (request, { joining }) => {
     const nodes = request.gone === 'replaced' ? request.nodes.filter((name) => joining.includes(name)) : [];
     return nodes.length > 0 ? { kind: 'replacement-unfinished', nodes } : undefined;
   },

@@ -1,22 +1,22 @@
 import { isServing } from '../../cluster/state.ts';
-import { endpointOf } from '../../components/chosen.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import { chronyd } from '../../components/preparation/time/definition.ts';
 import type { StepId } from '../../plan/plan.ts';
-import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { api, healthCheck } from '../planner/restart.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
+import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
-import * as leaving from '../../plan/steps/leaving.ts';
+import * as leaving from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { memberName } from '../../templates/etcd.ts';
 import type { FoundCluster } from '../operation.ts';
-import type { LeaveRequest } from './request.ts';
+import type { RemoveNodeRequest } from './request.ts';
 import { layout } from '../../model/layout.ts';
 
 /** Refuses a removal that would leave too few working etcd members for a quorum. */
-export function lostQuorum({ record, observed }: FoundCluster, { nodes }: LeaveRequest): Problem[] {
+export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { nodes }: RemoveNodeRequest): Problem[] {
   const findEtcdView = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
   const members = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
   // a restore leaves lost masters out of etcd, and a master that has not joined yet does not vote
@@ -32,14 +32,14 @@ export function lostQuorum({ record, observed }: FoundCluster, { nodes }: LeaveR
 }
 
 /** Another master becomes the nodes' time source, so it must have chronyd. */
-export const withoutTime = ({ spec: { time }, first }: Site): Problem[] =>
+export const checkNextTimeSource = ({ spec: { time }, first }: Site): Problem[] =>
   time.source === 'first-master' && !first.facts.present.includes(chronyd)
     ? [problem('check.time-program', { program: chronyd, source: time.source }, { host: first.name })]
     : [];
 
 /** Warns that an external load balancer still sends requests to the removed master. */
-export function stillBalanced({ spec }: FoundCluster, { name, nodeAddress }: NamedNode): Problem[] {
-  const { balancer } = endpointOf(spec.endpoint);
+export function loadBalancerWarnings({ spec }: FoundCluster, { name, nodeAddress }: NamedNode): Problem[] {
+  const { balancer } = resolveEndpoint(spec.endpoint);
   return balancer === undefined ? [] : [problem('leave.balanced', { balancer, address: nodeAddress }, { host: name })];
 }
 
@@ -47,16 +47,16 @@ export function stillBalanced({ spec }: FoundCluster, { name, nodeAddress }: Nam
  * Plans the steps before a master's host is cleaned: it releases the VIP and the etcd leadership, and its etcd member is removed.
  * @param host undefined if the host is gone
  */
-export function masterSteps(
+export function removeMasterSteps(
   cluster: FoundCluster,
   site: Site,
   target: NamedNode,
   host: SiteNode | undefined,
   needs: readonly StepId[],
 ): StepDraft[] {
-  const pki = etcdClientPkiOf(site.spec, layout);
+  const pki = etcdClientPki(site.spec, layout);
   const step = { phase: 'leave', of: target } as const;
-  const { aside: vipRelease } = endpointOf(site.spec.endpoint);
+  const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // after an interrupted run, a cleaned master has no leadership to give away
   const hasEtcdMember = cluster.observed.hosts.some(({ host: name, etcd }) => name === target.name && etcd !== undefined);
   const releaseSteps: StepDraft[] =
@@ -66,7 +66,7 @@ export function masterSteps(
           {
             ...{ ...step, kind: leaving.releaseVip, node: host, needs },
             resources: [
-              healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => api(site, one)) }, 120),
+              healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => apiServerUrl(site, one)) }, 120),
               ...(vipRelease ? [healthCheck(vipRelease.proof, 60)] : []),
               healthCheck({ name: 'follows', pki }, 60),
             ],
@@ -75,7 +75,7 @@ export function masterSteps(
   return [
     ...releaseSteps,
     {
-      ...{ ...step, kind: leaving.leaveEtcd, node: site.first, risk: 'irreversible' as const },
+      ...{ ...step, kind: leaving.removeEtcdMember, node: site.first, risk: 'irreversible' as const },
       needs: releaseSteps.length > 0 ? [stepId(leaving.releaseVip, target)] : needs,
       resources: [{ kind: 'etcd-member', member: memberName(target), wanted: 'absent', pki, timeoutSeconds: 120 }],
     },

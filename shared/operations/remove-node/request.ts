@@ -4,7 +4,7 @@ import { acceptance } from '../../spec/draft/draft.ts';
 import { limits } from '../../model/limits.ts';
 
 /** Removes nodes from the cluster. */
-export const leaveRequest = z.object({
+export const removeNodeRequest = z.object({
   operation: z.literal('leave'),
   /** The spec's names of the nodes. */
   nodes: z.array(hostname).min(1).max(limits.nodes),
@@ -28,4 +28,4 @@ export const leaveRequest = z.object({
   /** Skips the initial backup. */
   skipBackup: z.boolean().optional(),
 });
-export type LeaveRequest = z.infer<typeof leaveRequest>;
+export type RemoveNodeRequest = z.infer<typeof removeNodeRequest>;

@@ -1,12 +1,20 @@
 import * as renewal from '../../plan/steps/renewal.ts';
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { endpointOf } from '../../components/chosen.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import { etcdService } from '../planner/etcd.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { controlPlanePods, kubeletResources, registryResources } from './resources.ts';
-import { apiServerReady, etcdPod, etcdQuorum, etcdServesNew, of, type RenewalSite, staticPods } from '../planner/restart.ts';
-import { filesOf } from '../planner/leaf-files.ts';
+import {
+  apiServerReady,
+  etcdPod,
+  etcdQuorum,
+  etcdCertificateCheck,
+  nodeCertificates,
+  type RestartSite,
+  staticPods,
+} from '../planner/restart.ts';
+import { leafCertificateFiles } from '../planner/leaf-files.ts';
 
 /** The kubelet's maximum delay before it restarts a failed container, in seconds (MaxContainerBackOff). */
 const maxBackOffSeconds = 300;
@@ -17,19 +25,19 @@ const maxBackOffSeconds = 300;
  * restart in parallel; nothing is in service that could be interrupted. The kubelet comes before the static pods: with an expired
  * certificate it does not start them ("unable to load bootstrap kubeconfig").
  */
-export function allAtOnceStep(site: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): StepDraft {
+export function allAtOnceStep(site: RestartSite, node: SiteNode, leaves: readonly Leaf[]): StepDraft {
   const { spec } = site;
   const groups = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs'] as const;
   const isStacked = spec.etcd.topology === 'stacked';
-  const hasEtcd = of(leaves, node, 'etcd').length > 0;
-  const etcdReady = [etcdQuorum(site, node, 300), etcdServesNew(site, node)];
+  const hasEtcd = nodeCertificates(leaves, node, 'etcd').length > 0;
+  const etcdReady = [etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)];
   const pods = [...(hasEtcd && isStacked ? [etcdPod(node)] : []), ...controlPlanePods(site, node, leaves)];
   return {
     phase: 'certificates',
     kind: renewal.renew,
     node,
     resources: [
-      ...of(leaves, node, ...groups).flatMap(filesOf),
+      ...nodeCertificates(leaves, node, ...groups).flatMap(leafCertificateFiles),
       // an API server that starts without etcd exits, and the kubelet's back-off grows each time
       ...(hasEtcd && !isStacked ? [etcdService(site, node), ...etcdReady] : []),
       ...kubeletResources(site, node, leaves),
@@ -37,7 +45,7 @@ export function allAtOnceStep(site: RenewalSite, node: SiteNode, leaves: readonl
       ...registryResources(site, node, leaves),
       ...(hasEtcd && isStacked ? etcdReady : []),
       ...apiServerReady(site, node, leaves, maxBackOffSeconds + 120),
-      ...(endpointOf(spec.endpoint).aside?.back ?? []),
+      ...(resolveEndpoint(spec.endpoint).vipRelease?.back ?? []),
     ],
   };
 }

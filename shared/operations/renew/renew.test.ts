@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf, type FixtureOptions } from '../../../test/fixtures/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec, type FixtureOptions } from '../../../test/fixtures/site.ts';
 import { leafGroups, type LeafGroup } from '../../cluster/certificates/leaves.ts';
-import { holdsSecret } from '../../model/content.ts';
+import { containsSecret } from '../../model/content.ts';
 import type { Plan, Step } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { siteOf, type Site } from '../../cluster/site.ts';
+import { assembleSite, type Site } from '../../cluster/site.ts';
 import { planRenewal, renewedLeaves } from './renew.ts';
 
 function buildSite(options: FixtureOptions = {}): Site {
-  const spec = specOf(options);
-  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+  const spec = buildTestSpec(options);
+  return assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec));
 }
 interface Selection {
   readonly groups?: readonly LeafGroup[];
@@ -90,7 +90,7 @@ describe('the plan of a renewal', () => {
       expect(files.filter((file) => /(^|\/|-)(ca|sa)\.(crt|key|pub)$/.test(file.path))).toEqual([]);
       for (const file of files)
         if (file.path.endsWith('.key') || file.path.endsWith('.conf'))
-          expect([file.path, file.mode, holdsSecret(file.content)]).toEqual([file.path, 0o600, true]);
+          expect([file.path, file.mode, containsSecret(file.content)]).toEqual([file.path, 0o600, true]);
     }
   });
 

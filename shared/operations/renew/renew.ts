@@ -1,13 +1,13 @@
 import * as renewalKinds from '../../plan/steps/renewal.ts';
-import { type Leaf, type LeafCluster, type LeafGroup, leavesOf } from '../../cluster/certificates/leaves.ts';
+import { type Leaf, type LeafCluster, type LeafGroup, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { step, stepId } from '../../plan/step-draft.ts';
-import { filesOf } from '../planner/leaf-files.ts';
+import { leafCertificateFiles } from '../planner/leaf-files.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { apiServerResources, controlPlaneLeaves, kubeletStep, registryResources } from './resources.ts';
-import { isServing, of, type RenewalSite, withEtcdRestart } from '../planner/restart.ts';
+import { affectsApiServer, nodeCertificates, type RestartSite, withEtcdRestart } from '../planner/restart.ts';
 import { allAtOnceStep } from './all-at-once.ts';
 import { renewalStrategies } from '../../cluster/certificates/leaf-groups.ts';
 
@@ -25,7 +25,7 @@ export type RenewalStrategy = (typeof renewalStrategies)[number];
  * certificate for external etcd) is renewed only if all of them are selected, and the operator's own only if all nodes are.
  */
 export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): Leaf[] {
-  const leaves = leavesOf({ spec, nodes }).filter((leaf) => renewal.groups.includes(leaf.group));
+  const leaves = listLeafCertificates({ spec, nodes }).filter((leaf) => renewal.groups.includes(leaf.group));
   const hostsSharing = (leaf: Leaf) =>
     leaves.flatMap(({ names, on: location }) =>
       names.certificate === leaf.names.certificate && location ? [location.host] : [],
@@ -41,7 +41,7 @@ export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): L
  * components that use them, passes its health checks, and returns to service. The kubelets follow. With `together`, all masters
  * are updated at once. Pure: an interrupted renewal is resumed by planning again and diffing against the hosts.
  */
-export function planRenewal(site: RenewalSite, renewal: Renewal, strategy: RenewalStrategy = 'in-turns'): Plan {
+export function planRenewal(site: RestartSite, renewal: Renewal, strategy: RenewalStrategy = 'in-turns'): Plan {
   const { spec, nodes, masters, first } = site;
   const leaves = renewedLeaves(site, renewal);
   const affectedMasters = masters.filter(
@@ -53,11 +53,11 @@ export function planRenewal(site: RenewalSite, renewal: Renewal, strategy: Renew
       : rollingUpdate(
           site,
           affectedMasters,
-          { phase: 'certificates', kind: renewalKinds.renew, back: renewalKinds.takePart, needs: [] },
+          { phase: 'certificates', kind: renewalKinds.renew, returnStep: renewalKinds.returnMasterToService, needs: [] },
           (node) => ({
             // kubeconfigs alone do not affect the endpoint
-            releasesVip: isServing(leaves, node),
-            ...withEtcdRestart(site, node, of(leaves, node, 'etcd').flatMap(filesOf), [
+            releasesVip: affectsApiServer(leaves, node),
+            ...withEtcdRestart(site, node, nodeCertificates(leaves, node, 'etcd').flatMap(leafCertificateFiles), [
               ...apiServerResources(site, node, leaves),
               ...registryResources(site, node, leaves),
             ]),
@@ -68,7 +68,7 @@ export function planRenewal(site: RenewalSite, renewal: Renewal, strategy: Renew
     strategy === 'together'
       ? controlPlane.map(({ node }) => stepId(renewalKinds.renew, node))
       : last
-        ? [stepId(renewalKinds.takePart, last)]
+        ? [stepId(renewalKinds.returnMasterToService, last)]
         : [];
   const hasKubelet = (node: SiteNode) => leaves.some((leaf) => leaf.group === 'kubelet' && leaf.on?.host === node.name);
   const kubelets = nodes

@@ -1,23 +1,32 @@
 import * as renewal from '../../plan/steps/renewal.ts';
-import { kubeletClient, type Leaf } from '../../cluster/certificates/leaves.ts';
-import { registryOf } from '../../components/chosen.ts';
+import { kubeletClientCertPath, type Leaf } from '../../cluster/certificates/leaves.ts';
+import { resolveRegistry } from '../../components/chosen.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { kubeletServing } from '../planner/kubelet.ts';
-import { filesOf, renewedClient } from '../planner/leaf-files.ts';
+import { kubeletHealthProbe } from '../planner/kubelet.ts';
+import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { kubeletServes } from '../planner/serving.ts';
-import { type RenewalSite, of, healthCheck, api, type Pod, isServing, apiServerReady, staticPods } from '../planner/restart.ts';
+import { kubeletServes } from '../planner/served-certificates.ts';
+import {
+  type RestartSite,
+  nodeCertificates,
+  healthCheck,
+  apiServerUrl,
+  type Pod,
+  affectsApiServer,
+  apiServerReady,
+  staticPods,
+} from '../planner/restart.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
 
 export const controlPlaneLeaves = (leaves: readonly Leaf[], node: SiteNode) =>
-  of(leaves, node, 'etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry');
+  nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry');
 
 /** The components that serve with the API server's certificates or use the kubeconfigs. */
-export function controlPlanePods({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Pod[] {
+export function controlPlanePods({ spec }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Pod[] {
   const { kubernetesPki, controllerManagerConf, schedulerConf } = node.layout;
-  const renewsKubeconfigs = of(leaves, node, 'kubeconfigs').length > 0;
+  const renewsKubeconfigs = nodeCertificates(leaves, node, 'kubeconfigs').length > 0;
   const pair = (path: string) => [`${path}.crt`, `${path}.key`];
   const { client } = etcdFilesOn(spec, node.layout);
   const etcdClient =
@@ -27,7 +36,7 @@ export function controlPlanePods({ spec }: RenewalSite, node: SiteNode, leaves: 
   );
   return [
     // it reloads most certificates itself, but not for open connections and not for its requests to itself
-    ...(isServing(leaves, node)
+    ...(affectsApiServer(leaves, node)
       ? [{ component: 'kube-apiserver', watch: [...apiServerKeyPairs.flatMap(pair), ...etcdClient] }]
       : []),
     ...(renewsKubeconfigs
@@ -39,29 +48,29 @@ export function controlPlanePods({ spec }: RenewalSite, node: SiteNode, leaves: 
   ];
 }
 
-export function apiServerResources(site: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
+export function apiServerResources(site: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
   const pods = controlPlanePods(site, node, leaves);
   return [
-    ...of(leaves, node, 'apiserver', 'front-proxy', 'kubeconfigs').flatMap(filesOf),
+    ...nodeCertificates(leaves, node, 'apiserver', 'front-proxy', 'kubeconfigs').flatMap(leafCertificateFiles),
     ...(pods.length === 0 ? [] : [staticPods(node, pods)]),
     ...apiServerReady(site, node, leaves),
   ];
 }
 
-export function registryResources({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
-  const files = of(leaves, node, 'registry').flatMap(filesOf);
-  return files.length === 0 ? [] : [...files, ...(registryOf(spec.registry).serves?.renewed(node) ?? [])];
+export function registryResources({ spec }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
+  const files = nodeCertificates(leaves, node, 'registry').flatMap(leafCertificateFiles);
+  return files.length === 0 ? [] : [...files, ...(resolveRegistry(spec.registry).serves?.renewed(node) ?? [])];
 }
 
 /** The kubelet renews its client certificate itself, but late, and never its serving certificate. Both are replaced here. */
-export function kubeletResources({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
-  const files = of(leaves, node, 'kubelet').flatMap(filesOf);
+export function kubeletResources({ spec }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
+  const files = nodeCertificates(leaves, node, 'kubelet').flatMap(leafCertificateFiles);
   if (files.length === 0) return [];
-  const serves = kubeletServing(spec, node.layout);
-  const client = kubeletClient(node.layout);
+  const serves = kubeletHealthProbe(spec, node.layout);
+  const client = kubeletClientCertPath(node.layout);
   return [
     ...files,
-    { kind: 'link', path: client, to: renewedClient(client), unlessPresent: false },
+    { kind: 'link', path: client, to: renewedClientCertificatePath(client), unlessPresent: false },
     {
       kind: 'service',
       unit: node.layout.kubeletUnit,
@@ -74,10 +83,10 @@ export function kubeletResources({ spec }: RenewalSite, node: SiteNode, leaves: 
 }
 
 /** Whether the kubelets serve the certificate in their own directory. The spec's kubelet settings may select another one. */
-const servesDefaultCertificate = ({ merge: { kubeadm } }: RenewalSite['spec']): boolean =>
+const servesDefaultCertificate = ({ merge: { kubeadm } }: RestartSite['spec']): boolean =>
   kubeadm.kubelet['serverTLSBootstrap'] !== true && kubeadm.kubelet['tlsCertFile'] === undefined;
 
-export function kubeletStep(site: RenewalSite, node: SiteNode, leaves: readonly Leaf[], needs: readonly StepId[]): StepDraft {
+export function kubeletStep(site: RestartSite, node: SiteNode, leaves: readonly Leaf[], needs: readonly StepId[]): StepDraft {
   return {
     phase: 'certificates',
     kind: renewal.renewKubelet,
@@ -85,7 +94,9 @@ export function kubeletStep(site: RenewalSite, node: SiteNode, leaves: readonly 
     needs,
     resources: [
       ...kubeletResources(site, node, leaves),
-      ...(site.masters.includes(node) ? [healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120)] : []),
+      ...(site.masters.includes(node)
+        ? [healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 120)]
+        : []),
     ],
   };
 }

@@ -14,23 +14,23 @@ interface RenewalOutline {
 }
 
 interface Texts {
-  readonly what: (count: number, hosts: number) => string;
+  readonly heading: (count: number, hosts: number) => string;
   readonly leaf: (where: string, subject: string, names: string) => string;
-  readonly here: string;
-  readonly goesOn: (startedAt: string) => string;
-  readonly leftOut: (host: string) => string;
-  readonly how: Readonly<Record<RenewalStrategy, string>>;
+  readonly workspace: string;
+  readonly resuming: (startedAt: string) => string;
+  readonly skippedHost: (host: string) => string;
+  readonly strategies: Readonly<Record<RenewalStrategy, string>>;
   readonly nothing: string;
 }
 
 const texts: Readonly<Record<Language, Texts>> = {
   en: {
-    what: (count, hosts) => `${count} new certificates on ${hosts} nodes, signed by the cluster's own CAs:`,
+    heading: (count, hosts) => `${count} new certificates on ${hosts} nodes, signed by the cluster's own CAs:`,
     leaf: (where, subject, names) => `  ${where}: ${subject}${names === '' ? '' : `, for ${names}`}`,
-    here: 'this workspace',
-    goesOn: (startedAt) => `Continuing the renewal of ${startedAt}, whose certificates already exist.`,
-    leftOut: (host) => `  ${host} was not reached and is skipped. When it is back, run: barque certs renew --node ${host}`,
-    how: {
+    workspace: 'this workspace',
+    resuming: (startedAt) => `Continuing the renewal of ${startedAt}, whose certificates already exist.`,
+    skippedHost: (host) => `  ${host} was not reached and is skipped. When it is back, run: barque certs renew --node ${host}`,
+    strategies: {
       'in-turns': 'One master after the other is taken out of service, restarts with the new certificates, and returns.',
       together:
         'The cluster accepts no credentials any more, so all masters get their certificates and restart at the same time.',
@@ -38,12 +38,12 @@ const texts: Readonly<Record<Language, Texts>> = {
     nothing: 'There is nothing to renew.',
   },
   zh: {
-    what: (count, hosts) => `将更换 ${hosts} 个节点上的 ${count} 个证书，由集群现有的 CA 签发：`,
+    heading: (count, hosts) => `将更换 ${hosts} 个节点上的 ${count} 个证书，由集群现有的 CA 签发：`,
     leaf: (where, subject, names) => `  ${where}：${subject}${names === '' ? '' : `，用于 ${names}`}`,
-    here: '本工作区',
-    goesOn: (startedAt) => `继续 ${startedAt} 开始的续期：新证书已经生成。`,
-    leftOut: (host) => `  ${host} 不可达，本次跳过。恢复后请执行：barque certs renew --node ${host}`,
-    how: {
+    workspace: '本工作区',
+    resuming: (startedAt) => `继续 ${startedAt} 开始的续期：新证书已经生成。`,
+    skippedHost: (host) => `  ${host} 不可达，本次跳过。恢复后请执行：barque certs renew --node ${host}`,
+    strategies: {
       'in-turns': '逐台 master 进行：先让出虚拟 IP 和 etcd 的 leader 身份，用新证书启动后再重新加入。',
       together: '集群已不接受任何凭据，因此所有 master 同时更换证书并重新启动。',
     },
@@ -60,16 +60,17 @@ export function renewalSummary(
   if (leaves.length === 0) return [messages.nothing];
   const hosts = new Set(leaves.flatMap((leaf) => (leaf.on === undefined ? [] : [leaf.on.host])));
   const lines = leaves.map(({ on: location, identity: { commonName, organizations, sans } }) => {
-    const path = location === undefined ? '' : ` ${location.lies.as === 'pair' ? location.lies.certificate : location.lies.path}`;
+    const path =
+      location === undefined ? '' : ` ${location.storage.as === 'pair' ? location.storage.certificate : location.storage.path}`;
     const subject = [...organizations.map((group) => `O=${group}`), `CN=${commonName}`].join(', ');
-    return messages.leaf(`${location?.host ?? messages.here}${path}`, subject, [...sans.dns, ...sans.ip].join(' '));
+    return messages.leaf(`${location?.host ?? messages.workspace}${path}`, subject, [...sans.dns, ...sans.ip].join(' '));
   });
-  const skipped = unreachable.flatMap(({ host }) => (host === undefined ? [] : [messages.leftOut(host)]));
+  const skipped = unreachable.flatMap(({ host }) => (host === undefined ? [] : [messages.skippedHost(host)]));
   return [
-    ...(startedAt === undefined ? [] : [messages.goesOn(startedAt)]),
-    messages.what(leaves.length, hosts.size),
+    ...(startedAt === undefined ? [] : [messages.resuming(startedAt)]),
+    messages.heading(leaves.length, hosts.size),
     ...lines,
     ...skipped,
-    messages.how[strategy],
+    messages.strategies[strategy],
   ];
 }

@@ -1,20 +1,27 @@
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { networkDaemonSet } from '../../health/add-ons.ts';
 import type { Fix } from '../../health/diagnosis.ts';
-import { networkNamespace, podsOf, type Workloads } from '../../health/workloads.ts';
+import { networkNamespace, findWorkloadPods, type Workloads } from '../../health/workloads.ts';
 import { layout } from '../../model/layout.ts';
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import { fieldManager } from '../../plan/resources/manifest.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { kubeadmInit } from '../../templates/kubeadm.ts';
 import { network } from '../planner/components.ts';
-import { api, healthCheck } from '../planner/restart.ts';
+import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import { workDirectory } from './sources.ts';
 
 /** Targets the first master's own API server, because the endpoint itself may need repair. */
 const kubectl = (site: Site, namespace: string, ...args: readonly string[]): string[] => [
-  ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=20s', '--server', api(site, site.first)],
+  ...[
+    `${layout.bin}/kubectl`,
+    '--kubeconfig',
+    layout.adminConf,
+    '--request-timeout=20s',
+    '--server',
+    apiServerUrl(site, site.first),
+  ],
   ...(namespace === '' ? [] : ['--namespace', namespace]),
   ...args,
 ];
@@ -35,7 +42,7 @@ function createObjects(site: Site, printCommand: readonly string[], namespace: s
 }
 
 /** Builds the resources of a fix that goes through the API; undefined if it needs a bundle and there is none. */
-export function addOnFixed(site: Site, fix: Fix, hasBundle: boolean): Resource[] | undefined {
+export function planAddOnFix(site: Site, fix: Fix, hasBundle: boolean): Resource[] | undefined {
   if (fix.kind === 'spread-dns') return [healthCheck({ name: 'dns-spread' }, 60), healthCheck({ name: 'dns-settled' }, 120)];
   if (fix.kind === 'scale-dns') {
     const replicas = kubectl(site, 'kube-system', 'get', 'deployment', 'coredns', '-o', 'jsonpath={.spec.replicas}');
@@ -68,8 +75,8 @@ export function addOnFixed(site: Site, fix: Fix, hasBundle: boolean): Resource[]
 }
 
 /** Deletes a node's CNI pod, because its replacement writes the CNI configuration at start-up. */
-export function networkPodReplaced(site: Site, workloads: Workloads | undefined, { hostname }: SiteNode): Resource[] {
-  const pods = workloads ? podsOf(workloads, networkDaemonSet(site.spec) ?? '') : [];
+export function restartCniPod(site: Site, workloads: Workloads | undefined, { hostname }: SiteNode): Resource[] {
+  const pods = workloads ? findWorkloadPods(workloads, networkDaemonSet(site.spec) ?? '') : [];
   return pods
     .filter(({ node }) => node === hostname)
     .map(({ namespace, name }) =>

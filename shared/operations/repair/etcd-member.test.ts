@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { joining } from './etcd-member.ts';
+import { withJoinSettings } from './etcd-member.ts';
 
 const members = 'm1=https://10.0.0.11:2380,m2=https://10.0.0.12:2380';
 
@@ -15,6 +15,6 @@ it.each([
     `    - etcd\n    - --initial-cluster=${members}\n    - --initial-cluster-state=existing\n    - --edited=1\n`,
   ],
 ])('configures a rebuilt member to join the existing cluster and keeps manual edits, in %s', (_, before, after) => {
-  expect(joining(before, members)).toBe(after);
-  expect(joining(after, members)).toBe(after);
+  expect(withJoinSettings(before, members)).toBe(after);
+  expect(withJoinSettings(after, members)).toBe(after);
 });

@@ -1,7 +1,7 @@
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import { initialCluster } from '../../cluster/health/etcd-members.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { etcdSettingsOn } from '../../health/control-plane.ts';
+import { findEtcdSettings } from '../../health/control-plane.ts';
 import { markers } from '../../health/inspection.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
@@ -9,15 +9,15 @@ import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { EtcdDamage } from '../../health/problems/cluster.ts';
 import { memberName } from '../../templates/etcd.ts';
-import { etcdClientPkiOf, etcdLearnerServes, etcdService } from '../planner/etcd.ts';
+import { etcdClientPki, etcdLearnerProbe, etcdService } from '../planner/etcd.ts';
 import { healthCheck, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { keptData } from '../restore/new-member.ts';
-import { apiServerEnded, type Patient, reconnected, type Repairing, restarted } from './node.ts';
+import { previousDataPath } from '../restore/new-member.ts';
+import { restartApiServer, type RepairTarget, reconnectApiServer, type RepairContext, restartUnitOnce } from './node.ts';
 import * as kinds from './steps.ts';
 
 /** Rewrites a member's environment file or manifest so that it joins these members. Manual edits are preserved. */
-export const joining = (settings: string, members: string): string =>
+export const withJoinSettings = (settings: string, members: string): string =>
   settings
     .replace(/^(ETCD_INITIAL_CLUSTER_STATE=|\s*- ["']?--initial-cluster-state=).*\n/gm, '')
     .replace(/^ETCD_INITIAL_CLUSTER=.*$/m, () => `ETCD_INITIAL_CLUSTER=${members}\nETCD_INITIAL_CLUSTER_STATE=existing`)
@@ -27,22 +27,22 @@ export const joining = (settings: string, members: string): string =>
     );
 
 /** Keeps the kubelet from starting a stacked member, which would bootstrap a new cluster without its data. */
-export const memberHeldBack = ({ spec }: Patient): Resource[] =>
+export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
   spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: markers.repair }] : [];
 
 /** Builds the member's configuration for rejoining; undefined if it is missing and only a bundle could restore it. */
-function buildJoinSettings({ site, source }: Repairing, target: Patient): readonly Resource[] | undefined {
+function buildJoinSettings({ site, source }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
   const path = etcdSettingsPath(site.spec, layout);
   const members = initialCluster(site.masters.map(memberName));
-  const current = etcdSettingsOn(target);
-  const mode = target.seen.files.get(path)?.mode ?? 0o600;
+  const current = findEtcdSettings(target);
+  const mode = target.inspection.files.get(path)?.mode ?? 0o600;
   const resources =
     current === undefined
       ? source(target, { path, kind: 'config', required: true })
       : [{ kind: 'file', path, mode, content: current } as const];
   return resources?.map((one) =>
     one.kind === 'file' && one.path === path && typeof one.content === 'string'
-      ? { ...one, content: joining(one.content, members) }
+      ? { ...one, content: withJoinSettings(one.content, members) }
       : one,
   );
 }
@@ -53,10 +53,15 @@ function buildJoinSettings({ site, source }: Repairing, target: Patient): readon
  * member's configuration is unavailable.
  * @param donor a master whose member is healthy
  */
-export function rebuiltMember(context: Repairing, target: Patient, damage: EtcdDamage, donor: SiteNode): StepDraft[] | undefined {
-  const { site, ordered: requestedAt } = context;
+export function planMemberRebuild(
+  context: RepairContext,
+  target: RepairTarget,
+  damage: EtcdDamage,
+  donor: SiteNode,
+): StepDraft[] | undefined {
+  const { site, requestedAt } = context;
   const { node, spec, components } = target;
-  const [pki, member] = [etcdClientPkiOf(spec, layout), memberName(node)];
+  const [pki, member] = [etcdClientPki(spec, layout), memberName(node)];
   const setMembership = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): Resource => ({
     kind: 'etcd-member',
     member,
@@ -86,7 +91,7 @@ export function rebuiltMember(context: Repairing, target: Patient, damage: EtcdD
     resources: [
       removeBootstrapMarker,
       { kind: 'absent', path: markers.repair },
-      ...reconnected(context, node),
+      ...reconnectApiServer(context, node),
       ...controlPlaneRestart,
     ],
   };
@@ -98,18 +103,18 @@ export function rebuiltMember(context: Repairing, target: Patient, damage: EtcdD
     ? [{ kind: 'stopped', unit: layout.etcdUnit }]
     : // an interrupted rebuild may have left a moved manifest behind
       [
-        ...memberHeldBack(target),
+        ...disableStackedMember(target),
         { kind: 'absent', path },
         healthCheck({ name: 'ended', node: node.hostname, components: ['etcd'] }, 180),
       ];
   const startResources: Resource[] = isExternal
     ? [
         { kind: 'file', path: layout.etcdFounding, mode: 0o600, content: `${site.cluster}\n` },
-        { ...etcdService(site, node), serves: etcdLearnerServes(site, node) },
+        { ...etcdService(site, node), serves: etcdLearnerProbe(site, node) },
       ]
     : [
-        ...restarted(context, layout.kubeletUnit, 'learner'),
-        ...apiServerEnded(context, node, 'learner-api'),
+        ...restartUnitOnce(context, layout.kubeletUnit, 'learner'),
+        ...restartApiServer(context, node, 'learner-api'),
         staticPods(node, [{ component: 'etcd', watch: [path] }]),
       ];
   return [
@@ -119,7 +124,7 @@ export function rebuiltMember(context: Repairing, target: Patient, damage: EtcdD
         healthCheck({ name: 'etcd-takes-member', asked: donor.name, member, pki }, 120),
         ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'follows', pki }, 60)] : []),
         ...stopResources,
-        { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, requestedAt) },
+        { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
       ],
     },
     { ...onDonor, kind: kinds.replaceMember, resources: [setMembership('unstarted', 120)] },

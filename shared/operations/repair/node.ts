@@ -1,9 +1,9 @@
 import type { Site, SiteNode } from '../../cluster/site.ts';
-import { endpointOf } from '../../components/chosen.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import type { Components } from '../../health/control-plane.ts';
 import type { Fix } from '../../health/diagnosis.ts';
 import type { ExaminedNode } from '../../health/inspection.ts';
-import { etcdUser } from '../../health/tracked.ts';
+import { etcdUnitOrPod } from '../../health/tracked.ts';
 import { layout, unitPath } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
@@ -11,21 +11,21 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { ServiceResource } from '../../plan/resources/service.ts';
 import { hostLines } from '../../templates/hosts.ts';
 import { etcdService } from '../planner/etcd.ts';
-import { kubeletServing } from '../planner/kubelet.ts';
-import { kubeletSeconds } from '../planner/reconfigure/written-by-kubeadm.ts';
+import { kubeletHealthProbe } from '../planner/kubelet.ts';
+import { kubeletSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { staticPods } from '../planner/restart.ts';
-import { type Source, workDirectory } from './sources.ts';
+import { type FileSource, workDirectory } from './sources.ts';
 
 /** The context that all parts of a repair share. */
-export interface Repairing {
+export interface RepairContext {
   readonly site: Site;
-  readonly source: Source;
+  readonly source: FileSource;
   /** When it was planned, in the format of a backup's name. */
-  readonly ordered: string;
+  readonly requestedAt: string;
 }
 
 /** A node to repair, with the health of each of its components. */
-export interface Patient extends ExaminedNode {
+export interface RepairTarget extends ExaminedNode {
   readonly components: Components;
 }
 
@@ -36,16 +36,16 @@ function interruptedBy(fix: Fix): string | undefined {
 }
 
 /** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
-export function costOf({ spec, node, components }: Patient, fix: Fix): 'etcd' | 'api' | undefined {
+export function findDisruption({ spec, node, components }: RepairTarget, fix: Fix): 'etcd' | 'api' | undefined {
   const user = interruptedBy(fix);
   if (user === undefined || !node.master) return undefined;
-  if (user === etcdUser(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
-  const servesApi = user === 'kube-apiserver' || endpointOf(spec.endpoint).pods?.some(({ name }) => name === user) === true;
+  if (user === etcdUnitOrPod(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
+  const servesApi = user === 'kube-apiserver' || resolveEndpoint(spec.endpoint).pods?.some(({ name }) => name === user) === true;
   return servesApi && components.get(user) !== 'no' ? 'api' : undefined;
 }
 
 /** A marker file. Services and pods that started before it was written are restarted. */
-const restartMarker = ({ ordered: requestedAt }: Repairing, part: string): FileResource => ({
+const restartMarker = ({ requestedAt }: RepairContext, part: string): FileResource => ({
   kind: 'file',
   path: `${workDirectory}/${part}`,
   mode: 0o600,
@@ -53,7 +53,7 @@ const restartMarker = ({ ordered: requestedAt }: Repairing, part: string): FileR
 });
 
 /** Restarts a unit once in each part of a repair. */
-export function restarted(context: Repairing, unit: string, part: string): Resource[] {
+export function restartUnitOnce(context: RepairContext, unit: string, part: string): Resource[] {
   const marker = restartMarker(context, part);
   return [marker, { ...startService(context.site, unit), watch: [marker.path] }];
 }
@@ -62,28 +62,28 @@ export function restarted(context: Repairing, unit: string, part: string): Resou
  * Restarts the API server. Without its stacked member it accepts requests but answers none, so a restarted kubelet waits for it
  * and never starts the member.
  */
-export function apiServerEnded(context: Repairing, node: SiteNode, part: string): Resource[] {
+export function restartApiServer(context: RepairContext, node: SiteNode, part: string): Resource[] {
   const marker = restartMarker(context, part);
   return [marker, { ...staticPods(node, [{ component: 'kube-apiserver', watch: [marker.path] }]), graceSeconds: 2 }];
 }
 
 function startService({ spec }: Site, unit: string): ServiceResource {
-  const serves = unit === layout.kubeletUnit ? kubeletServing(spec, layout) : undefined;
+  const serves = unit === layout.kubeletUnit ? kubeletHealthProbe(spec, layout) : undefined;
   return { kind: 'service', unit, started: true, watch: [], ...(serves && { serves }) };
 }
 
 /**
  * Restarts a master's API server as soon as etcd is back. Otherwise it may back off for five minutes, or take two to reconnect.
  */
-export const reconnected = (context: Repairing, node: SiteNode): Resource[] => [
-  ...restarted(context, layout.kubeletUnit, 'member'),
-  ...apiServerEnded(context, node, 'member-api'),
+export const reconnectApiServer = (context: RepairContext, node: SiteNode): Resource[] => [
+  ...restartUnitOnce(context, layout.kubeletUnit, 'member'),
+  ...restartApiServer(context, node, 'member-api'),
 ];
 
 /** Builds the resources for these fixes on a node: host settings first, then files, then the services and pods that read them. */
-export function fixedOn(context: Repairing, target: Patient, fixes: readonly Fix[], part: string): Resource[] {
+export function planNodeFixes(context: RepairContext, target: RepairTarget, fixes: readonly Fix[], part: string): Resource[] {
   const { site, source } = context;
-  const { node, tracked, seen: observed, components } = target;
+  const { node, tracked, inspection: observed, components } = target;
   // a manifest starts its pod at once, so everything that the pod reads comes first
   const isManifest = (path: string): number => Number(path.startsWith(`${layout.staticPods}/`));
   const files = fixes.filter((fix) => fix.kind === 'file').toSorted((a, b) => isManifest(a.file.path) - isManifest(b.file.path));
@@ -104,7 +104,7 @@ export function fixedOn(context: Repairing, target: Patient, fixes: readonly Fix
       ? components.get('etcd') !== 'no' && changed.some(({ why: reason }) => reason !== 'lost')
       : changed.length > 0;
     if (hasFix('start', unit) && !isMember) return [startService(site, unit)];
-    if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restarted(context, unit, part);
+    if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, part);
     const needsEnabling = hasFix('enable', unit) || files.some(({ file }) => file.path === unitPath(unit));
     return needsEnabling ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
   });
@@ -120,19 +120,23 @@ export function fixedOn(context: Repairing, target: Patient, fixes: readonly Fix
     ...fixes.flatMap((fix) => planHostFix(context, fix)),
     ...dedupe(restored),
     ...dedupe(services),
-    ...(isApiHanging && restartsKubelet ? apiServerEnded(context, node, `${part}-api`) : []),
+    ...(isApiHanging && restartsKubelet ? restartApiServer(context, node, `${part}-api`) : []),
     ...(pods.length > 0 ? [{ ...staticPods(node, pods), kubeletSeconds }] : []),
   ];
 }
 
 /** Starts an external etcd member that is stopped, or that failed because of a file that is now restored. */
-export function memberStarted(context: Repairing, { node, components }: Patient, fixes: readonly Fix[]): Resource[] {
+export function startExternalMember(
+  context: RepairContext,
+  { node, components }: RepairTarget,
+  fixes: readonly Fix[],
+): Resource[] {
   const { site } = context;
   const unit = layout.etcdUnit;
   if (fixes.some((fix) => fix.kind === 'start' && fix.unit === unit))
     return [{ ...startService(site, unit), watch: etcdService(site, node).watch }];
   const hasNewFiles = fixes.some((fix) => fix.kind === 'file' && fix.file.user === unit);
-  return hasNewFiles && components.get('etcd') === 'no' ? restarted(context, unit, 'etcd') : [];
+  return hasNewFiles && components.get('etcd') === 'no' ? restartUnitOnce(context, unit, 'etcd') : [];
 }
 
 /** A certificate and its key are two findings with the same resources. */
@@ -141,16 +145,18 @@ const dedupe = (resources: readonly Resource[]): Resource[] => [
 ];
 
 /** The path of the backup copy of a discarded edit. */
-const editBackupPath = ({ ordered: requestedAt }: Repairing, path: string): string =>
+const editBackupPath = ({ requestedAt }: RepairContext, path: string): string =>
   `${layout.state}/discarded/${requestedAt}/${path.slice(1).replaceAll('/', '_')}`;
 
-function planHostFix(context: Repairing, fix: Fix): readonly Resource[] {
-  const { site, ordered: requestedAt } = context;
+function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
+  const { site, requestedAt } = context;
   const directory = { kind: 'directory', path: `${layout.state}/discarded/${requestedAt}`, mode: 0o700 } as const;
   if (fix.kind === 'host') return fix.resources;
   if (fix.kind === 'manifest-copy') return [directory, { kind: 'moved', from: fix.path, to: editBackupPath(context, fix.path) }];
   if (fix.kind === 'hosts-entry')
-    return [{ kind: 'block', path: '/etc/hosts', block: 'barque', lines: hostLines(site.spec, [...site.nodes, ...site.away]) }];
+    return [
+      { kind: 'block', path: '/etc/hosts', block: 'barque', lines: hostLines(site.spec, [...site.nodes, ...site.unreachable]) },
+    ];
   if (fix.kind !== 'file' || fix.why !== 'edited') return [];
   const [from, to] = [fix.file.path, editBackupPath(context, fix.file.path)];
   return [

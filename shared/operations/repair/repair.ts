@@ -3,26 +3,33 @@ import type { Site } from '../../cluster/site.ts';
 import type { Assessment, Evidence } from '../../health/assess.ts';
 import type { Diagnosis, Fix } from '../../health/diagnosis.ts';
 import { markers } from '../../health/inspection.ts';
-import { etcdSettingsPath, etcdUser } from '../../health/tracked.ts';
+import { etcdSettingsPath, etcdUnitOrPod } from '../../health/tracked.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { idsOf } from '../planner/components.ts';
+import { stepIds } from '../planner/components.ts';
 import { images } from '../planner/images.ts';
 import { healthCheck } from '../planner/restart.ts';
-import { apiOutage, leaderLast, rollingUpdate } from '../planner/rolling-update.ts';
+import { apiOutageWarnings, leaderLast, rollingUpdate } from '../planner/rolling-update.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { keptData } from '../restore/new-member.ts';
-import { addOnFixed, networkPodReplaced } from './add-ons.ts';
+import { previousDataPath } from '../restore/new-member.ts';
+import { planAddOnFix, restartCniPod } from './add-ons.ts';
 import type { RepairRequest } from './definition.ts';
-import { memberHeldBack, rebuiltMember } from './etcd-member.ts';
-import { costOf, fixedOn, memberStarted, type Patient, reconnected, type Repairing } from './node.ts';
-import { sourceFor, workDirectory } from './sources.ts';
+import { disableStackedMember, planMemberRebuild } from './etcd-member.ts';
+import {
+  findDisruption,
+  planNodeFixes,
+  startExternalMember,
+  type RepairTarget,
+  reconnectApiServer,
+  type RepairContext,
+} from './node.ts';
+import { createFileSource, workDirectory } from './sources.ts';
 import * as kinds from './steps.ts';
 import { clusterHealthy } from '../../plan/steps/health-checks.ts';
 import { layout } from '../../model/layout.ts';
 
 export interface RepairOptions extends Pick<RepairRequest, 'nodes' | 'discardEdits'> {
   /** When the repair was planned, in the format of a backup's name. */
-  readonly ordered: string;
+  readonly requestedAt: string;
   /** Whether the site's bundle has the running version of Kubernetes. */
   readonly hasBundle: boolean;
 }
@@ -41,7 +48,7 @@ export interface RepairPlan {
 
 /** A node with the fixes to apply to it. */
 interface NodeRepair {
-  readonly target: Patient;
+  readonly target: RepairTarget;
   readonly fixes: readonly Fix[];
 }
 
@@ -54,7 +61,7 @@ const describeFix = (fix: Fix): string =>
  * control plane component come last, as a rolling update.
  */
 export function planRepair(fullSite: Site, health: Evidence & Assessment, options: RepairOptions): RepairPlan {
-  const { ordered: requestedAt, nodes: selectedNodes = [], discardEdits = false } = options;
+  const { requestedAt, nodes: selectedNodes = [], discardEdits = false } = options;
   const hasUniformVersion = health.status.condition?.kind !== 'upgrade-paused';
   const hasBundle = options.hasBundle && hasUniformVersion;
   const isWanted = ({ fix, isEdit, problem: { host } }: Diagnosis): boolean =>
@@ -69,20 +76,20 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     (byHost.get(host) ?? []).filter((one) => one.blocksRestart && !isWanted(one)).map((one) => one.problem.code);
 
   const examined = new Map(health.nodes.map((one) => [one.node.name, one]));
-  const targets = fullSite.nodes.flatMap((node): Patient[] => {
+  const targets = fullSite.nodes.flatMap((node): RepairTarget[] => {
     const [one, components] = [examined.get(node.name), health.components.get(node.name)];
     return one && components && blockersOn(node.name).length === 0 ? [{ ...one, node, components }] : [];
   });
   const site = restrictSite(fullSite, targets);
-  const context: Repairing = { site, ordered: requestedAt, source: sourceFor(site, hasBundle, hasUniformVersion) };
-  const skippedHosts = site.away.map(({ name }) => name);
+  const context: RepairContext = { site, requestedAt, source: createFileSource(site, hasBundle, hasUniformVersion) };
+  const skippedHosts = site.unreachable.map(({ name }) => name);
   const warnings = skippedHosts
     .filter((host) => fixesOn(host).length > 0)
     .map((host) => problem('repair.skips-host', { reasons: blockersOn(host) }, { host }));
   const warnNeedsBundle = (what: readonly string[], host?: string): void => {
     if (what.length > 0) warnings.push(problem('repair.needs-bundle', { what, version: site.spec.kubernetes.version }, { host }));
   };
-  const hasAllMasters = !site.away.some(({ master }) => master);
+  const hasAllMasters = !site.unreachable.some(({ master }) => master);
 
   const repairs = targets.flatMap((target): NodeRepair[] => {
     const { name: host } = target.node;
@@ -92,7 +99,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
         ? !hasBundle
         : fix.kind === 'file' && fix.file.kind !== 'cni' && context.source(target, fix.file) === undefined;
     const isRisky = (fix: Fix): boolean =>
-      !hasAllMasters && (costOf(target, fix) !== undefined || (fix.kind === 'etcd-member' && fix.how !== 'learner'));
+      !hasAllMasters && (findDisruption(target, fix) !== undefined || (fix.kind === 'etcd-member' && fix.how !== 'learner'));
     warnNeedsBundle(all.filter(hasNoSource).map(describeFix), host);
     if (all.some(isRisky))
       warnings.push(problem('repair.risks-quorum', { what: all.filter(isRisky).map(describeFix) }, { host }));
@@ -111,12 +118,12 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   );
 
   const etcdStartSteps = repairs.flatMap(({ target, fixes }): StepDraft[] => {
-    const resources = isDamaged(target.node.name) ? [] : memberStarted(context, target, fixes);
+    const resources = isDamaged(target.node.name) ? [] : startExternalMember(context, target, fixes);
     return resources.length === 0 ? [] : [{ phase: 'etcd', kind: kinds.startMember, node: target.node, resources }];
   });
 
   const affectsEtcd = (fix: Fix): boolean =>
-    (fix.kind === 'file' ? fix.file.user : fix.kind === 'start' && fix.unit) === etcdUser(site.spec, layout);
+    (fix.kind === 'file' ? fix.file.user : fix.kind === 'start' && fix.unit) === etcdUnitOrPod(site.spec, layout);
   const revivesEtcd = repairs.some(({ target, fixes }) => target.components.get('etcd') === 'no' && fixes.some(affectsEtcd));
   const reconnectSteps = targets
     .filter(({ node: { name }, components }) => revivesEtcd && components.get('kube-apiserver') === 'no' && !isDamaged(name))
@@ -125,7 +132,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
       phase: 'etcd',
       kind: kinds.reconnectMember,
       node,
-      resources: reconnected(context, node),
+      resources: reconnectApiServer(context, node),
     }));
 
   const damagedMembers = repairs.flatMap(({ target, fixes }) =>
@@ -136,41 +143,41 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   );
   const rebuildSteps = damagedMembers.slice(0, 1).flatMap(({ target, damage }) => {
     const { node } = target;
-    const steps = donor && rebuiltMember(context, target, damage, donor.node);
+    const steps = donor && planMemberRebuild(context, target, damage, donor.node);
     if (steps === undefined) warnNeedsBundle([etcdSettingsPath(site.spec, layout)], node.name);
     else if (damage !== 'learner')
-      warnings.push(problem('repair.keeps-etcd-data', { path: keptData(node, requestedAt) }, { host: node.name }));
+      warnings.push(problem('repair.keeps-etcd-data', { path: previousDataPath(node, requestedAt) }, { host: node.name }));
     return steps ?? [];
   });
 
   const disruptiveRepairs = new Map(
-    repairs.filter(({ target, fixes }) => fixes.some((fix) => costOf(target, fix))).map((one) => [one.target.node, one]),
+    repairs.filter(({ target, fixes }) => fixes.some((fix) => findDisruption(target, fix))).map((one) => [one.target.node, one]),
   );
-  const update = { phase: 'control-plane', kind: kinds.restartRepaired, back: kinds.returnRepaired, needs: [] } as const;
+  const update = { phase: 'control-plane', kind: kinds.restartRepaired, returnStep: kinds.returnRepaired, needs: [] } as const;
   const rollingSteps = rollingUpdate(site, leaderLast(health, [...disruptiveRepairs.keys()]), update, (node) => {
     const { target, fixes = [] } = disruptiveRepairs.get(node) ?? {};
     const fixesDisrupting = (disruption: 'etcd' | 'api') =>
       target
-        ? fixedOn(
+        ? planNodeFixes(
             context,
             target,
-            fixes.filter((fix) => costOf(target, fix) === disruption),
+            fixes.filter((fix) => findDisruption(target, fix) === disruption),
             disruption,
           )
         : [];
     return { releasesVip: true, etcdChanges: fixesDisrupting('etcd'), changes: fixesDisrupting('api') };
   });
-  if (disruptiveRepairs.size > 0) warnings.push(...apiOutage(site));
+  if (disruptiveRepairs.size > 0) warnings.push(...apiOutageWarnings(site));
 
   const apiResources = [
     ...[...fixesOn(undefined), ...repairs.flatMap(({ fixes }) => fixes)].flatMap((fix) => {
-      const resources = addOnFixed(site, fix, hasBundle);
+      const resources = planAddOnFix(site, fix, hasBundle);
       if (resources === undefined) warnNeedsBundle([describeFix(fix)]);
       return resources ?? [];
     }),
     ...repairs.flatMap(({ target, fixes }) =>
       fixes.some((fix) => fix.kind === 'file' && fix.file.kind === 'cni')
-        ? networkPodReplaced(site, health.workloads, target.node)
+        ? restartCniPod(site, health.workloads, target.node)
         : [],
     ),
   ];
@@ -200,10 +207,10 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   ].filter(({ length }) => length > 0);
   return {
     refused: health.nodes
-      .filter(({ seen: observed }) => observed.files.has(markers.restore))
+      .filter(({ inspection: observed }) => observed.files.has(markers.restore))
       .map(({ node }) => problem('repair.restore-unfinished', {}, { host: node.name })),
     warnings,
-    steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: idsOf(stages[index - 1] ?? []) }))),
+    steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
     leaves: [...new Set(repairs.flatMap(({ fixes }) => fixes.flatMap((fix) => (fix.kind === 'file' && fix.file.leaf) || [])))],
     excused: [
       ...skippedHosts,
@@ -213,7 +220,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
 }
 
 /** Returns the site with all other nodes treated as unreachable. */
-function restrictSite(site: Site, targets: readonly Patient[]): Site {
+function restrictSite(site: Site, targets: readonly RepairTarget[]): Site {
   const nodes = targets.map(({ node }) => node);
   const included = new Set(nodes);
   return {
@@ -221,7 +228,7 @@ function restrictSite(site: Site, targets: readonly Patient[]): Site {
     nodes,
     masters: nodes.filter(({ master }) => master),
     workers: nodes.filter(({ master }) => !master),
-    away: [...site.away, ...site.nodes.filter((node) => !included.has(node))],
+    unreachable: [...site.unreachable, ...site.nodes.filter((node) => !included.has(node))],
   };
 }
 
@@ -230,7 +237,7 @@ function restrictSite(site: Site, targets: readonly Patient[]): Site {
  * @param isDamaged its etcd member must not start with its current data
  */
 function restoreStep(
-  context: Repairing,
+  context: RepairContext,
   { target, fixes }: NodeRepair,
   isDamaged: boolean,
   imageSteps: readonly StepDraft[],
@@ -239,14 +246,14 @@ function restoreStep(
   const isMemberConfig = (fix: Fix): boolean => fix.kind === 'file' && fix.file.path === etcdSettingsPath(spec, layout);
   const safeFixes = fixes.filter(
     (fix) =>
-      costOf(target, fix) === undefined &&
+      findDisruption(target, fix) === undefined &&
       !(isDamaged && isMemberConfig(fix)) &&
       !(fix.kind === 'file' && fix.file.kind === 'cni'),
   );
   const isStopped = isDamaged && components.get('etcd') === 'no';
-  const fixResources = fixedOn(context, target, safeFixes, 'node');
+  const fixResources = planNodeFixes(context, target, safeFixes, 'node');
   const resources = [
-    ...(isStopped && fixResources.length > 0 ? memberHeldBack(target) : []),
+    ...(isStopped && fixResources.length > 0 ? disableStackedMember(target) : []),
     ...fixResources,
     ...(safeFixes.some(({ kind }) => kind === 'images')
       ? imageSteps.flatMap((step) => (step.node === node ? step.resources : []))
@@ -268,7 +275,7 @@ export const healthGate = (
   phase: 'verify',
   kind: clusterHealthy,
   node: first,
-  needs: idsOf(after),
+  needs: stepIds(after),
   risk: 'read-only',
   resources: [healthCheck({ name: 'cluster-healthy', excused: skippedHosts }, seconds)],
 });

@@ -1,8 +1,8 @@
-import { kubeletClient, type Leaf } from '../../cluster/certificates/leaves.ts';
+import { kubeletClientCertPath, type Leaf } from '../../cluster/certificates/leaves.ts';
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
-import { runtimeOf } from '../../components/chosen.ts';
-import { entriesOf } from '../../health/drift.ts';
+import { resolveRuntime } from '../../components/chosen.ts';
+import { baselineEntries } from '../../health/drift.ts';
 import type { ExaminedNode } from '../../health/inspection.ts';
 import type { TrackedFile } from '../../health/tracked.ts';
 import { certificate } from '../../model/content.ts';
@@ -14,7 +14,7 @@ import { manifestPath } from '../../model/host-layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
-import { controlPlaneDocuments, kubeletDocument, kubeletPatchOf, minor, nodeRegistration } from '../../templates/kubeadm.ts';
+import { controlPlaneDocuments, kubeletDocument, buildKubeletPatch, minor, nodeRegistration } from '../../templates/kubeadm.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
 import { renewalTimers } from '../planner/auto-renewal.ts';
@@ -23,18 +23,18 @@ import { addOnSteps, endpoint } from '../planner/components.ts';
 import { etcd } from '../planner/etcd.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
 import { kubeletFiles, kubeletHost } from '../planner/kubelet.ts';
-import { filesOf, renewedClient } from '../planner/leaf-files.ts';
+import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
 import { packages } from '../planner/packages.ts';
 import { prepare } from '../planner/prepare.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
-import { patches } from '../planner/reconfigure/written-by-kubeadm.ts';
+import { patchDirectoryResource } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { scheduledBackup } from '../planner/scheduled-backup.ts';
 
 /** Exists on a node while a repair is in progress. */
 export const workDirectory = `${layout.state}/repair`;
 
 /** Returns the resources that restore a file; undefined if that needs a bundle. */
-export type Source = (examined: ExaminedNode, file: TrackedFile) => readonly Resource[] | undefined;
+export type FileSource = (examined: ExaminedNode, file: TrackedFile) => readonly Resource[] | undefined;
 
 const file = (path: string, content: FileResource['content'], mode = 0o644): FileResource => ({
   kind: 'file',
@@ -49,12 +49,12 @@ const file = (path: string, content: FileResource['content'], mode = 0o644): Fil
  * @param hasBundle whether the site's bundle has the running version
  * @param hasUniformVersion false during an upgrade, when the spec does not say which version a node has
  */
-export function sourceFor(site: Site, hasBundle: boolean, hasUniformVersion: boolean): Source {
+export function createFileSource(site: Site, hasBundle: boolean, hasUniformVersion: boolean): FileSource {
   let deployed: ReadonlyMap<string, Resource> | undefined;
   return (examined, tracked) => {
     const { node } = examined;
     const { path, leaf, kind } = tracked;
-    const { text, mode } = entriesOf(examined)[path] ?? {};
+    const { text, mode } = baselineEntries(examined)[path] ?? {};
     if (kind === 'config' && text !== undefined) return [file(path, text, mode)];
     if (leaf) return leafResources(leaf, path);
     if (kind !== 'credential' && !hasUniformVersion) return undefined;
@@ -67,8 +67,10 @@ export function sourceFor(site: Site, hasBundle: boolean, hasUniformVersion: boo
 }
 
 const leafResources = (leaf: Leaf, path: string): Resource[] => [
-  ...filesOf(leaf),
-  ...(path === kubeletClient(layout) ? [{ kind: 'link', path, to: renewedClient(path), unlessPresent: false } as const] : []),
+  ...leafCertificateFiles(leaf),
+  ...(path === kubeletClientCertPath(layout)
+    ? [{ kind: 'link', path, to: renewedClientCertificatePath(path), unlessPresent: false } as const]
+    : []),
 ];
 
 /** The files and binaries of a deployment, by host and path. */
@@ -104,7 +106,7 @@ function deployedFiles(site: Site, hasBundle: boolean): Map<string, Resource> {
  */
 function regenerateKubeadmFile(site: Site, node: SiteNode, path: string): Resource[] | undefined {
   const { spec } = site;
-  const socket = `unix://${runtimeOf(spec.runtime).socket}`;
+  const socket = `unix://${resolveRuntime(spec.runtime).socket}`;
   switch (path) {
     case layout.kubeletConf:
       return [file(path, kubeletKubeconfig(spec, node, layout.kubeletPki), 0o600)];
@@ -112,7 +114,7 @@ function regenerateKubeadmFile(site: Site, node: SiteNode, path: string): Resour
       return [
         file(
           path,
-          yaml(merge(merge(kubeadmDefaults(socket), kubeletDocument(spec)), kubeletPatchOf(spec, node, kubeletHost(node)))),
+          yaml(merge(merge(kubeadmDefaults(socket), kubeletDocument(spec)), buildKubeletPatch(spec, node, kubeletHost(node)))),
         ),
       ];
     case layout.kubeletFlags:
@@ -150,7 +152,7 @@ function kubeletFlags({ spec, founder }: Site, node: SiteNode, socket: string): 
 function writeManifest(pod: string, phase: readonly string[], documents: FileResource['content']): Resource[] {
   const config = `${workDirectory}/${pod}.yaml`;
   return [
-    patches,
+    patchDirectoryResource,
     file(config, documents, 0o600),
     {
       kind: 'command',

@@ -1,41 +1,41 @@
 import { isServing, isForeignHost } from '../../cluster/state.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { clean, removeNode } from '../../plan/steps/leaving.ts';
+import { clean, removeNode } from '../../plan/steps/node-lifecycle.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
-import { cleaning } from '../cleaning.ts';
+import { cleanHostSteps } from '../clean-host.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
-import { nodeRemoved } from '../node-removed.ts';
-import { kubeNodesOf } from '../planner/drain.ts';
+import { deleteNodeCommand } from '../delete-node.ts';
+import { listKubeNodes } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { ResetRequest } from './request.ts';
-import { unreachedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
+import { unreachableEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { resetEndpointHosts } from '../planner/endpoint-hosts.ts';
 import { layout } from '../../model/layout.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
-  alsoOn: ({ nodes = [] }) => nodes,
+  targetNodes: ({ nodes = [] }) => nodes,
   // hosts that were unreachable when their cluster was deleted can be reset when they are back
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
   // after an interruption, a partly deleted cluster keeps degrading
-  mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
+  toleratesState: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, request) => {
-    const { nodes, away: unreachable } = cluster;
+    const { nodes, unreachable } = cluster;
     const isSelected = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
     // a removed host that came back is no longer listed as gone once it is cleaned
     const notCleaned = (gone: readonly string[]) =>
       gone.filter((address) => !nodes.some((node) => isSelected(node) && node.nodeAddress === address));
-    const unreachableWarnings = [...unreachable, ...unreachedEndpointHosts(cluster)]
+    const unreachableWarnings = [...unreachable, ...unreachableEndpointHosts(cluster)]
       .filter(isSelected)
       .map(({ name }) => problem('reset.unreached', {}, { host: name }));
     return {
       refused: request.nodes === undefined ? checkTypedName(cluster, request) : checkResettable(cluster, request.nodes),
       warnings: unreachableWarnings,
       steps: [
-        ...nodes.filter(isSelected).flatMap((node) => cleaning(cluster, node)),
+        ...nodes.filter(isSelected).flatMap((node) => cleanHostSteps(cluster, node)),
         ...(request.nodes
           ? nodes.filter(isSelected).flatMap((node) => deleteStaleNode(cluster, node))
           : resetEndpointHosts(cluster)),
@@ -50,9 +50,9 @@ export const reset: Planner<ResetRequest> = {
 function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   const { record, first } = cluster;
   const isRecorded = record.nodes.some(({ name, hostname }) => name === node.name || hostname === node.hostname);
-  const isRegistered = kubeNodesOf(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
+  const isRegistered = listKubeNodes(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
   if (isRecorded || !isRegistered || first === node) return [];
-  const resources = [nodeRemoved(layout, node.hostname, `remove-${node.name}`)];
+  const resources = [deleteNodeCommand(layout, node.hostname, `remove-${node.name}`)];
   return [{ phase: 'leave', kind: removeNode, node: first, of: node, needs: [stepId(clean, node)], resources }];
 }
 
@@ -64,12 +64,12 @@ const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRe
  * reset.
  */
 function checkResettable(
-  { cluster, nodes, away: unreachable, record, state, observed, isEnded }: FoundCluster,
+  { cluster, nodes, unreachable, record, state, observed, isDeleted }: FoundCluster,
   names: readonly string[],
 ): Problem[] {
   const known = [...nodes, ...unreachable].map(({ name }) => name);
   // an unresponsive cluster may recover once its other hosts are back
-  const isClusterAlive = isEnded !== true && state.kind !== 'begun' && state.kind !== 'absent';
+  const isClusterAlive = isDeleted !== true && state.kind !== 'begun' && state.kind !== 'absent';
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const view = observed.hosts.find(({ host }) => host === node);

@@ -1,5 +1,5 @@
 import { problem } from '../../problems/problem.ts';
-import { timeOf } from '../../cluster/backups/backup.ts';
+import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import { clusterOperation } from '../operation.ts';
 import { restoreRequest } from './request.ts';
 
@@ -23,12 +23,12 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     isIrreversible: true,
     en: {
       offer: 'Restore…',
-      title: ({ backup }, formatTime) => `Restore the backup of ${formatTime(timeOf(backup))}`,
+      title: ({ backup }, formatTime) => `Restore the backup of ${formatTime(parseBackupTime(backup))}`,
       lead: () => 'Replaces everything in Kubernetes with its state at that time.',
     },
     zh: {
       offer: '恢复…',
-      title: ({ backup }, formatTime) => `恢复 ${formatTime(timeOf(backup))} 的备份`,
+      title: ({ backup }, formatTime) => `恢复 ${formatTime(parseBackupTime(backup))} 的备份`,
       lead: () => 'Kubernetes 中的全部内容将回到当时的状态。',
     },
   },

@@ -1,24 +1,24 @@
-import { compareVersions, minorOf, versionIn } from '../../catalog/upgrade-path.ts';
-import { controlPlanePods, controlPlaneQuery, controlPlaneVersionsIn } from '../../cluster/control-plane-versions.ts';
+import { compareVersions, minorOf, extractVersion } from '../../catalog/upgrade-path.ts';
+import { controlPlanePods, controlPlaneQuery, parseControlPlaneVersions } from '../../cluster/control-plane-versions.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
-import { ownKey } from '../../components/hardening/strict/encryption.ts';
+import { encryptedPrefix } from '../../components/hardening/strict/encryption.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
-import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { encryptionOf, encrypts } from '../planner/hardening.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
+import { encryptionConfigPath, encryptsSecrets } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { type Backup, isScheduled, kubernetesOf } from '../../cluster/backups/backup.ts';
+import { type Backup, isScheduled, inferBackupVersion } from '../../cluster/backups/backup.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
-import { stoppedManifestOf } from './steps.ts';
+import { stoppedManifestPath } from './steps.ts';
 import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
 // Checks that a restore neither splits the cluster nor brings back data that the API servers or etcd cannot read.
 
 /** Queries the status of another master's etcd member. */
 export const memberQuery = (layout: HostLayout, spec: ClusterSpec, { nodeAddress }: NodeIdentity): string[] => [
-  ...[layout.etcdctl, ...etcdctl(etcdClientPkiOf(spec, layout), `https://${nodeAddress}:2379`)],
+  ...[layout.etcdctl, ...etcdctl(etcdClientPki(spec, layout), `https://${nodeAddress}:2379`)],
   ...['endpoint', 'status', '-w', 'json'],
 ];
 
@@ -31,7 +31,7 @@ const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
  * @param answers the results of `memberQuery`, by the name of the queried master
  * @param isResumed if so, the API shows the nodes as they were in the backup
  */
-export function stillRunning(
+export function checkExcludedMasters(
   { observed: { hosts }, record }: FoundCluster,
   leftOut: readonly string[],
   answers: ReadonlyMap<string, HostQueryResult>,
@@ -55,19 +55,21 @@ const effectiveSpecs = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] 
 /** The encryption keys that a backup's Secrets need. */
 function requiredKeys({ name, record, encryption }: Backup): readonly string[] {
   const specs = effectiveSpecs(record);
-  if (encryption === undefined) return specs.some(encrypts) ? [ownKey] : [];
+  if (encryption === undefined) return specs.some(encryptsSecrets) ? [encryptedPrefix] : [];
   // freed pages keep ciphertext long after encryption has ended; only the settings of a scheduled backup are not known for sure
-  return isScheduled(name) || specs.some(encrypts)
+  return isScheduled(name) || specs.some(encryptsSecrets)
     ? encryption.keys
-    : encryption.keys.filter((key) => key !== ownKey && specs.some(encryptionOf));
+    : encryption.keys.filter((key) => key !== encryptedPrefix && specs.some(encryptionConfigPath));
 }
 
 /** Returns the reason why the API servers could not decrypt a backup's Secrets, if there is one. */
-export function unreadableSecrets({ record, secretsKey }: FoundCluster, backup: Backup): Problem[] {
+export function checkSecretsReadable({ record, secretsKey }: FoundCluster, backup: Backup): Problem[] {
   const keys = requiredKeys(backup);
-  const canDecrypt = keys.includes(ownKey) ? encrypts : (spec: ClusterSpec): boolean => encryptionOf(spec) !== undefined;
+  const canDecrypt = keys.includes(encryptedPrefix)
+    ? encryptsSecrets
+    : (spec: ClusterSpec): boolean => encryptionConfigPath(spec) !== undefined;
   if (keys.length > 0 && !effectiveSpecs(record).every(canDecrypt)) return [problem('restore.encrypted', {})];
-  const needed = keys.includes(ownKey) ? backup.encryption?.fingerprint : undefined;
+  const needed = keys.includes(encryptedPrefix) ? backup.encryption?.fingerprint : undefined;
   return needed === undefined || needed === secretsKey
     ? []
     : [problem('restore.other-key', { needed, found: secretsKey ?? '-' })];
@@ -76,19 +78,19 @@ export function unreadableSecrets({ record, secretsKey }: FoundCluster, backup: 
 /** Prints the images of a master's control plane, also while an unfinished restore has it stopped. */
 export const versionsQuery = (layout: HostLayout): string[] => [
   ...controlPlaneQuery(layout),
-  ...controlPlanePods.map(stoppedManifestOf),
+  ...controlPlanePods.map(stoppedManifestPath),
 ];
 
 /** Compares a backup's versions with the running ones, because a restore replaces data but no binaries. */
-export function otherVersions(
+export function checkBackupVersions(
   { record, backups, observed, masters }: FoundCluster,
   backup: Backup,
   answerTo: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
   const recorded = record.spec.kubernetes.version;
   const images = masters.map(({ name: host, layout }) => answerTo({ host, argv: versionsQuery(layout) }).output);
-  const runningVersion = controlPlaneVersionsIn(images.join('\n')).at(-1) ?? recorded;
-  const backupVersion = kubernetesOf(backup, backups);
+  const runningVersion = parseControlPlaneVersions(images.join('\n')).at(-1) ?? recorded;
+  const backupVersion = inferBackupVersion(backup, backups);
   const isInUpgrade = runningVersion !== recorded;
   if (minorOf(backupVersion) > minorOf(runningVersion))
     return {
@@ -101,7 +103,7 @@ export function otherVersions(
       warnings: [],
     };
   const etcd = observed.hosts
-    .flatMap((host) => versionIn(host.etcd?.version ?? '') ?? [])
+    .flatMap((host) => extractVersion(host.etcd?.version ?? '') ?? [])
     .sort(compareVersions)
     .at(-1);
   if (etcd !== undefined && minorOf(backup.etcd.version) > minorOf(etcd))

@@ -1,7 +1,7 @@
 import type { NodeIdentity } from '../../model/identity.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { type Backup, secondsFor, timeOf } from '../../cluster/backups/backup.ts';
+import { type Backup, snapshotTimeoutSeconds, parseBackupTime } from '../../cluster/backups/backup.ts';
 
 // See: https://etcd.io/docs/v3.6/op-guide/recovery/
 
@@ -9,17 +9,17 @@ import { type Backup, secondsFor, timeOf } from '../../cluster/backups/backup.ts
 export type Member = Pick<NodeIdentity, 'name' | 'hostname' | 'nodeAddress'>;
 
 /** An etcd member to restore, with the settings that all restored members share. */
-export interface Restored {
+export interface MemberRestore {
   readonly node: SiteNode;
   /** All members that are restored, in the same order on every master. */
   readonly members: readonly Member[];
   /** The cluster's uid. */
   readonly cluster: string;
-  readonly from: Backup;
+  readonly backup: Backup;
   /** The path of the snapshot on the node. */
   readonly snapshot: string;
   /** When the restore was requested, in the format of a backup's name. */
-  readonly ordered: string;
+  readonly requestedAt: string;
   /** The revision that all restored members start with. */
   readonly revision: bigint;
 }
@@ -37,7 +37,7 @@ const markerName = (requestedAt: string, members: readonly Member[]): string =>
 export const dataQuery = ({ storage }: SiteNode): string[] => ['ls', `${storage.etcd}/member`];
 
 /** Parses the output of `dataQuery` into the peer addresses of this restore; undefined if it has not restored the member. */
-export const restoredWith = (listing: string, requestedAt: string): readonly string[] | undefined =>
+export const parseRestoredPeers = (listing: string, requestedAt: string): readonly string[] | undefined =>
   listing
     .split('\n')
     .find((name) => name.startsWith(`${restoreId(requestedAt)}@`))
@@ -45,7 +45,8 @@ export const restoredWith = (listing: string, requestedAt: string): readonly str
     .split(',');
 
 /** Where the previous data of a member is kept. */
-export const keptData = ({ storage }: SiteNode, requestedAt: string): string => `${storage.etcd}/barque-before-${requestedAt}`;
+export const previousDataPath = ({ storage }: SiteNode, requestedAt: string): string =>
+  `${storage.etcd}/barque-before-${requestedAt}`;
 
 /** An upper bound on any cluster's write rate, assumed for the whole time since the backup. */
 const maxWritesPerSecond = 10_000;
@@ -55,24 +56,26 @@ const maxWritesPerSecond = 10_000;
  * for current state.
  * @param knownRevisions revisions that the cluster is known to have had
  */
-export function revisionAfter(backup: Backup, requestedAt: string, knownRevisions: readonly string[]): bigint {
+export function revisionAfterRestore(backup: Backup, requestedAt: string, knownRevisions: readonly string[]): bigint {
   const highest = knownRevisions.map(BigInt).reduce((a, b) => (a > b ? a : b), BigInt(backup.etcd.revision));
-  return highest + BigInt(1e9 + (maxWritesPerSecond * Math.max(0, timeOf(requestedAt) - timeOf(backup.name))) / 1000);
+  return (
+    highest + BigInt(1e9 + (maxWritesPerSecond * Math.max(0, parseBackupTime(requestedAt) - parseBackupTime(backup.name))) / 1000)
+  );
 }
 
 /** Creates a data directory at `$0` with the given command, and then moves its `member` directory into place at once. */
 const script = 'rm -rf "$0" && "$@" && touch "$0/member/${0##*/}" && sync && mv "$0/member" "${0%/*}" && rmdir "$0"';
 
 /** Creates a member's data from the snapshot. The member must have no data. */
-export function newMember({
+export function restoreMemberCommand({
   node,
   members,
   cluster,
-  from: backup,
+  backup,
   snapshot,
-  ordered: requestedAt,
+  requestedAt,
   revision,
-}: Restored): CommandResource {
+}: MemberRestore): CommandResource {
   const marker = markerName(requestedAt, members);
   const tempDirectory = `${node.storage.etcd}/${marker}`;
   const url = ({ nodeAddress }: Member) => `https://${nodeAddress}:2380`;
@@ -93,7 +96,7 @@ export function newMember({
     // watchers learn that their revision is compacted, and list again
     argv: ['sh', '-c', script, tempDirectory, ...restore, ...flags, '--mark-compacted'],
     done: ['test', '-f', `${node.storage.etcd}/member/${marker}`],
-    timeoutSeconds: secondsFor(backup.snapshot.size, 1800),
+    timeoutSeconds: snapshotTimeoutSeconds(backup.snapshot.size, 1800),
     undo: 'none-needed',
   };
 }

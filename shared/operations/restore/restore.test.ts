@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { bare, observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
-import { bundleOf, clusterUid, factsOfAll, type FixtureOptions, specOf } from '../../../test/fixtures/site.ts';
+import { emptyHost, buildObservedHosts, buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, type FixtureOptions, buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import type { HostView } from '../../model/observed.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import { problem } from '../../problems/problem.ts';
-import { planOf } from '../planner/plan.ts';
+import { buildPlan } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
-import { siteOf } from '../../cluster/site.ts';
-import { type Backup, timeOf } from '../../cluster/backups/backup.ts';
+import { assembleSite } from '../../cluster/site.ts';
+import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
 import { restore } from './restore.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
@@ -24,16 +24,16 @@ interface Overrides {
 }
 
 function buildCluster(options: FixtureOptions = {}, { hosts = {}, facts = {}, backup = {} }: Overrides = {}): FoundCluster {
-  const spec = specOf(options);
-  const record = recordFor(spec);
-  const site = siteOf(spec, clusterUid, factsOfAll(spec, facts), bundleOf(spec), { record });
+  const spec = buildTestSpec(options);
+  const record = buildTestRecord(spec);
+  const site = assembleSite(spec, clusterUid, buildAllFacts(spec, facts), buildTestBundle(spec), { record });
   const stored: Backup = {
     ...{ schema: 'barque-backup/v1', name, cluster: clusterUid, kubeSystem: 'uid-1', host: 'm2', record },
     etcd: { version: '3.6.5', revision: '1100' },
     snapshot: { digest: `sha256:${'5'.repeat(64)}`, size: 20e6 },
     ...backup,
   };
-  return { ...site, record, state: { kind: 'standing' }, observed: observedOf(spec, hosts), backups: [stored] };
+  return { ...site, record, state: { kind: 'standing' }, observed: buildObservedHosts(spec, hosts), backups: [stored] };
 }
 
 const addresses = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
@@ -54,12 +54,12 @@ const respondRestored = (...restored: readonly boolean[]): Respond =>
   respondWithPeers(...restored.map((isRestored) => (isRestored ? addresses : undefined)));
 const noneRestored = respondRestored(false, false, false);
 const codes = ({ refused }: Intent): string[] => refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
-const stepIds = (cluster: FoundCluster, { steps }: Intent): string[] => planOf(cluster, steps).steps.map(({ id }) => id);
+const stepIds = (cluster: FoundCluster, { steps }: Intent): string[] => buildPlan(cluster, steps).steps.map(({ id }) => id);
 
 describe('the plan of a restore', () => {
   test.each(['external', 'stacked'] as const)('has the steps of the golden file (%s etcd)', async (topology) => {
     const cluster = buildCluster({ topology });
-    const { steps } = planOf(cluster, planWith(restore, cluster, request, noneRestored).steps);
+    const { steps } = buildPlan(cluster, planWith(restore, cluster, request, noneRestored).steps);
     const text = steps
       .map(({ id, needs, resources }) =>
         [`${id} after ${needs.join(', ') || 'nothing'}`, ...resources.map((resource) => `  ${nameOf(resource)}`)].join('\n'),
@@ -73,7 +73,7 @@ describe('the plan of a restore', () => {
     const { endpoint } = cluster.spec;
     if (endpoint.kind !== 'keepalived') throw new Error('the sample has a VIP');
     const balanced = { ...cluster, spec: { ...cluster.spec, endpoint: { ...endpoint, balancer: 'haproxy' as const } } };
-    const { steps } = planOf(balanced, planWith(restore, balanced, request, noneRestored).steps);
+    const { steps } = buildPlan(balanced, planWith(restore, balanced, request, noneRestored).steps);
     const starting = steps.find(({ id }) => id === 'start-control-plane/m1')?.resources.map(nameOf) ?? [];
     expect(starting[0]).toBe('file /etc/barque/keepalived/haproxy.cfg');
   });
@@ -107,9 +107,9 @@ describe('the plan of a restore', () => {
   });
 
   test('continues without a master that has no files of the cluster, and reports it', () => {
-    const ready = buildCluster({}, { hosts: { m3: bare } });
+    const ready = buildCluster({}, { hosts: { m3: emptyHost } });
     expect(codes(planWith(restore, ready, request, respondRestored(false, false)))).toEqual(['m3 restore.still-running']);
-    const cluster = buildCluster({}, { hosts: { m1: { api: undefined }, m2: { api: undefined }, m3: bare } });
+    const cluster = buildCluster({}, { hosts: { m1: { api: undefined }, m2: { api: undefined }, m3: emptyHost } });
     const intent = planWith(restore, cluster, request, respondRestored(false, false));
     expect(stepIds(cluster, intent).filter((id) => id.startsWith('restore-etcd/'))).toEqual([
       'restore-etcd/m1',
@@ -122,7 +122,7 @@ describe('the plan of a restore', () => {
     const cluster = buildCluster({}, { backup: { kubeSystem: 'uid-2' } });
     const intent = planWith(restore, cluster, request, noneRestored);
     expect(intent.warnings.map(({ code }) => code)).toEqual(['restore.cluster-anew', 'restore.goes-back']);
-    const { steps } = planOf(cluster, intent.steps);
+    const { steps } = buildPlan(cluster, intent.steps);
     expect(steps.filter(({ id }) => id.startsWith('forget-pod-range/')).map(({ host }) => host)).toEqual([
       'm1',
       'm2',
@@ -138,7 +138,7 @@ describe('the plan of a restore', () => {
   test('registers nodes again that joined since, and removes those that the cluster no longer has', () => {
     const cluster = buildCluster();
     const { record } = cluster;
-    const joinedAt = timeOf(name) + 1000;
+    const joinedAt = parseBackupTime(name) + 1000;
     const now = { ...record, nodes: record.nodes.map((node) => (node.name === 'm3' ? { ...node, joinedAt } : node)) };
     const former = {
       ...record,
@@ -146,7 +146,7 @@ describe('the plan of a restore', () => {
     };
     const changed = { ...cluster, record: now, backups: cluster.backups.map((stored) => ({ ...stored, record: former })) };
     const intent = planWith(restore, changed, request, noneRestored);
-    const { steps } = planOf(changed, intent.steps);
+    const { steps } = buildPlan(changed, intent.steps);
     const ids = steps.map(({ id }) => id);
     expect(ids.filter((id) => /^(forget-pod-range|register-again)\//.test(id)).sort()).toEqual([
       'forget-pod-range/m3',
@@ -178,7 +178,7 @@ describe('the plan of a restore', () => {
     const later = planWith(restore, cluster, request, respondWithPeers(two, undefined, undefined));
     expect(stepIds(cluster, later).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
     expect(later.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
-    const withoutM3 = buildCluster({}, { hosts: { m3: bare } });
+    const withoutM3 = buildCluster({}, { hosts: { m3: emptyHost } });
     expect(planWith(restore, withoutM3, request, respondWithPeers(addresses, undefined)).refused).toEqual([
       problem('restore.member-missing', { addresses: ['10.0.0.13'] }),
     ]);
@@ -187,7 +187,7 @@ describe('the plan of a restore', () => {
   test('is refused if its Secrets may be encrypted and the cluster does not use the key', () => {
     const { spec } = buildCluster();
     const strict = { ...spec, hardening: 'strict' } as const;
-    for (const record of [recordFor(strict), { ...recordFor(spec), attempted: [strict] }])
+    for (const record of [buildTestRecord(strict), { ...buildTestRecord(spec), attempted: [strict] }])
       expect(planWith(restore, buildCluster({}, { backup: { record } }), request, noneRestored).refused).toEqual([
         problem('restore.encrypted', {}),
       ]);
@@ -196,7 +196,7 @@ describe('the plan of a restore', () => {
   test("is refused if immutable settings differ from the backup's, and leaves mutable ones to the next apply", () => {
     const { spec } = buildCluster();
     const withNetwork = (network: Partial<typeof spec.network>) =>
-      buildCluster({}, { backup: { record: recordFor({ ...spec, network: { ...spec.network, ...network } }) } });
+      buildCluster({}, { backup: { record: buildTestRecord({ ...spec, network: { ...spec.network, ...network } }) } });
     const other = planWith(restore, withNetwork({ podSubnet: '10.200.0.0/16' }), request, noneRestored);
     expect(other.refused).toEqual([problem('restore.other-settings', { paths: ['network.podSubnet'] })]);
     const changed = withNetwork({ nodePorts: '20000-22767' });
@@ -220,7 +220,7 @@ describe('the plan of a restore', () => {
     expect(refusedWith({}, { backup: '20250101-000000' })).toEqual(['restore.unknown-backup']);
     const full = { mounts: [{ path: '/', type: 'ext4', sizeBytes: 1e11, freeBytes: 1e8 }] };
     expect(refusedWith({ facts: { m2: full } })).toEqual(['m2 backup.no-room']);
-    expect(refusedWith({ hosts: { m1: bare, m2: bare, m3: bare } })).toEqual(['restore.no-master']);
+    expect(refusedWith({ hosts: { m1: emptyHost, m2: emptyHost, m3: emptyHost } })).toEqual(['restore.no-master']);
     const withoutEtcdutl: Respond = (query) =>
       query.host === 'm3' && query.argv[0] === 'test' ? { status: 1, output: '' } : noneRestored(query);
     expect(refusedWith({}, {}, withoutEtcdutl)).toEqual(['m3 restore.no-etcdutl']);
@@ -228,7 +228,7 @@ describe('the plan of a restore', () => {
 });
 
 describe('the version check of a restore', () => {
-  const { version: recorded } = specOf().kubernetes;
+  const { version: recorded } = buildTestSpec().kubernetes;
   const minor = (offset: number): string => `1.${Number(recorded.split('.')[1]) + offset}.2`;
   const backupWithVersions = (...kubernetes: string[]): Partial<Backup> => ({ schema: 'barque-backup/v3', kubernetes });
   const problemCodes = (cluster: FoundCluster, runningVersion: string): string[] => {
@@ -261,8 +261,8 @@ describe('the version check of a restore', () => {
   });
 
   test('does not treat another patch version as a changed setting', () => {
-    const spec = specOf();
-    const record = recordFor({ ...spec, kubernetes: { ...spec.kubernetes, version: minor(0) } });
+    const spec = buildTestSpec();
+    const record = buildTestRecord({ ...spec, kubernetes: { ...spec.kubernetes, version: minor(0) } });
     const cluster = buildCluster({}, { backup: { record } });
     const { refused, begun } = planWith(restore, cluster, request, noneRestored);
     expect([refused, begun?.(cluster.record).attempted]).toEqual([[], undefined]);

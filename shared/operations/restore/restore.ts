@@ -1,18 +1,18 @@
-import { changeableOf, isFollowed } from '../../cluster/changeable.ts';
-import { type ClusterRecord, identityOf, isOfFormer } from '../../cluster/record.ts';
-import { type Difference, differencesOf } from '../../cluster/spec-differences.ts';
-import { usualHardening } from '../../components/chosen.ts';
-import { mountOf } from '../../cluster/facts/mount-of.ts';
+import { findChangePolicy, isMutableSetting } from '../../cluster/mutability.ts';
+import { type ClusterRecord, identityOf, isFromPreviousCluster } from '../../cluster/record.ts';
+import { type Difference, diffSpecs } from '../../cluster/spec-differences.ts';
+import { defaultHardening } from '../../components/chosen.ts';
+import { findMount } from '../../cluster/facts/find-mount.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { type Backup, timeOf } from '../../cluster/backups/backup.ts';
-import { withoutEmptied } from '../emptied.ts';
+import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
+import { excludeWipedHosts } from '../wiped-hosts.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
-import { unreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
+import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
-import { dataQuery, keptData, restoredWith, revisionAfter } from './new-member.ts';
-import { type Restoring, restoreSteps } from './steps.ts';
-import { memberQuery, otherVersions, stillRunning, unreadableSecrets, versionsQuery } from './guards.ts';
+import { dataQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
+import { type RestoreContext, restoreSteps } from './steps.ts';
+import { memberQuery, checkBackupVersions, checkExcludedMasters, checkSecretsReadable, versionsQuery } from './guards.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import { barqueFiles } from '../../model/layout.ts';
@@ -26,7 +26,7 @@ const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.e
  */
 export const restore: Planner<RestoreRequest> = {
   queries: (found) => {
-    const cluster = withoutEmptied(found);
+    const cluster = excludeWipedHosts(found);
     return [
       ...cluster.masters.flatMap((node) =>
         [dataQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
@@ -39,7 +39,7 @@ export const restore: Planner<RestoreRequest> = {
     ];
   },
   plan: (found, { backup: backupName, ordered: requestedAt, cluster: typed }, answerTo) => {
-    const cluster = withoutEmptied(found);
+    const cluster = excludeWipedHosts(found);
     const { backups, spec, nodes, record } = cluster;
     const backup = backups.find(({ name }) => name === backupName);
     const emptyPlan = { warnings: [], steps: [], after: (current: ClusterRecord) => current };
@@ -51,7 +51,7 @@ export const restore: Planner<RestoreRequest> = {
     if (typed !== spec.name) return { ...emptyPlan, refused: [problem('restore.not-named', { typed, name: spec.name })] };
     const reachable = cluster.masters.map((node) => ({
       node,
-      members: restoredWith(answerTo({ host: node.name, argv: dataQuery(node) }).output, requestedAt),
+      members: parseRestoredPeers(answerTo({ host: node.name, argv: dataQuery(node) }).output, requestedAt),
       hasProgram: answerTo({ host: node.name, argv: etcdutlQuery(node) }).status === 0,
     }));
     const originalPeers = reachable.find(({ members }) => members !== undefined)?.members;
@@ -68,8 +68,8 @@ export const restore: Planner<RestoreRequest> = {
         answerTo({ host: cluster.first.name, argv: memberQuery(cluster.first.layout, spec, node) }),
       ]),
     );
-    const versions = otherVersions(cluster, backup, answerTo);
-    const unready = unreadyPods(cluster, answerTo, true);
+    const versions = checkBackupVersions(cluster, backup, answerTo);
+    const unready = findUnreadyPods(cluster, answerTo, true);
     const refused = [
       // a restore that has started must be able to finish
       ...(record.restore?.ordered === requestedAt ? [] : versions.refused),
@@ -81,7 +81,7 @@ export const restore: Planner<RestoreRequest> = {
         pending.map(({ node }) => node),
       ),
       ...(masters.length > 0
-        ? stillRunning(
+        ? checkExcludedMasters(
             cluster,
             leftOut.filter((name) => !missing.includes(identityOf(record, name)?.nodeAddress ?? '')),
             memberStatuses,
@@ -94,8 +94,8 @@ export const restore: Planner<RestoreRequest> = {
     ];
     if (refused.length > 0) return { ...emptyPlan, refused };
     const revision = chooseRevision(cluster, backup, requestedAt, originalPeers !== undefined);
-    const restoreContext: Restoring = {
-      ...{ from: backup, ordered: requestedAt, masters, revision },
+    const restoreContext: RestoreContext = {
+      ...{ backup, requestedAt, masters, revision },
       restored: new Set(participants.filter(({ members }) => members !== undefined).map(({ node }) => node)),
       joined: new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, backup, name))),
       gone: findRemovedNodes(backup, record),
@@ -103,7 +103,7 @@ export const restore: Planner<RestoreRequest> = {
     return {
       refused,
       warnings: [
-        ...(isOfFormer(backup.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
+        ...(isFromPreviousCluster(backup.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
         ...versions.warnings,
         ...unready.warnings,
         ...describeConsequences(restoreContext, leftOut),
@@ -133,9 +133,9 @@ function chooseRevision(
 ): bigint {
   if (latest?.ordered === requestedAt) return BigInt(latest.revision);
   // an earlier release started this restore, and computed the revision from the backup alone
-  if (isResumed) return revisionAfter(backup, requestedAt, []);
+  if (isResumed) return revisionAfterRestore(backup, requestedAt, []);
   const known = [latest, lastObserved, ...observed.hosts.map(({ etcd }) => etcd), ...backups.map(({ etcd }) => etcd)];
-  return revisionAfter(
+  return revisionAfterRestore(
     backup,
     requestedAt,
     known.flatMap((one) => one?.revision ?? []),
@@ -154,7 +154,7 @@ const hasCurrentData = ({ state, record, observed }: FoundCluster): boolean =>
 function hasJoinedSince(cluster: FoundCluster, backup: Backup, name: string): boolean {
   const { hostname, joinedAt = 0 } = identityOf(cluster.record, name) ?? {};
   const isKnown = backup.record.nodes.some((node) => node.hostname === hostname);
-  return !isKnown || joinedAt > timeOf(backup.name) || isOfFormer(backup.kubeSystem, cluster.record);
+  return !isKnown || joinedAt > parseBackupTime(backup.name) || isFromPreviousCluster(backup.kubeSystem, cluster.record);
 }
 
 /** The host names of nodes that are in the backup but no longer in the cluster. */
@@ -169,9 +169,9 @@ const backupSpec = ({ record: { spec } }: Backup, { spec: { kubernetes } }: Clus
 
 /** The settings that differ from the backup's. A backup from before hardening levels existed had the default level. */
 function findChangedSettings(backup: Backup, now: ClusterRecord): Difference[] {
-  const withDefaults = (spec: ClusterSpec) => ({ hardening: usualHardening, ...spec });
+  const withDefaults = (spec: ClusterSpec) => ({ hardening: defaultHardening, ...spec });
   const commonNodes = backup.record.nodes.map(({ name }) => name).filter((name) => identityOf(now, name) !== undefined);
-  return differencesOf(withDefaults(backupSpec(backup, now)), withDefaults(now.spec), commonNodes);
+  return diffSpecs(withDefaults(backupSpec(backup, now)), withDefaults(now.spec), commonNodes);
 }
 
 /**
@@ -181,7 +181,7 @@ function markSettingsAttempted(backup: Backup, record: ClusterRecord): ClusterRe
   const { attempted = [] } = record;
   const backupSpecJson = JSON.stringify(backupSpec(backup, record));
   const isRecorded = attempted.some((one) => JSON.stringify(one) === backupSpecJson);
-  return !isRecorded && findChangedSettings(backup, record).some((difference) => isFollowed(changeableOf(difference)))
+  return !isRecorded && findChangedSettings(backup, record).some((difference) => isMutableSetting(findChangePolicy(difference)))
     ? { ...record, attempted: [...attempted, backupSpec(backup, record)] }
     : record;
 }
@@ -193,7 +193,7 @@ const droppableSettings =
 /** Immutable settings that differ from the backup's. A cluster re-created with other values cannot use the backup's data. */
 const findImmutableChanges = (backup: Backup, record: ClusterRecord): string[] =>
   findChangedSettings(backup, record)
-    .filter((difference) => difference.node === undefined && ['never', 'not-yet'].includes(changeableOf(difference)))
+    .filter((difference) => difference.node === undefined && ['never', 'not-yet'].includes(findChangePolicy(difference)))
     .map(({ path }) => path)
     .filter((path) => !droppableSettings.test(path));
 
@@ -211,14 +211,14 @@ function findBlockers(
   const immutableChanges = findImmutableChanges(backup, record);
   if (immutableChanges.length > 0) return [problem('restore.other-settings', { paths: immutableChanges })];
   if (masters.length === 0) return [problem('restore.no-master', {})];
-  const unreadable = unreadableSecrets(found, backup);
+  const unreadable = checkSecretsReadable(found, backup);
   if (unreadable.length > 0) return unreadable;
   return pending.flatMap((node) => checkDiskSpace(node, backup));
 }
 
 /** The snapshot is copied to the master first, and the restored data is created next to the current data. */
 function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapshot: { size } }: Backup): Problem[] {
-  const [dataMount, snapshotMount] = [mountOf(storage.etcd, mounts), mountOf(barqueFiles.snapshots, mounts)];
+  const [dataMount, snapshotMount] = [findMount(storage.etcd, mounts), findMount(barqueFiles.snapshots, mounts)];
   const needed = size * (dataMount === snapshotMount ? 2 : 1) + headroomBytes;
   return [...new Set([dataMount, snapshotMount])].flatMap((mount) =>
     mount !== undefined && mount.freeBytes < needed
@@ -229,15 +229,15 @@ function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapsh
 
 /** Warns about what is lost, and about the masters that are left out. */
 function describeConsequences(
-  { from: backup, masters, ordered: requestedAt, joined, gone }: Restoring,
+  { backup, masters, requestedAt, joined, gone }: RestoreContext,
   leftOut: readonly string[],
 ): Problem[] {
   return [
     problem('restore.goes-back', {
-      made: new Date(timeOf(backup.name)).toISOString(),
+      made: new Date(parseBackupTime(backup.name)).toISOString(),
       joined: [...joined].map(({ name }) => name),
       gone,
-      kept: [...new Set(masters.map((node) => keptData(node, requestedAt)))],
+      kept: [...new Set(masters.map((node) => previousDataPath(node, requestedAt)))],
     }),
     ...leftOut.map((host) => problem('restore.left-out', {}, { host })),
   ];

@@ -1,10 +1,10 @@
-import { endpointOf, networkOf } from '../../components/chosen.ts';
+import { resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import type { LabelsResource } from '../../plan/resources/labels.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { etcdClientPkiOf, etcdService } from '../planner/etcd.ts';
-import { nospaceCleared } from '../planner/etcd-maintenance.ts';
-import { api, healthCheck, staticPods } from '../planner/restart.ts';
+import { etcdClientPki, etcdService } from '../planner/etcd.ts';
+import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
+import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -12,19 +12,19 @@ import type { SiteNode } from '../../cluster/site.ts';
 import * as steps from '../../plan/steps/backup.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
-import { taintsOf } from '../../templates/kubeadm.ts';
-import { type Backup, secondsFor } from '../../cluster/backups/backup.ts';
-import { nodeRemoved } from '../node-removed.ts';
+import { initialTaints } from '../../templates/kubeadm.ts';
+import { type Backup, snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
+import { deleteNodeCommand } from '../delete-node.ts';
 import type { FoundCluster } from '../operation.ts';
-import { keptData, newMember } from './new-member.ts';
+import { previousDataPath, restoreMemberCommand } from './new-member.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 
 /** The inputs of a restore that has passed its checks. */
-export interface Restoring {
-  readonly from: Backup;
+export interface RestoreContext {
+  readonly backup: Backup;
   /** When it was requested, in the format of a backup's name. */
-  readonly ordered: string;
+  readonly requestedAt: string;
   /** The revision that etcd starts with. */
   readonly revision: bigint;
   /** The masters that are restored. */
@@ -40,23 +40,23 @@ export interface Restoring {
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /** The path is the same for every restore, because an unfinished restore may be followed by another. */
-export const stoppedManifestOf = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
+export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
 
 /**
  * Orders a restore so that nothing writes while a member is restored, no member starts before all are restored, and no API server
  * starts before they agree. A master that loses power in between starts nothing on boot, because its static pod manifests are
  * moved out of the kubelet's directory.
  */
-export function restoreSteps(cluster: FoundCluster, context: Restoring): StepDraft[] {
-  const { from: backup, ordered: requestedAt, masters, restored, joined, gone: removedNodes } = context;
+export function restoreSteps(cluster: FoundCluster, context: RestoreContext): StepDraft[] {
+  const { backup, requestedAt, masters, restored, joined, gone: removedNodes } = context;
   const { spec, nodes, first } = cluster;
   const isExternal = spec.etcd.topology === 'external';
   const pending = masters.filter((node) => !restored.has(node));
   const coordinator = masters.includes(first) ? first : (masters[0] ?? first);
   const snapshot = `${barqueFiles.snapshots}/${backup.name}.db`;
   const { digest, size } = backup.snapshot;
-  const pki = etcdClientPkiOf(spec, coordinator.layout);
-  const network = networkOf(spec.network.plugin);
+  const pki = etcdClientPki(spec, coordinator.layout);
+  const network = resolveNetwork(spec.network.plugin);
   const { range: clearPodRange = [] } = network;
   // while no API server runs, no pod gets an address
   const nodesToClearRange = clearPodRange.length > 0 && pending.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
@@ -75,7 +75,7 @@ export function restoreSteps(cluster: FoundCluster, context: Restoring): StepDra
   ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
 
   const startPods = (node: SiteNode, components: readonly string[]): Resource[] => [
-    ...components.map((pod) => ({ kind: 'moved', from: stoppedManifestOf(pod), to: manifestPath(node.layout, pod) }) as const),
+    ...components.map((pod) => ({ kind: 'moved', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }) as const),
     staticPods(
       node,
       components.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
@@ -90,24 +90,24 @@ export function restoreSteps(cluster: FoundCluster, context: Restoring): StepDra
     ...stepsOn(steps.stopControlPlane, pending.length > 0 ? masters : [], stepIds(steps.sendSnapshot, pending), (node) => [
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
-      ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestOf(pod) }) as const),
+      ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const),
       healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
     ]),
-    ...stepsOn(steps.forgetRange, nodesToClearRange, stepIds(steps.stopControlPlane, masters), () => clearPodRange),
+    ...stepsOn(steps.clearPodCidr, nodesToClearRange, stepIds(steps.stopControlPlane, masters), () => clearPodRange),
     ...stepsOn(
       steps.restoreEtcd,
       pending,
-      [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.forgetRange, nodesToClearRange)],
+      [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.clearPodCidr, nodesToClearRange)],
       (node) => [
         ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
-        { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, requestedAt) },
-        newMember({
+        { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
+        restoreMemberCommand({
           node,
           members: masters,
           cluster: cluster.cluster,
-          from: backup,
+          backup,
           snapshot,
-          ordered: requestedAt,
+          requestedAt,
           revision: context.revision,
         }),
       ],
@@ -115,16 +115,16 @@ export function restoreSteps(cluster: FoundCluster, context: Restoring): StepDra
     ...stepsOn(steps.startEtcd, masters, stepIds(steps.restoreEtcd, pending), (node) =>
       isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
     ),
-    ...stepsOn(steps.etcdAgrees, [coordinator], stepIds(steps.startEtcd, masters), () => [
-      ...nospaceCleared(coordinator.layout, pki, masters.length, size),
-      healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, secondsFor(size, 120)),
-      healthCheck({ name: 'etcd-agrees', pki }, secondsFor(size, 60)),
+    ...stepsOn(steps.etcdConsistent, [coordinator], stepIds(steps.startEtcd, masters), () => [
+      ...clearNospaceAlarm(coordinator.layout, pki, masters.length, size),
+      healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, snapshotTimeoutSeconds(size, 120)),
+      healthCheck({ name: 'etcd-agrees', pki }, snapshotTimeoutSeconds(size, 60)),
     ]),
-    ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdAgrees, [coordinator]), (node) => [
+    ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
       // masters that were off still have the old data when they come back
-      ...(endpointOf(spec.endpoint).serving?.(masters, node) ?? []),
+      ...(resolveEndpoint(spec.endpoint).serving?.(masters, node) ?? []),
       ...startPods(node, controlPlane),
-      healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 240),
+      healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 240),
     ]),
     ...stepsOn(steps.restartKubelet, nodes, stepIds(steps.startControlPlane, masters), (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
@@ -133,15 +133,18 @@ export function restoreSteps(cluster: FoundCluster, context: Restoring): StepDra
       { kind: 'restarted', containers: apiWatchers, watch: restoredFile },
     ]),
     ...stepsOn(
-      steps.registerAgain,
+      steps.restoreNodeLabels,
       nodes.filter((node) => joined.has(node)),
       stepIds(steps.restartKubelet, nodes),
       (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), joinLabelsAndTaints(spec, node)],
     ).map((step): StepDraft => ({ ...step, node: coordinator, of: step.node })),
-    ...stepsOn(steps.removeFormer, removedNodes.length > 0 ? [coordinator] : [], stepIds(steps.startControlPlane, masters), () =>
-      removedNodes.map((hostname) => nodeRemoved(coordinator.layout, hostname, `former-${requestedAt}-${hostname}`)),
+    ...stepsOn(
+      steps.removeFormerNodes,
+      removedNodes.length > 0 ? [coordinator] : [],
+      stepIds(steps.startControlPlane, masters),
+      () => removedNodes.map((hostname) => deleteNodeCommand(coordinator.layout, hostname, `former-${requestedAt}-${hostname}`)),
     ),
-    ...stepsOn(steps.clearSnapshot, masters, stepIds(steps.etcdAgrees, [coordinator]), () => [
+    ...stepsOn(steps.clearSnapshot, masters, stepIds(steps.etcdConsistent, [coordinator]), () => [
       { kind: 'absent', path: barqueFiles.snapshots },
       { kind: 'absent', path: `${barqueFiles.state}/blobs/${digest.replace('sha256:', '')}` },
     ]),
@@ -160,7 +163,7 @@ const joinLabelsAndTaints = (spec: ClusterSpec, node: SiteNode): LabelsResource 
       'node.kubernetes.io/exclude-from-external-load-balancers': '',
     }),
   },
-  taints: taintsOf(spec, node),
+  taints: initialTaints(spec, node),
   unwanted: { labels: [], taints: [] },
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { availabilityLines, longestOutage, mostOutages, type Sample, Tally } from './availability.ts';
+import { availabilityLines, longestOutage, maxOutages, type Sample, Tally } from './availability.ts';
 
 /** One sample every 100 ms: + succeeds, - fails, ? was not sent, and a space is no answer yet. */
 function tallySamples(samples: string) {
@@ -26,7 +26,7 @@ it.each([
 it('keeps only the longest outages, and finds the longest within an interval', () => {
   const result = tallySamples(`+------${'+---'.repeat(300)}+`);
   expect([result.outages.length, longestOutage(result), longestOutage(result, { from: 900, to: 200_000 })]).toEqual([
-    mostOutages,
+    maxOutages,
     600,
     300,
   ]);

@@ -58,7 +58,7 @@ export interface Availability {
 export type Sample = 'ok' | 'failed' | 'unsent';
 
 /** The number of outages that are kept for a probe; the shortest are dropped. */
-export const mostOutages = 100;
+export const maxOutages = 100;
 /** Gaps shorter than this are normal jitter, in ms. */
 const jitterMs = 200;
 
@@ -101,7 +101,7 @@ export class Tally {
     const from = this.#lastSuccessAt + this.periodMs;
     if (to - from < jitterMs) return this.#outages;
     const all = [...this.#outages, { from, to }];
-    const [shortest] = all.length > mostOutages ? all.toSorted((a, b) => durationMs(a) - durationMs(b)) : [];
+    const [shortest] = all.length > maxOutages ? all.toSorted((a, b) => durationMs(a) - durationMs(b)) : [];
     return all.filter((one) => one !== shortest);
   }
 }

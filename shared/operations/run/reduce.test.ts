@@ -6,7 +6,7 @@ import { problem } from '../../problems/problem.ts';
 import type { Outcome, RunEvent, StepSummary } from './event.ts';
 import { runEvent } from './event-schema.ts';
 import { reduce } from './reduce.ts';
-import { counts, elapsed, running, skippedSteps, statusOf, stepOf, stepOfProblem } from './selectors.ts';
+import { counts, elapsed, running, skippedSteps, summarizeStatus, stepOf, findStepWithProblem } from './selectors.ts';
 import { initialRunState, noCounts, type RunState } from './state.ts';
 
 const step = (phase: StepSummary['phase'], host: string): StepSummary => ({ id: `${phase}/${host}`, phase, title: phase, host });
@@ -106,8 +106,8 @@ describe('reduce', () => {
     );
     expect(skippedSteps(state)).toMatchObject([{ id, status: 'skipped', skip: { by: 'ops@laptop', at: 900 } }]);
     expect(counts(state)).toMatchObject({ skipped: 1, done: 0, failed: 0 });
-    expect(statusOf({ ...noCounts, changed: 2, skipped: 1 })).toBe('skipped');
-    expect(statusOf({ ...noCounts, waiting: 1, skipped: 1 })).toBe('running');
+    expect(summarizeStatus({ ...noCounts, changed: 2, skipped: 1 })).toBe('skipped');
+    expect(summarizeStatus({ ...noCounts, waiting: 1, skipped: 1 })).toBe('running');
   });
 
   it('maps each problem to its step', () => {
@@ -118,7 +118,7 @@ describe('reduce', () => {
       { at: 1300, type: 'step-finished', step: 'etcd/m1', outcome: 'failed', problems: [failure] },
       { at: 1400, type: 'run-finished', outcome: 'failed', problems: [failure, runFailure] },
     );
-    expect(state.problems.map((one) => stepOfProblem(state, one)?.id)).toEqual(['etcd/m1', undefined]);
+    expect(state.problems.map((one) => findStepWithProblem(state, one)?.id)).toEqual(['etcd/m1', undefined]);
   });
 
   it('tracks how long a step has been waiting for the same thing', () => {
@@ -203,7 +203,7 @@ describe('statusOf', () => {
     [{ cancelled: 1, changed: 1 }, 'cancelled'],
     [{ failed: 1, cancelled: 1, running: 1 }, 'failed'],
   ])('summarises %j as %s', (partialCounts, status) => {
-    expect(statusOf({ ...noCounts, ...partialCounts })).toBe(status);
+    expect(summarizeStatus({ ...noCounts, ...partialCounts })).toBe(status);
   });
 });
 

@@ -10,7 +10,7 @@ import { Vector } from './vector.ts';
  * list steps. An event of an unknown step only updates the time.
  */
 export function reduce(state: RunState, event: RunEvent): RunState {
-  const { at } = event;
+  const { at: lastEventAt } = event;
   switch (event.type) {
     case 'run-started':
       return {
@@ -20,48 +20,58 @@ export function reduce(state: RunState, event: RunEvent): RunState {
         cluster: event.cluster,
         leftOut: event.leftOut ?? [],
         speed: event.speed ?? 1,
-        startedAt: at,
-        at,
+        startedAt: lastEventAt,
+        at: lastEventAt,
       };
     case 'cleanup-started':
-      return { ...withSteps(state, event.steps), at };
+      return { ...withSteps(state, event.steps), at: lastEventAt };
     case 'step-started':
-      return updateStep(state, at, event.step, (step) => ({ ...step, status: 'running', startedAt: at, since: at }));
+      return updateStep(state, lastEventAt, event.step, (step) => ({
+        ...step,
+        status: 'running',
+        startedAt: lastEventAt,
+        since: lastEventAt,
+      }));
     case 'step-progress': {
       const { sent, total } = event;
-      return updateStep(state, at, event.step, (step) => ({ ...step, progress: { sent, total } }));
+      return updateStep(state, lastEventAt, event.step, (step) => ({ ...step, progress: { sent, total } }));
     }
     case 'resource-changing':
-      return updateStep(state, at, event.step, (step) => ({ ...step, changing: event.what, waitingFor: undefined, since: at }));
+      return updateStep(state, lastEventAt, event.step, (step) => ({
+        ...step,
+        changing: event.what,
+        waitingFor: undefined,
+        since: lastEventAt,
+      }));
     case 'resource-changed':
-      return updateStep(state, at, event.step, (step) => ({
+      return updateStep(state, lastEventAt, event.step, (step) => ({
         ...step,
         changing: undefined,
         changed: step.changed + 1,
-        since: at,
+        since: lastEventAt,
       }));
     case 'step-output':
-      return updateStep(state, at, event.step, (step) => ({ ...step, lastOutput: event.line }));
+      return updateStep(state, lastEventAt, event.step, (step) => ({ ...step, lastOutput: event.line }));
     case 'step-waiting':
-      return updateStep(state, at, event.step, (step) => ({
+      return updateStep(state, lastEventAt, event.step, (step) => ({
         ...step,
         waitingFor: event.what,
-        since: step.waitingFor === event.what ? step.since : at,
+        since: step.waitingFor === event.what ? step.since : lastEventAt,
       }));
     case 'fault-injected':
-      return updateStep(state, at, event.step, (step) => step);
+      return updateStep(state, lastEventAt, event.step, (step) => step);
     case 'fault-measured':
-      return { ...state, at, faults: [...(state.faults ?? []), event.result] };
+      return { ...state, at: lastEventAt, faults: [...(state.faults ?? []), event.result] };
     case 'step-skipped': {
       const { by, decided } = event;
-      return updateStep(state, at, event.step, (step) => ({ ...step, skip: { by, at: decided } }));
+      return updateStep(state, lastEventAt, event.step, (step) => ({ ...step, skip: { by, at: decided } }));
     }
     case 'step-finished': {
       const { outcome, problems } = event;
-      const next = updateStep(state, at, event.step, (step) => ({
+      const next = updateStep(state, lastEventAt, event.step, (step) => ({
         ...step,
         status: outcome,
-        finishedAt: at,
+        finishedAt: lastEventAt,
         waitingFor: undefined,
         // After a failure, readers want to know which resource was being changed.
         changing: outcome === 'failed' ? step.changing : undefined,
@@ -72,7 +82,14 @@ export function reduce(state: RunState, event: RunEvent): RunState {
     case 'run-finished': {
       const { availability } = event;
       const problems = [...state.problems, ...excludeKnown(state.problems, event.problems)];
-      return { ...state, status: event.outcome, finishedAt: at, at, problems, ...(availability && { availability }) };
+      return {
+        ...state,
+        status: event.outcome,
+        finishedAt: lastEventAt,
+        at: lastEventAt,
+        problems,
+        ...(availability && { availability }),
+      };
     }
   }
 }
@@ -124,18 +141,18 @@ function withSteps(state: RunState, added: readonly StepSummary[]): RunState {
 
 const cellKey = (phase: string, host: string) => `${phase}/${host}`;
 
-function updateStep(state: RunState, at: number, id: StepId, change: (step: StepState) => StepState): RunState {
+function updateStep(state: RunState, lastEventAt: number, id: StepId, change: (step: StepState) => StepState): RunState {
   const index = state.stepIndex.get(id);
   const before = index === undefined ? undefined : state.steps.get(index);
-  if (index === undefined || before === undefined) return { ...state, at };
-  const after = { ...change(before), heardAt: at };
-  const next = { ...state, at, steps: state.steps.with(index, after) };
+  if (index === undefined || before === undefined) return { ...state, at: lastEventAt };
+  const after = { ...change(before), lastEventAt };
+  const next = { ...state, at: lastEventAt, steps: state.steps.with(index, after) };
   return before.status === after.status ? next : applyStatusChange(next, before, after);
 }
 
 /** Updates the counts, the matrix and the list of running steps after a step's status changed. */
 function applyStatusChange(state: RunState, before: StepState, after: StepState): RunState {
-  const { at, cells } = state;
+  const { at: lastEventAt, cells } = state;
   const counts = moveCount(state.counts, before.status, after.status);
   const others = before.status === 'running' ? state.running.filter((id) => id !== after.id) : state.running;
   const running = after.status === 'running' ? [...others, after.id] : others;
@@ -143,8 +160,8 @@ function applyStatusChange(state: RunState, before: StepState, after: StepState)
   const cell = cellIndex === undefined ? undefined : cells.get(cellIndex);
   if (cellIndex === undefined || cell === undefined) return { ...state, counts, running };
   const cellCounts = moveCount(cell.counts, before.status, after.status);
-  const finishedAt = cellCounts.waiting === 0 && cellCounts.running === 0 ? at : undefined;
-  const changed = { ...cell, counts: cellCounts, startedAt: cell.startedAt ?? at, finishedAt };
+  const finishedAt = cellCounts.waiting === 0 && cellCounts.running === 0 ? lastEventAt : undefined;
+  const changed = { ...cell, counts: cellCounts, startedAt: cell.startedAt ?? lastEventAt, finishedAt };
   return { ...state, counts, running, cells: cells.with(cellIndex, changed) };
 }
 

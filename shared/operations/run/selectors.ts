@@ -50,13 +50,13 @@ export const elapsed = (span: { startedAt?: number | undefined; finishedAt?: num
   span.startedAt === undefined ? 0 : Math.max(0, (span.finishedAt ?? at) - span.startedAt);
 
 /** The step that failed with a problem in the run's list; undefined for problems of the run itself. */
-export function stepOfProblem({ steps }: Pick<RunState, 'steps'>, problem: Problem): StepState | undefined {
+export function findStepWithProblem({ steps }: Pick<RunState, 'steps'>, problem: Problem): StepState | undefined {
   for (const step of steps) if (step.problems.includes(problem)) return step;
   return undefined;
 }
 
 /** The failed steps of the same kind as the given one, including it. */
-export const failedLike = ({ steps }: Pick<RunState, 'steps'>, { title }: Pick<StepState, 'title'>): StepState[] =>
+export const failedStepsOfSameKind = ({ steps }: Pick<RunState, 'steps'>, { title }: Pick<StepState, 'title'>): StepState[] =>
   [...steps].filter((step) => step.status === 'failed' && step.title === title);
 
 /** The steps that were skipped by somebody's decision. */
@@ -64,7 +64,7 @@ export const skippedSteps = ({ steps, counts }: Pick<RunState, 'steps' | 'counts
   counts.skipped === 0 ? [] : [...steps].filter((step) => step.status === 'skipped');
 
 /** One status for several steps: the worst of them; `running` while only some have finished. */
-export function statusOf(totals: Counts): StepStatus {
+export function summarizeStatus(totals: Counts): StepStatus {
   if (totals.failed > 0) return 'failed';
   if (totals.cancelled > 0) return 'cancelled';
   const done = totals.satisfied + totals.changed + totals.skipped;

@@ -10,14 +10,14 @@ export interface Skip {
 }
 
 /** The title of a step, from its id (`title/host`). */
-export const titleIn = (step: StepId): string => step.slice(0, step.indexOf('/'));
+export const stepTitleFromId = (step: StepId): string => step.slice(0, step.indexOf('/'));
 
 /**
  * Returns the skipped steps of a plan by id: those that the operator chose to skip, and their health checks. Decisions about
  * steps that are not in the plan or must not be skipped are ignored.
  * @param steps in the order of the plan
  */
-export function skipsIn(steps: readonly Step[], decisions: readonly Skip[]): ReadonlyMap<StepId, Skip> {
+export function resolveSkips(steps: readonly Step[], decisions: readonly Skip[]): ReadonlyMap<StepId, Skip> {
   const requested = new Map(decisions.map((skip) => [skip.step, skip]));
   const skips = new Map<StepId, Skip>();
   const skippedWork = new Set<StepId>();

@@ -21,7 +21,7 @@ export interface StepState extends StepSummary {
   /** Since when it has been changing the same resource or waiting for the same thing. */
   readonly since?: number | undefined;
   /** The time of its latest event. */
-  readonly heardAt?: number | undefined;
+  readonly lastEventAt?: number | undefined;
   readonly lastOutput?: string | undefined;
   readonly progress?: { readonly sent: number; readonly total: number } | undefined;
   readonly problems: readonly Problem[];

@@ -1,5 +1,5 @@
 import type { Language } from '../../model/language.ts';
-import { unmetWords } from '../../problems/unmet.ts';
+import { describeUnmet } from '../../problems/unmet.ts';
 
 /** What a step waits for, as stored in its event: one reason for each line. */
 export const waitingFor = (unmet: readonly string[]): string => unmet.slice(0, 5).join('\n');
@@ -7,8 +7,8 @@ export const waitingFor = (unmet: readonly string[]): string => unmet.slice(0, 5
 const separator = { en: ', ', zh: '、' } as const;
 
 /** Localises what a step waits for; command output is shown unchanged. */
-export const waitingWords = (what: string, language: Language): string =>
+export const describeWaiting = (what: string, language: Language): string =>
   what
     .split('\n')
-    .map((line) => unmetWords(line, language))
+    .map((line) => describeUnmet(line, language))
     .join(separator[language]);

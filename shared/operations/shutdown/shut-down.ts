@@ -1,6 +1,6 @@
-import { networkOf } from '../../components/chosen.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
 import { isServing } from '../../cluster/state.ts';
-import { etcdClientPkiOf } from '../planner/etcd.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
 import { healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
@@ -10,7 +10,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import * as power from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
-import { emptiedIn, withoutEmptied } from '../emptied.ts';
+import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { ShutDownRequest } from './request.ts';
 
@@ -21,7 +21,10 @@ import type { ShutDownRequest } from './request.ts';
 export const shutDown: Planner<ShutDownRequest> = {
   plan: (cluster, { powerOff = false }) => ({
     refused: [],
-    warnings: [...cluster.away.map(({ name }) => problem('shut-down.unreached', {}, { host: name })), ...emptiedIn(cluster)],
+    warnings: [
+      ...cluster.unreachable.map(({ name }) => problem('shut-down.unreached', {}, { host: name })),
+      ...wipedHostWarnings(cluster),
+    ],
     steps: buildSteps(cluster, powerOff),
     backup: 'if-possible',
     after: (record) => record,
@@ -32,7 +35,7 @@ export const shutDown: Planner<ShutDownRequest> = {
 const stopKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
 
 function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
-  const { spec, nodes, masters, first } = withoutEmptied(cluster);
+  const { spec, nodes, masters, first } = excludeWipedHosts(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
   const stepsOn = (
     kind: StepKind,
@@ -46,7 +49,7 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
     }));
 
   // workloads need DNS, the pod network and their volume drivers until they have stopped
-  const system = ['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
+  const system = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
   const workloads = stepsOn(power.stopWorkloads, nodes, [], (node) => [
     stopKubelet(node),
     { kind: 'no-containers', but: system },
@@ -57,8 +60,8 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
     { kind: 'no-containers', but: etcd },
   ]);
   const etcdConsistencyCheck = hasAllEtcdMembers(cluster)
-    ? stepsOn(power.etcdLevel, [first], systemPods, ({ layout }) => [
-        healthCheck({ name: 'etcd-agrees', pki: etcdClientPkiOf(spec, layout) }, 60),
+    ? stepsOn(power.checkEtcdConsistency, [first], systemPods, ({ layout }) => [
+        healthCheck({ name: 'etcd-agrees', pki: etcdClientPki(spec, layout) }, 60),
       ]).map((step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }))
     : [];
   const etcdStops = stepsOn(power.stopEtcd, masters, [...systemPods, ...etcdConsistencyCheck], ({ layout }) => [

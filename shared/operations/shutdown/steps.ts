@@ -18,7 +18,7 @@ export const stopSystemPods: StepKind = {
   },
 };
 
-export const etcdLevel: StepKind = {
+export const checkEtcdConsistency: StepKind = {
   title: 'etcd-level',
   words: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
   without: notVerified('all members of etcd have the same data', '所有 etcd 成员数据一致'),

@@ -1,12 +1,12 @@
 import { etcdService } from '../planner/etcd.ts';
-import { kubeletServing } from '../planner/kubelet.ts';
-import { api, healthCheck } from '../planner/restart.ts';
+import { kubeletHealthProbe } from '../planner/kubelet.ts';
+import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { emptiedIn, withoutEmptied } from '../emptied.ts';
+import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { StartRequest } from './request.ts';
 import { startNode } from './steps.ts';
@@ -17,9 +17,9 @@ import { startNode } from './steps.ts';
  */
 export const start: Planner<StartRequest> = {
   awaitsHosts: true,
-  mayBecome: () => true,
+  toleratesState: () => true,
   plan: (found) => {
-    const cluster = withoutEmptied(found);
+    const cluster = excludeWipedHosts(found);
     const steps = cluster.nodes.map((node): StepDraft => ({
       phase: 'power',
       kind: startNode,
@@ -28,7 +28,10 @@ export const start: Planner<StartRequest> = {
     }));
     return {
       refused: [],
-      warnings: [...found.away.map(({ name }) => problem('start.unreached', {}, { host: name })), ...emptiedIn(found)],
+      warnings: [
+        ...found.unreachable.map(({ name }) => problem('start.unreached', {}, { host: name })),
+        ...wipedHostWarnings(found),
+      ],
       steps: [...steps, ...healthChecksAfter(cluster, steps)],
       after: (record) => record,
     };
@@ -37,11 +40,11 @@ export const start: Planner<StartRequest> = {
 
 function buildResources(cluster: FoundCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;
-  const serves = kubeletServing(spec, node.layout);
+  const serves = kubeletHealthProbe(spec, node.layout);
   return [
     // a running member is not restarted even if its files are newer, because all members would restart at once
     ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
     { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
-    ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 300)] : []),
+    ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 300)] : []),
   ];
 }

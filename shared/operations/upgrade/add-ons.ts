@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { archOf, imageOf } from '../../bundle/resources.ts';
+import { archOf, requireImage } from '../../bundle/resources.ts';
 import { repositories } from '../../catalog/repositories.ts';
-import { compareVersions, versionIn } from '../../catalog/upgrade-path.ts';
+import { compareVersions, extractVersion } from '../../catalog/upgrade-path.ts';
 import type { Site } from '../../cluster/site.ts';
-import { networkOf, registryChoices } from '../../components/chosen.ts';
+import { resolveNetwork, registryChoices } from '../../components/chosen.ts';
 import type { JsonObject } from '../../model/merge.ts';
-import { jsonIn } from '../../model/text/json.ts';
+import { tryParseJson } from '../../model/text/json.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
@@ -13,9 +13,9 @@ import { stepId } from '../../plan/step-draft.ts';
 import { rolledOut } from '../../plan/steps/health-checks.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { kubeProxyResources } from '../../templates/kube-proxy-patch.ts';
-import { addOnSteps, changedEndpoint, network } from '../planner/components.ts';
-import { addOnsOf } from '../../templates/add-ons.ts';
-import { rollOutSeconds } from '../planner/reconfigure/reconfigure.ts';
+import { addOnSteps, reconfigureEndpoint, network } from '../planner/components.ts';
+import { listKubeadmAddOns } from '../../templates/add-ons.ts';
+import { rolloutTimeoutSeconds } from '../planner/reconfigure/reconfigure.ts';
 import { healthCheck } from '../planner/restart.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { systemWorkloads } from '../planner/verify.ts';
@@ -62,13 +62,13 @@ interface ImageChange {
 function planImageChange({ spec, bundle, first }: Site, name: SystemPod, answerTo: AnswerTo): ImageChange {
   const { object, repository } = systemPods[name];
   const { status, output } = answerTo({ host: first.name, argv: objectQuery(name) });
-  if (!addOnsOf(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
-  const { name: image } = imageOf(bundle, archOf(first), repository);
-  const containers = workload.safeParse(jsonIn(output)).data?.spec.template.spec.containers ?? [];
+  if (!listKubeadmAddOns(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
+  const { name: image } = requireImage(bundle, archOf(first), repository);
+  const containers = workload.safeParse(tryParseJson(output)).data?.spec.template.spec.containers ?? [];
   if (containers.length === 0) return { image };
   const current = containers.find((one) => one.name === name);
   const parseImageVersion = (reference: string): string | undefined =>
-    reference.startsWith(`${repository}:`) ? versionIn(reference.slice(repository.length + 1)) : undefined;
+    reference.startsWith(`${repository}:`) ? extractVersion(reference.slice(repository.length + 1)) : undefined;
   const [runningVersion, targetVersion] = [parseImageVersion(current?.image ?? ''), parseImageVersion(image)];
   if (
     current?.image === image ||
@@ -84,7 +84,7 @@ function planImageChange({ spec, bundle, first }: Site, name: SystemPod, answerT
   };
 }
 
-export const keptImages = (site: Site, answerTo: AnswerTo): Problem[] =>
+export const customImageWarnings = (site: Site, answerTo: AnswerTo): Problem[] =>
   (['kube-proxy', 'coredns'] as const).flatMap((name) => planImageChange(site, name, answerTo).warning ?? []);
 
 /**
@@ -93,7 +93,7 @@ export const keptImages = (site: Site, answerTo: AnswerTo): Problem[] =>
  */
 export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
   const { spec, first, nodes } = site;
-  const namespaces = ['kube-system', ...networkOf(spec.network.plugin).namespaces];
+  const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
   const rollOut = (label: string): Stage => ({
     label,
     steps: [
@@ -102,7 +102,9 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
         kind: rolledOut,
         node: first,
         risk: 'read-only',
-        resources: [healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rollOutSeconds(nodes.length))],
+        resources: [
+          healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rolloutTimeoutSeconds(nodes.length)),
+        ],
       },
     ],
   });
@@ -122,7 +124,7 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
     dnsStage(site, planImageChange(site, 'coredns', answerTo)),
     { steps: network(site) },
     rollOut(spec.network.plugin.kind),
-    { steps: changedEndpoint(site, nodes, []) },
+    { steps: reconfigureEndpoint(site, nodes, []) },
     { steps: addOns.filter(({ kind }) => !registryStepKinds.includes(kind)) },
   ];
 }

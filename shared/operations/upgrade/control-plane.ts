@@ -1,24 +1,29 @@
-import { archOf, programAt } from '../../bundle/resources.ts';
-import { minorOf, versioned } from '../../catalog/upgrade-path.ts';
+import { archOf, binaryResourceAt } from '../../bundle/resources.ts';
+import { minorOf, versionedBinaryName } from '../../catalog/upgrade-path.ts';
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
-import { endpointOf } from '../../components/chosen.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import type { BinaryResource } from '../../plan/resources/binary.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { returnToService } from '../../plan/steps/leaving.ts';
+import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { controlPlaneDocuments } from '../../templates/kubeadm.ts';
 import type { CleanupStep } from '../operation.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
-import { documents, kubeletSeconds, patches, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
-import { api, healthCheck, staticPods } from '../planner/restart.ts';
+import {
+  controlPlaneConfigPath,
+  kubeletSeconds,
+  patchDirectoryResource,
+  manifestCommandUnit,
+} from '../planner/reconfigure/kubeadm-manifests.ts';
+import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
 import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
-import { type Installed, previousOf } from './installed.ts';
+import { type Installed, previousManifestPath } from './installed.ts';
 import { isBehind } from './path.ts';
 import * as kinds from './steps.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
@@ -32,13 +37,13 @@ export const withVersion = (spec: ClusterSpec, version: string): ClusterSpec => 
  * Installed next to the node's own kubeadm, which stays until the node is upgraded, so that a rollback leaves everything as
  * before.
  */
-export const kubeadmPath = (version: string): string => `${layout.bin}/${versioned('kubeadm', version)}`;
+export const kubeadmPath = (version: string): string => `${layout.bin}/${versionedBinaryName('kubeadm', version)}`;
 
-export const kubeadmOf = ({ bundle }: Site, node: SiteNode, version: string): BinaryResource =>
-  programAt(
+export const versionedKubeadmBinary = ({ bundle }: Site, node: SiteNode, version: string): BinaryResource =>
+  binaryResourceAt(
     bundle,
     archOf(node),
-    version === bundle.kubernetes ? 'kubeadm' : versioned('kubeadm', version),
+    version === bundle.kubernetes ? 'kubeadm' : versionedBinaryName('kubeadm', version),
     kubeadmPath(version),
   );
 
@@ -57,22 +62,22 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
   const update = {
     phase: 'control-plane',
     kind: kinds.upgradeControlPlane,
-    back: returnToService,
+    returnStep: returnToService,
     needs: [],
     gated: true,
   } as const;
   const steps = rollingUpdate(site, outdatedMasters, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
     releasesVip: true,
     changes: [
-      patches,
+      patchDirectoryResource,
       ...startupProbePatches(site.spec).map((patch): Resource => ({ kind: 'file', mode: 0o644, unlessPresent: true, ...patch })),
       ...hardeningFiles(site),
-      { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
+      { kind: 'file', path: controlPlaneConfigPath, mode: 0o600, content: controlPlaneDocuments(site, node) },
       ...controlPlanePods.map((pod) => writeManifest(pod, version)),
       ...awaitControlPlane(site, node),
       componentsHealthy(site, node),
     ],
-    healthChecks: controlPlanePods.map((pod) => ({ kind: 'absent', path: previousOf(pod) })),
+    healthChecks: controlPlanePods.map((pod) => ({ kind: 'absent', path: previousManifestPath(pod) })),
   }));
   return { label: version, steps, cleanup: outdatedMasters.map((node) => rollback(site, node, version)) };
 }
@@ -85,7 +90,7 @@ const awaitControlPlane = (site: Site, node: SiteNode): Resource[] => [
     ),
     kubeletSeconds,
   },
-  healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
+  healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 120),
 ];
 
 /**
@@ -99,24 +104,24 @@ function componentsHealthy(site: Site, node: SiteNode): Resource {
 }
 
 /** Saves a static pod's manifest for a rollback, and runs the command that writes the manifest with this image tag. */
-export const manifestReplaced = (pod: string, tag: string, argv: readonly string[]): CommandResource => ({
+export const replaceManifest = (pod: string, tag: string, argv: readonly string[]): CommandResource => ({
   kind: 'command',
-  unit: unitOf(pod),
-  argv: ['sh', '-c', `cp -p ${manifestPath(layout, pod)} "$0" && sync "$0" && "$@"`, previousOf(pod), ...argv],
+  unit: manifestCommandUnit(pod),
+  argv: ['sh', '-c', `cp -p ${manifestPath(layout, pod)} "$0" && sync "$0" && "$@"`, previousManifestPath(pod), ...argv],
   done: hasImage(pod, tag),
   timeoutSeconds: 60,
   undo: 'none-needed',
 });
 
-/** Undoes `manifestReplaced`. */
-export const manifestRestored = (pod: string, tag: string): CommandResource => ({
+/** Undoes `replaceManifest`. */
+export const restoreManifest = (pod: string, tag: string): CommandResource => ({
   kind: 'command',
   unit: 'roll-back',
   // the kubelet ignores hidden files, so it never reads half a manifest
   argv: [
     'sh',
     '-c',
-    `mv ${previousOf(pod)} "$0" && mv "$0" ${manifestPath(layout, pod)}`,
+    `mv ${previousManifestPath(pod)} "$0" && mv "$0" ${manifestPath(layout, pod)}`,
     `${layout.staticPods}/.barque.previous`,
   ],
   done: ['sh', '-c', '! "$@"', 'sh', ...hasImage(pod, tag)],
@@ -125,30 +130,30 @@ export const manifestRestored = (pod: string, tag: string): CommandResource => (
 });
 
 const writeManifest = (pod: string, version: string): CommandResource =>
-  manifestReplaced(pod, `v${version}`, [
+  replaceManifest(pod, `v${version}`, [
     kubeadmPath(version),
     'init',
     'phase',
     'control-plane',
     pod.replace('kube-', ''),
     '--config',
-    documents,
+    controlPlaneConfigPath,
   ]);
 
 function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
   const upgradeStepId = stepId(kinds.upgradeControlPlane, node);
-  const [recorded = site.spec] = site.formerly;
+  const [recorded = site.spec] = site.previousSpecs;
   const previous = `1.${Math.max(minorOf(recorded.kubernetes.version), minorOf(version) - 1)}.0`;
   return {
     ...{ phase: 'control-plane', kind: kinds.rollBack, node, after: upgradeStepId, unless: upgradeStepId, timeoutSeconds: 480 },
     resources: [
       // a cancel leaves a command running
-      ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: unitOf(pod) })),
+      ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: manifestCommandUnit(pod) })),
       // the previous API server may not know their new API versions
       ...hardeningFiles({ ...site, spec: withVersion(site.spec, previous) }),
-      ...controlPlanePods.map((pod) => manifestRestored(pod, `v${version}`)),
+      ...controlPlanePods.map((pod) => restoreManifest(pod, `v${version}`)),
       ...awaitControlPlane(site, node),
-      ...(endpointOf(site.spec.endpoint).aside?.back ?? []),
+      ...(resolveEndpoint(site.spec.endpoint).vipRelease?.back ?? []),
     ],
   };
 }

@@ -15,7 +15,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   installsBundle: true,
   usesDraftMerge: true,
   // a refused upgrade has changed nothing
-  leaves: ({ bundle, services = [] }, { hasChangedHosts }) =>
+  resultingCondition: ({ bundle, services = [] }, { hasChangedHosts }) =>
     hasChangedHosts ? { kind: 'upgrade-paused', bundle, services } : undefined,
   titles: {
     en: { name: 'Upgrade', running: 'Upgrading the cluster', success: 'Cluster upgraded', failed: 'The upgrade stopped' },

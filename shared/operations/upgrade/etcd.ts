@@ -1,28 +1,28 @@
-import { archOf, imageOf, programAt, programs } from '../../bundle/resources.ts';
-import { etcdProgram, etcdToolPrograms } from '../../catalog/programs.ts';
+import { archOf, requireImage, binaryResourceAt, binaryResources } from '../../bundle/resources.ts';
+import { etcdBinaryName, etcdToolBinaries } from '../../catalog/binaries.ts';
 import { repositories } from '../../catalog/repositories.ts';
-import { compareVersions, minorOf, versioned } from '../../catalog/upgrade-path.ts';
+import { compareVersions, minorOf, versionedBinaryName } from '../../catalog/upgrade-path.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
-import { etcdImage } from '../../needs/waypoints.ts';
+import { etcdImage } from '../../needs/intermediate-versions.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { returnToService } from '../../plan/steps/leaving.ts';
+import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { withClusterSettings } from '../../templates/kubeadm.ts';
 import { etcdService, etcdSettings } from '../planner/etcd.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
-import { kubeletSeconds, unitOf, writtenByKubeadm } from '../planner/reconfigure/written-by-kubeadm.ts';
+import { kubeletSeconds, manifestCommandUnit, regenerateManifest } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { etcdQuorum, healthCheck, staticPods } from '../planner/restart.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
-import { kubeadmPath, manifestReplaced, manifestRestored, withVersion } from './control-plane.ts';
-import { type Installed, previousOf, workDirectory } from './installed.ts';
-import { etcdVersionOf, kubeadmVersions } from './path.ts';
+import { kubeadmPath, replaceManifest, restoreManifest, withVersion } from './control-plane.ts';
+import { type Installed, previousManifestPath, workDirectory } from './installed.ts';
+import { bundledEtcdVersion, kubeadmVersions } from './path.ts';
 import * as kinds from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { CleanupStep } from '../operation.ts';
 
-const isIntermediate = (site: Site, version: string): boolean => version !== etcdVersionOf(site);
+const isIntermediate = (site: Site, version: string): boolean => version !== bundledEtcdVersion(site);
 
 /**
  * The kubeadm version that writes a stacked member's manifest. The target's kubeadm may not know the flags of an earlier etcd.
@@ -30,18 +30,18 @@ const isIntermediate = (site: Site, version: string): boolean => version !== etc
 export const kubeadmForEtcd = (site: Site, version: string): string =>
   (isIntermediate(site, version) ? kubeadmVersions(site.bundle)[0] : undefined) ?? site.bundle.kubernetes;
 
-export const etcdImageOf = (site: Site, node: SiteNode, version: string): string =>
-  isIntermediate(site, version) ? etcdImage(version) : imageOf(site.bundle, archOf(node), repositories.etcd).name;
+export const etcdImageName = (site: Site, node: SiteNode, version: string): string =>
+  isIntermediate(site, version) ? etcdImage(version) : requireImage(site.bundle, archOf(node), repositories.etcd).name;
 
 /**
  * Upgrades the etcd members to one version, in the order of `masters`. A newer member is skipped. A member that has the version
  * but does not answer is retried first, without waiting for a quorum that depends on it.
  */
 export function etcdStage(site: Site, masters: readonly Installed[], version: string): Stage {
-  const failed = masters.filter(({ etcd, isEtcdSilent }) => isEtcdSilent && etcd === version).map(({ node }) => node);
+  const failed = masters.filter(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === version).map(({ node }) => node);
   const outdated = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
   const changesMinor = outdated.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
-  const update = { phase: 'etcd', kind: kinds.upgradeEtcd, back: returnToService, needs: [], gated: true } as const;
+  const update = { phase: 'etcd', kind: kinds.upgradeEtcd, returnStep: returnToService, needs: [], gated: true } as const;
   const nodes = [...failed, ...outdated.map(({ node }) => node)];
   const isExternal = site.spec.etcd.topology === 'external';
   const steps = rollingUpdate(site, nodes, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => {
@@ -51,8 +51,8 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
       releasesVip: !isRetry,
       ...(isRetry ? { changes: [...changes, etcdQuorum(site, node, 120)] } : { etcdChanges: changes }),
       ...(!isExternal && {
-        after: { kind: kinds.startApiServer, resources: [apiServerStarted] },
-        healthChecks: [{ kind: 'absent', path: previousOf('etcd') }],
+        after: { kind: kinds.startApiServer, resources: [restoreApiServerManifest] },
+        healthChecks: [{ kind: 'absent', path: previousManifestPath('etcd') }],
       }),
     };
   });
@@ -61,7 +61,7 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
   const cleanup = (isExternal ? [] : nodes).flatMap((node): CleanupStep[] => [
     ...(revertible.includes(node) ? [rollback(site, node, version)] : []),
     {
-      ...{ phase: 'etcd', kind: kinds.restoreApiServer, node, resources: [apiServerStarted], timeoutSeconds: 30 },
+      ...{ phase: 'etcd', kind: kinds.restoreApiServer, node, resources: [restoreApiServerManifest], timeoutSeconds: 30 },
       ...{ after: stepId(kinds.upgradeEtcd, node), unless: stepId(kinds.startApiServer, node) },
     },
   ]);
@@ -69,7 +69,7 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
 }
 
 const etcdImageTag = (site: Site, node: SiteNode, version: string): string =>
-  etcdImageOf(site, node, version).split(':').at(-1) ?? '';
+  etcdImageName(site, node, version).split(':').at(-1) ?? '';
 
 const awaitEtcdPod = (node: SiteNode): Resource => ({
   ...staticPods(node, [{ component: 'etcd', watch: [manifestPath(layout, 'etcd')] }]),
@@ -82,8 +82,8 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
   return {
     ...{ phase: 'etcd', kind: kinds.rollBackEtcd, node, after: upgradeStepId, unless: upgradeStepId, timeoutSeconds: 240 },
     resources: [
-      { kind: 'no-command', unit: unitOf('etcd') },
-      manifestRestored('etcd', etcdImageTag(site, node, version)),
+      { kind: 'no-command', unit: manifestCommandUnit('etcd') },
+      restoreManifest('etcd', etcdImageTag(site, node, version)),
       awaitEtcdPod(node),
     ],
   };
@@ -94,12 +94,23 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
  * replaces the mirror pod before it starts the new member.
  */
 const stoppedManifest = `${workDirectory}/stopped.yaml`;
-export const apiServerStarted: Resource = { kind: 'moved', from: stoppedManifest, to: manifestPath(layout, 'kube-apiserver') };
+export const restoreApiServerManifest: Resource = {
+  kind: 'moved',
+  from: stoppedManifest,
+  to: manifestPath(layout, 'kube-apiserver'),
+};
 
 const upgradeExternalMember = (site: Site, node: SiteNode, version: string): Resource[] => [
   ...(isIntermediate(site, version)
-    ? [programAt(site.bundle, archOf(node), versioned(etcdProgram, version), `${layout.bin}/${etcdProgram}`)]
-    : [...programs(site.bundle, archOf(node), [etcdProgram, ...etcdToolPrograms]), etcdSettings(site, node)]),
+    ? [
+        binaryResourceAt(
+          site.bundle,
+          archOf(node),
+          versionedBinaryName(etcdBinaryName, version),
+          `${layout.bin}/${etcdBinaryName}`,
+        ),
+      ]
+    : [...binaryResources(site.bundle, archOf(node), [etcdBinaryName, ...etcdToolBinaries]), etcdSettings(site, node)]),
   etcdService(site, node),
 ];
 
@@ -114,9 +125,9 @@ function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRet
     documents,
     { kind: 'moved', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
     healthCheck({ name: 'ended', node: node.hostname, components: ['kube-apiserver'] }, 180),
-    isRetry ? { ...writtenByKubeadm('etcd', [], documents.path), argv } : manifestReplaced('etcd', imageTag, argv),
+    isRetry ? { ...regenerateManifest('etcd', [], documents.path), argv } : replaceManifest('etcd', imageTag, argv),
     awaitEtcdPod(node),
     // the host's tools read the snapshots of this member
-    ...(isIntermediate(site, version) ? [] : programs(site.bundle, archOf(node), etcdToolPrograms)),
+    ...(isIntermediate(site, version) ? [] : binaryResources(site.bundle, archOf(node), etcdToolBinaries)),
   ];
 }

@@ -1,12 +1,16 @@
 import { minorOf } from '../../catalog/upgrade-path.ts';
-import type { Words } from '../../model/language.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from '../planner/step.ts';
-import type { Path } from './path.ts';
+import type { UpgradePath } from './path.ts';
 
 /** What an operator must know to schedule an upgrade. @param drainCount the number of nodes that are drained */
-export function forecast({ from, kubernetes, etcdFrom, etcd }: Path, drainCount: number, steps: readonly StepDraft[]): Words[] {
-  const formatVersions = (name: string, versions: readonly string[]): Words[] => {
+export function buildUpgradeNotes(
+  { from, kubernetes, etcdFrom, etcd }: UpgradePath,
+  drainCount: number,
+  steps: readonly StepDraft[],
+): LocalizedText[] {
+  const formatVersions = (name: string, versions: readonly string[]): LocalizedText[] => {
     const text = [...new Set(versions)].join(' → ');
     return [{ en: `${name}: ${text}`, zh: `${name}：${text}` }];
   };

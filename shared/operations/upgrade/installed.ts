@@ -1,19 +1,19 @@
-import { versionIn } from '../../catalog/upgrade-path.ts';
-import { controlPlanePods, controlPlaneQuery, controlPlaneVersionsIn } from '../../cluster/control-plane-versions.ts';
+import { extractVersion } from '../../catalog/upgrade-path.ts';
+import { controlPlanePods, controlPlaneQuery, parseControlPlaneVersions } from '../../cluster/control-plane-versions.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { baselineIn } from '../../health/baseline.ts';
+import { parseBaseline } from '../../health/baseline.ts';
 import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import type { FoundCluster } from '../operation.ts';
-import { unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
+import { manifestCommandUnit } from '../planner/reconfigure/kubeadm-manifests.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 
 /** Exists on every node during an upgrade. Holds a master's previous manifests while that master is upgraded. */
 export const workDirectory = `${layout.state}/upgrade`;
-export const previousOf = (pod: string): string => `${workDirectory}/${pod}.yaml`;
+export const previousManifestPath = (pod: string): string => `${workDirectory}/${pod}.yaml`;
 
 /** The binaries whose replacement restarts a service. */
-export const runningPrograms = ['containerd', 'containerd-shim-runc-v2', 'runc', 'kubelet'] as const;
+export const serviceBinaries = ['containerd', 'containerd-shim-runc-v2', 'runc', 'kubelet'] as const;
 
 /**
  * The versions that are actually installed on a node. An upgrade resumes from these, not from what an earlier run has recorded.
@@ -26,25 +26,25 @@ export interface Installed {
   readonly digests: ReadonlyMap<string, string>;
   /** The content of the file with the flags that kubeadm gave its kubelet. */
   readonly kubeletFlags: string | undefined;
-  readonly isUnderWay: boolean;
+  readonly isUpgradeInProgress: boolean;
   /** The versions in a master's manifests, the oldest first; empty if they could not be read. */
   readonly controlPlane: readonly string[];
   /** Whether the upgrade of a master's control plane was started and not finished. */
-  readonly isInTurn: boolean;
+  readonly isControlPlaneUnfinished: boolean;
   /** The manifests that were changed after kubeadm had written them. */
   readonly edited: readonly string[];
   /** The version that a master's etcd member reports; if it does not answer, the version of its manifest or its binary. */
   readonly etcd: string | undefined;
-  readonly isEtcdSilent?: boolean;
+  readonly isEtcdUnresponsive?: boolean;
 }
 
-const digestsQuery = ['sha256sum', ...runningPrograms.map((name) => `${layout.bin}/${name}`)];
+const digestsQuery = ['sha256sum', ...serviceBinaries.map((name) => `${layout.bin}/${name}`)];
 const flagsQuery = ['cat', layout.kubeletFlags];
 const workQuery = ['ls', workDirectory];
 
 /** Each query prints the manifest's path if it changed after a command that writes it, and fails if that command never ran. */
 const newerQueries = (pod: string): string[][] =>
-  ['kubeadm', unitOf(pod)].map((unit) => [
+  ['kubeadm', manifestCommandUnit(pod)].map((unit) => [
     'find',
     manifestPath(layout, pod),
     '-newer',
@@ -58,7 +58,7 @@ const etcdQuery = ({ spec }: FoundCluster): string[] =>
   spec.etcd.topology === 'stacked' ? ['grep', '-h', 'image:', manifestPath(layout, 'etcd')] : [`${layout.bin}/etcd`, '--version'];
 
 const findReportedEtcdVersion = ({ observed }: FoundCluster, name: string): string | undefined =>
-  versionIn(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
+  extractVersion(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
 
 export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
   cluster.nodes.flatMap(({ name: host, master }) =>
@@ -69,7 +69,7 @@ export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
     ].map((argv) => ({ host, argv })),
   );
 
-export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: AnswerTo): Installed {
+export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: AnswerTo): Installed {
   const {
     observed: { hosts },
     record,
@@ -82,7 +82,7 @@ export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: Ans
   const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery(layout))];
   const isEdited = (pod: string): boolean => {
     // a repair writes it later than kubeadm did
-    const { digest = '', adopted } = baselineIn(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
+    const { digest = '', adopted } = parseBaseline(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
     if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
     const successful = newerQueries(pod)
       .map(answer)
@@ -92,16 +92,17 @@ export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: Ans
   const checksums = answer(digestsQuery).output.matchAll(/^([0-9a-f]{64}) +\S*\/([\w.-]+)$/gm);
   return {
     node,
-    kubelet: versionIn(kubeNode?.version ?? ''),
+    kubelet: extractVersion(kubeNode?.version ?? ''),
     digests: new Map([...checksums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
     kubeletFlags: flags.status === 0 ? flags.output : undefined,
-    isUnderWay: work.status === 0,
+    isUpgradeInProgress: work.status === 0,
     // manifests of practice hosts that an earlier release saved name no image
-    controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : controlPlaneVersionsIn(images.output),
-    isInTurn: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
+    controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : parseControlPlaneVersions(images.output),
+    isControlPlaneUnfinished: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
     edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],
     etcd:
-      reportedEtcdVersion ?? versionIn(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(answer(etcdQuery(cluster)).output)?.[1] ?? ''),
-    isEtcdSilent: node.master && reportedEtcdVersion === undefined,
+      reportedEtcdVersion ??
+      extractVersion(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(answer(etcdQuery(cluster)).output)?.[1] ?? ''),
+    isEtcdUnresponsive: node.master && reportedEtcdVersion === undefined,
   };
 }

@@ -1,24 +1,24 @@
 import { findBinary } from '../../bundle/find.ts';
-import { archOf, imageOf } from '../../bundle/resources.ts';
+import { archOf, requireImage } from '../../bundle/resources.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import type { Site } from '../../cluster/site.ts';
-import { runtimeOf } from '../../components/chosen.ts';
+import { resolveRuntime } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import { returnToService } from '../../plan/steps/leaving.ts';
+import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import type { Drain } from '../planner/drain.ts';
-import { kubeletFiles, kubeletServing } from '../planner/kubelet.ts';
+import { kubeletFiles, kubeletHealthProbe } from '../planner/kubelet.ts';
 import { kubernetes, runtime } from '../planner/packages.ts';
-import { kubeletConfigWritten } from '../planner/reconfigure/kubelets.ts';
+import { writeKubeletConfig } from '../planner/reconfigure/kubelets.ts';
 import { healthCheck } from '../planner/restart.ts';
-import { nodePodsReady, type NodeTurn, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
+import { nodePodsReady, type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
-import { type Installed, runningPrograms, workDirectory } from './installed.ts';
+import { type Installed, serviceBinaries, workDirectory } from './installed.ts';
 import { removedKubeletFlags } from './removed-settings.ts';
 import { changedKubeletFlags } from './settings.ts';
 import * as kinds from './steps.ts';
@@ -36,7 +36,14 @@ export const needsDrain = (site: Site, installed: Installed): boolean =>
  */
 export function nodesStage(site: Site, all: readonly Installed[], drain: Drain | undefined, batch: number): Stage {
   const updates = new Map(all.map((installed) => [installed.node, planNodeUpgrade(site, installed)]));
-  const update = { phase: 'maintenance', kind: kinds.upgradeNode, back: returnToService, needs: [], gated: true, batch } as const;
+  const update = {
+    phase: 'maintenance',
+    kind: kinds.upgradeNode,
+    returnStep: returnToService,
+    needs: [],
+    gated: true,
+    batch,
+  } as const;
   const steps = rollingUpdate(
     site,
     [...updates.keys()],
@@ -46,11 +53,11 @@ export function nodesStage(site: Site, all: readonly Installed[], drain: Drain |
   return { steps, cleanup: uncordonAfterFailedDrain(steps) };
 }
 
-function planNodeUpgrade(site: Site, installed: Installed): NodeTurn {
+function planNodeUpgrade(site: Site, installed: Installed): NodeUpdate {
   const { node, kubelet } = installed;
   const isNewKubelet = kubelet !== site.bundle.kubernetes || binaryDiffers(site, installed, 'kubelet');
-  const restarts = isNewKubelet || runningPrograms.some((binary) => binaryDiffers(site, installed, binary));
-  const serves = kubeletServing(site.spec, layout);
+  const restarts = isNewKubelet || serviceBinaries.some((binary) => binaryDiffers(site, installed, binary));
+  const serves = kubeletHealthProbe(site.spec, layout);
   const restartKubelet: Resource = {
     ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(serves && { serves }) },
     watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
@@ -83,13 +90,13 @@ function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: 
   const file = (path: string, content: string, mode = 0o644): FileResource => ({ kind: 'file', path, mode, content });
   // includes the settings, so that correcting them rewrites the configuration
   const stamp = file(`${workDirectory}/kubelet-version`, `${bundle.kubernetes}\n${yaml(spec.merge.kubeadm.kubelet)}`);
-  const changed = changedKubeletFlags(site.formerly[0] ?? spec, spec);
-  const socket = `containerRuntimeEndpoint: "unix://${runtimeOf(spec.runtime).socket}"\n`;
+  const changed = changedKubeletFlags(site.previousSpecs[0] ?? spec, spec);
+  const socket = `containerRuntimeEndpoint: "unix://${resolveRuntime(spec.runtime).socket}"\n`;
   const switchesToLocalApi = node.master && minor >= 33 && minorOf(kubelet ?? '') < 33;
   return [
     file(
       layout.kubeletFlags,
-      upgradedFlags(kubeletFlags, minor, imageOf(bundle, archOf(node), repositories.pause).name, changed),
+      upgradeKubeletFlags(kubeletFlags, minor, requireImage(bundle, archOf(node), repositories.pause).name, changed),
     ),
     ...(minor >= 34 ? [{ ...file(layout.kubeletInstanceConfig, socket), unlessPresent: true }] : []),
     ...(switchesToLocalApi
@@ -97,7 +104,7 @@ function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: 
       : []),
     ...kubeletFiles(spec, node),
     stamp,
-    kubeletConfigWritten(node, stamp.path),
+    writeKubeletConfig(node, stamp.path),
   ];
 }
 
@@ -106,7 +113,7 @@ function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: 
  * start with a removed flag.
  * @param changed the flags that the spec no longer has, with their replacements
  */
-export function upgradedFlags(
+export function upgradeKubeletFlags(
   text: string,
   minor: number,
   pause: string,

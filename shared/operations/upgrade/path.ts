@@ -1,16 +1,23 @@
 import { findBinary, findImage } from '../../bundle/find.ts';
 import { archOf } from '../../bundle/resources.ts';
-import { etcdProgram } from '../../catalog/programs.ts';
+import { etcdBinaryName } from '../../catalog/binaries.ts';
 import { repositories } from '../../catalog/repositories.ts';
-import { compareVersions, etcdBridge, minorOf, mostMinors, versioned, versionIn } from '../../catalog/upgrade-path.ts';
+import {
+  compareVersions,
+  intermediateEtcdVersion,
+  minorOf,
+  maxMinorSkew,
+  versionedBinaryName,
+  extractVersion,
+} from '../../catalog/upgrade-path.ts';
 import type { Site } from '../../cluster/site.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
-import { controlPlaneImages, etcdImage } from '../../needs/waypoints.ts';
+import { controlPlaneImages, etcdImage } from '../../needs/intermediate-versions.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { Installed } from './installed.ts';
 
 /** The versions that an upgrade passes through. */
-export interface Path {
+export interface UpgradePath {
   /** The oldest version in its control plane. */
   readonly from: string;
   /** The versions that at least one master has yet to reach, in order. */
@@ -30,15 +37,15 @@ export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[]
     .concat(kubernetes);
 
 /** The version of etcd that a new cluster would get from the site's bundle. */
-export function etcdVersionOf({ spec, bundle, first }: Site): string | undefined {
-  if (spec.etcd.topology === 'external') return versionIn(findBinary(bundle, etcdProgram, archOf(first))?.version ?? '');
-  return versionIn(findImage(bundle, repositories.etcd, archOf(first))?.name.split(':').at(-1) ?? '');
+export function bundledEtcdVersion({ spec, bundle, first }: Site): string | undefined {
+  if (spec.etcd.topology === 'external') return extractVersion(findBinary(bundle, etcdBinaryName, archOf(first))?.version ?? '');
+  return extractVersion(findImage(bundle, repositories.etcd, archOf(first))?.name.split(':').at(-1) ?? '');
 }
 
 /** Whether a master's control plane still needs this version. An interrupted master counts too, until its health checks pass. */
-export function isBehind({ controlPlane: [oldest = ''], isInTurn }: Installed, version: string): boolean {
+export function isBehind({ controlPlane: [oldest = ''], isControlPlaneUnfinished }: Installed, version: string): boolean {
   const order = compareVersions(oldest, version);
-  return order < 0 || (order === 0 && isInTurn);
+  return order < 0 || (order === 0 && isControlPlaneUnfinished);
 }
 
 /**
@@ -46,11 +53,11 @@ export function isBehind({ controlPlane: [oldest = ''], isInTurn }: Installed, v
  * @param site with the spec of the target
  * @param otherKubelets the versions of nodes that Barque does not upgrade
  */
-export function pathOf(
+export function findUpgradePath(
   site: Site,
   installed: readonly Installed[],
   otherKubelets: readonly string[] = [],
-): Path | { readonly refused: readonly Problem[] } {
+): UpgradePath | { readonly refused: readonly Problem[] } {
   const { bundle } = site;
   const to = bundle.kubernetes;
   const masters = installed.filter(({ node }) => node.master);
@@ -59,17 +66,17 @@ export function pathOf(
   const [oldest = to, newest = to] = [sorted([...all, ...otherKubelets])[0], all.at(-1)];
   if (compareVersions(newest, to) > 0)
     return { refused: [problem('upgrade.downgrade', { part: 'Kubernetes', runs: newest, bundle: to })] };
-  if (minorOf(to) - minorOf(oldest) > mostMinors)
-    return { refused: [problem('upgrade.too-far', { from: oldest, to, most: `1.${minorOf(oldest) + mostMinors}` })] };
+  if (minorOf(to) - minorOf(oldest) > maxMinorSkew)
+    return { refused: [problem('upgrade.too-far', { from: oldest, to, most: `1.${minorOf(oldest) + maxMinorSkew}` })] };
 
   const members = sorted(masters.map(({ etcd }) => etcd));
-  const [etcdFrom, etcdNewest, etcdTo] = [members[0], members.at(-1), etcdVersionOf(site)];
+  const [etcdFrom, etcdNewest, etcdTo] = [members[0], members.at(-1), bundledEtcdVersion(site)];
   if (etcdNewest !== undefined && etcdTo !== undefined && minorOf(etcdNewest) > minorOf(etcdTo))
     return { refused: [problem('upgrade.downgrade', { part: 'etcd', runs: etcdNewest, bundle: etcdTo })] };
   const changesEtcd = etcdFrom !== undefined && etcdTo !== undefined && compareVersions(etcdFrom, etcdTo) < 0;
   if (changesEtcd && minorOf(etcdTo) - minorOf(etcdFrom) > 1)
     return { refused: [problem('upgrade.etcd-too-far', { from: etcdFrom, to: etcdTo })] };
-  const intermediateEtcd = changesEtcd ? etcdBridge(etcdFrom, etcdTo) : undefined;
+  const intermediateEtcd = changesEtcd ? intermediateEtcdVersion(etcdFrom, etcdTo) : undefined;
 
   const kubernetes = kubeadmVersions(bundle).filter(
     (version) =>
@@ -93,7 +100,7 @@ export function pathOf(
   if (missing.length > 0)
     return { refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(all[0] ?? to)}`, to })] };
   // the last member may have received the new version, and failed to start with it
-  const hasUnverifiedMember = masters.some(({ etcd, isEtcdSilent }) => isEtcdSilent && etcd === etcdTo);
+  const hasUnverifiedMember = masters.some(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === etcdTo);
   return { from, kubernetes, etcdFrom, etcd: changesEtcd || hasUnverifiedMember ? sorted([intermediateEtcd, etcdTo]) : [] };
 }
 
@@ -106,8 +113,8 @@ function findMissingParts(
   const etcdVersionsFor = (topology: typeof spec.etcd.topology): string[] =>
     intermediateEtcd !== undefined && spec.etcd.topology === topology ? [intermediateEtcd] : [];
   const binaries = [
-    ...intermediate.map((version) => versioned('kubeadm', version)),
-    ...etcdVersionsFor('external').map((version) => versioned(etcdProgram, version)),
+    ...intermediate.map((version) => versionedBinaryName('kubeadm', version)),
+    ...etcdVersionsFor('external').map((version) => versionedBinaryName(etcdBinaryName, version)),
   ];
   const images = [...intermediate.flatMap(controlPlaneImages), ...etcdVersionsFor('stacked').map(etcdImage)];
   return [...new Set(masters.map(archOf))].flatMap((arch) =>

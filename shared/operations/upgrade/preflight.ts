@@ -1,24 +1,24 @@
-import { archOf, imageOf, imagesResource } from '../../bundle/resources.ts';
-import { older } from '../../catalog/newest.ts';
-import { releaseOf } from '../../catalog/releases.ts';
+import { archOf, requireImage, imagesResource } from '../../bundle/resources.ts';
+import { isOlderThan } from '../../catalog/newest.ts';
+import { findRelease } from '../../catalog/releases.ts';
 import { minorOf } from '../../catalog/upgrade-path.ts';
-import { mountOf } from '../../cluster/facts/mount-of.ts';
+import { findMount } from '../../cluster/facts/find-mount.ts';
 import type { Site } from '../../cluster/site.ts';
-import { differencesOf } from '../../cluster/spec-differences.ts';
+import { diffSpecs } from '../../cluster/spec-differences.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
-import { imagesOf, podImages } from '../../needs/images.ts';
-import { componentsOf, unmetByHost, unmetByVersion } from '../../needs/requirements.ts';
+import { imagesForNode, podImages } from '../../needs/images.ts';
+import { selectedComponents, checkHostRequirements, checkVersionRequirements } from '../../needs/requirements.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { refusesCgroup } from '../../spec/system-verification.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
-import { kubeNodesOf } from '../planner/drain.ts';
-import { api } from '../planner/restart.ts';
+import { listKubeNodes } from '../planner/drain.ts';
+import { apiServerUrl } from '../planner/restart.ts';
 import { withVersion } from './control-plane.ts';
 import type { Installed } from './installed.ts';
-import type { Path } from './path.ts';
-import { removedApisIn } from './removed-apis.ts';
+import type { UpgradePath } from './path.ts';
+import { parseRemovedApis } from './removed-apis.ts';
 import { removedSettings } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
@@ -38,7 +38,7 @@ const replicasQuery = [
 ];
 
 export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
-  ...cluster.masters.map((master) => ({ host: master.name, argv: metricsQuery(api(cluster, master)) })),
+  ...cluster.masters.map((master) => ({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) })),
   { host: cluster.first.name, argv: replicasQuery },
 ];
 
@@ -46,8 +46,8 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  * Reports unavailable nodes, which block a rolling update. Unhealthy nodes are accepted in an unfinished upgrade, which may be
  * the cause.
  */
-export function unavailableNodes({ away: unreachable, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
-  const isResumed = installed.some((one) => one.isUnderWay);
+export function unavailableNodes({ unreachable, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
+  const isResumed = installed.some((one) => one.isUpgradeInProgress);
   const unhealthy =
     state.kind === 'degraded'
       ? state.away.map(({ host }) => host)
@@ -71,9 +71,9 @@ export const oldestMinor = (installed: readonly Installed[], from: string): numb
   Math.min(...installed.map(({ kubelet = from }) => minorOf(kubelet)), minorOf(from));
 
 /** An upgrade writes the recorded settings, which would undo what an unfinished apply has changed. */
-export function unfinishedApply({ record }: FoundCluster, installed: readonly Installed[]): Findings {
+export function checkUnfinishedApply({ record }: FoundCluster, installed: readonly Installed[]): Findings {
   const attempted = (record.attempted ?? []).map((spec) => withVersion(spec, record.spec.kubernetes.version));
-  const paths = [...new Set(attempted.flatMap((spec) => differencesOf(record.spec, spec, []).map(({ path }) => path)))];
+  const paths = [...new Set(attempted.flatMap((spec) => diffSpecs(record.spec, spec, []).map(({ path }) => path)))];
   const problems = paths.length === 0 ? [] : [problem('upgrade.apply-unfinished', { paths })];
   const masters = installed.filter(({ node }) => node.master);
   const canApply =
@@ -85,7 +85,7 @@ export function unfinishedApply({ record }: FoundCluster, installed: readonly In
 /** The Nodes that joined without Barque, such as by its join command. */
 export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
   const recorded = new Set(cluster.record.nodes.map(({ hostname }) => hostname));
-  return kubeNodesOf(cluster).filter(({ name }) => !recorded.has(name));
+  return listKubeNodes(cluster).filter(({ name }) => !recorded.has(name));
 }
 
 /**
@@ -94,7 +94,7 @@ export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
  */
 export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly KubeNode[]): Problem[] {
   if (nodes.length === 0) return [];
-  const { images } = imagesResource(bundle, archOf(first), imagesOf({ master: false }, spec, podImages(spec, bundle)));
+  const { images } = imagesResource(bundle, archOf(first), imagesForNode({ master: false }, spec, podImages(spec, bundle)));
   return [
     problem('upgrade.unmanaged-nodes', {
       nodes: nodes.map(({ name, version }) => `${name} (${version})`),
@@ -107,21 +107,21 @@ export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly
  * Checks the hosts and the spec against the target version's requirements.
  * @param site with the spec of the target
  */
-export function requirementsOf(site: Site, installed: readonly Installed[], { from }: Path): Findings {
+export function checkUpgradeRequirements(site: Site, installed: readonly Installed[], { from }: UpgradePath): Findings {
   const { spec, nodes } = site;
   const { version } = spec.kubernetes;
-  const kernel = releaseOf(version)?.kernel;
+  const kernel = findRelease(version)?.kernel;
   const oldKernels = nodes.flatMap(({ name: host, facts }) =>
-    kernel && older(facts.kernel, kernel.least)
+    kernel && isOlderThan(facts.kernel, kernel.least)
       ? [problem('upgrade.kernel', { found: facts.kernel, needs: kernel.least, version }, { host })]
       : [],
   );
   const oldest = oldestMinor(installed, from);
-  const components = componentsOf(spec);
+  const components = selectedComponents(spec);
   const versionProblems = (isUnsupported: boolean): Problem[] =>
     components
       .filter(({ requires }) => (requires.kubernetes?.outside === 'unsupported') === isUnsupported)
-      .flatMap((one) => unmetByVersion(one, version));
+      .flatMap((one) => checkVersionRequirements(one, version));
   return {
     refused: [
       ...removedSettings(spec, oldest, minorOf(version)).map(({ kind, name, path, minor }) =>
@@ -132,8 +132,10 @@ export function requirementsOf(site: Site, installed: readonly Installed[], { fr
         .map(({ name: host }) => problem('upgrade.cgroup-v1', { version }, { host })),
       ...(kernel?.below === 'refused' ? oldKernels : []),
       ...versionProblems(false),
-      ...components.flatMap((one) => nodes.flatMap(({ name, facts }) => unmetByHost(one, { ...facts, name }))),
-      ...installed.filter((one) => !one.isUnderWay && one.kubelet !== version).flatMap((one) => checkDiskSpace(site, one)),
+      ...components.flatMap((one) => nodes.flatMap(({ name, facts }) => checkHostRequirements(one, { ...facts, name }))),
+      ...installed
+        .filter((one) => !one.isUpgradeInProgress && one.kubelet !== version)
+        .flatMap((one) => checkDiskSpace(site, one)),
     ],
     warnings: [...(kernel?.below === 'warned' && oldest < minorOf(version) ? oldKernels : []), ...versionProblems(true)],
   };
@@ -144,34 +146,36 @@ const headroomBytes = 2 ** 30;
 
 /** An image is on the disk three times for a while: as it was sent, in containerd's store, and unpacked to about three times that size. */
 function checkDiskSpace({ spec, bundle }: Site, { node }: Installed): Problem[] {
-  const blobs = imagesOf(node, spec, podImages(spec, bundle)).flatMap((name) => imageOf(bundle, archOf(node), name).blobs);
+  const blobs = imagesForNode(node, spec, podImages(spec, bundle)).flatMap(
+    (name) => requireImage(bundle, archOf(node), name).blobs,
+  );
   const needed =
     headroomBytes +
     5 * [...new Map(blobs.map(({ digest, size }) => [digest, size])).values()].reduce((sum, size) => sum + size, 0);
   const path = node.storage.containerd;
-  const free = mountOf(path, node.facts.mounts)?.freeBytes;
+  const free = findMount(path, node.facts.mounts)?.freeBytes;
   return free !== undefined && free < needed ? [problem('upgrade.no-room', { path, free, needed }, { host: node.name })] : [];
 }
 
 export const editedManifests = (installed: readonly Installed[]): Problem[] =>
   installed
-    .filter(({ edited, isInTurn }) => edited.length > 0 && !isInTurn)
+    .filter(({ edited, isControlPlaneUnfinished }) => edited.length > 0 && !isControlPlaneUnfinished)
     .map(({ node, edited: paths }) => problem('upgrade.edited-manifests', { paths }, { host: node.name }));
 
 /** The APIs that clients have used and that the target does not serve. */
-export function removedApis(cluster: FoundCluster, version: string, answerTo: AnswerTo): Problem[] {
+export function checkRemovedApis(cluster: FoundCluster, version: string, answerTo: AnswerTo): Problem[] {
   return cluster.masters.flatMap((master) => {
-    const { status, output } = answerTo({ host: master.name, argv: metricsQuery(api(cluster, master)) });
+    const { status, output } = answerTo({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) });
     const started = Number(new RegExp(`^${startMetric} (\\S+)$`, 'm').exec(output)?.[1]);
     if (status !== 0 || !Number.isFinite(started)) return [problem('upgrade.apis-unknown', {}, { host: master.name })];
-    const apis = removedApisIn(output, minorOf(version)).map(({ api: name, minor }) => `${name} (1.${minor})`);
+    const apis = parseRemovedApis(output, minorOf(version)).map(({ api: name, minor }) => `${name} (1.${minor})`);
     const hours = Math.max(0, Math.round((cluster.observed.at / 1000 - started) / 3600));
     return apis.length === 0 ? [] : [problem('upgrade.removed-apis', { apis, hours }, { host: master.name })];
   });
 }
 
 /** The workloads that are down while their only pod moves. */
-export function singleReplicas({ first }: FoundCluster, answerTo: AnswerTo): Problem[] {
+export function singleReplicaWarnings({ first }: FoundCluster, answerTo: AnswerTo): Problem[] {
   const workloads = [
     ...answerTo({ host: first.name, argv: replicasQuery }).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
   ].map(([, name = '']) => name);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { removedApisIn } from './removed-apis.ts';
+import { parseRemovedApis } from './removed-apis.ts';
 
 const line = (resource: string, release: string, subresource = '', group = 'flowcontrol.apiserver.k8s.io'): string =>
   `apiserver_requested_deprecated_apis{group="${group}",removed_release="${release}",resource="${resource}",subresource="${subresource}",version="v1beta3"} 1`;
@@ -9,20 +9,20 @@ const validLine = line('flowschemas', '1.32');
 
 describe("removed APIs in the API server's metrics", () => {
   test('are reported from the version that removes them', () => {
-    expect(removedApisIn(validLine, 31)).toEqual([]);
-    for (const minor of [32, 37]) expect(removedApisIn(validLine, minor)).toEqual([{ api: api('flowschemas'), minor: 32 }]);
+    expect(parseRemovedApis(validLine, 31)).toEqual([]);
+    for (const minor of [32, 37]) expect(parseRemovedApis(validLine, minor)).toEqual([{ api: api('flowschemas'), minor: 32 }]);
   });
 
   test('are reported once for all subresources, earliest removal first', () => {
     const metrics = [line('a', '1.34'), validLine, line('flowschemas', '1.32', 'status')].join('\r\n');
-    expect(removedApisIn(metrics, 34)).toEqual([
+    expect(parseRemovedApis(metrics, 34)).toEqual([
       { api: api('flowschemas'), minor: 32 },
       { api: api('a'), minor: 34 },
     ]);
   });
 
   test('of the core group have no slash', () => {
-    expect(removedApisIn(line('things', '1.32', '', ''), 32)).toEqual([{ api: 'v1beta3 things', minor: 32 }]);
+    expect(parseRemovedApis(line('things', '1.32', '', ''), 32)).toEqual([{ api: 'v1beta3 things', minor: 32 }]);
   });
 
   test.each([
@@ -36,11 +36,11 @@ describe("removed APIs in the API server's metrics", () => {
     ['a control sequence', line('\u001B[2Jflowschemas', '1.32')],
     ['a very long line', line('a'.repeat(1_000_000), '1.32')],
   ])('are not parsed from %s', (_, text) => {
-    expect(removedApisIn(text, 37)).toEqual([]);
+    expect(parseRemovedApis(text, 37)).toEqual([]);
   });
 
   test('are limited in number', () => {
-    expect(removedApisIn(Array.from({ length: 5000 }, (_, i) => line(`r${i}`, '1.32')).join('\n'), 37)).toHaveLength(200);
+    expect(parseRemovedApis(Array.from({ length: 5000 }, (_, i) => line(`r${i}`, '1.32')).join('\n'), 37)).toHaveLength(200);
   });
 
   test('are exactly those removed by the target, in any order and among any other lines', () => {
@@ -53,7 +53,7 @@ describe("removed APIs in the API server's metrics", () => {
       fc.property(fc.array(fc.oneof(minor, noise), { maxLength: 40 }), minor, (items, target) => {
         const metrics = items.map((one) => (typeof one === 'number' ? line(`r${one}`, `1.${one}`) : one)).join('\n');
         const removed = [...new Set(items.filter((one) => typeof one === 'number'))].filter((one) => one <= target);
-        expect(removedApisIn(metrics, target)).toEqual(
+        expect(parseRemovedApis(metrics, target)).toEqual(
           removed.sort((a, b) => a - b).map((one) => ({ api: api(`r${one}`), minor: one })),
         );
       }),

@@ -15,7 +15,7 @@ const maxApis = 200;
  * The APIs that clients have requested from an API server since it started, and that `toMinor` no longer serves, earliest first.
  * @param metrics the untrusted answer to /metrics; lines that are not well-formed are skipped
  */
-export function removedApisIn(metrics: string, toMinor: number): RemovedApi[] {
+export function parseRemovedApis(metrics: string, toMinor: number): RemovedApi[] {
   const found = new Map<string, number>();
   for (let start = 0; start < metrics.length && found.size < maxApis;) {
     const newline = metrics.indexOf('\n', start);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
-import { sample } from '../../templates/sample.fixture.ts';
+import { sampleCluster } from '../../templates/sample.fixture.ts';
 import { type RemovedSetting, removedSettings } from './removed-settings.ts';
 
-const { spec } = sample();
+const { spec } = sampleCluster();
 const findRemoved = (
   kubeadm: Partial<Record<keyof typeof spec.merge.kubeadm, JsonObject>>,
   from = 30,

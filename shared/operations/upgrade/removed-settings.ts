@@ -1,4 +1,4 @@
-import { type Program, type Removal, removals } from '../../catalog/removals.ts';
+import { type KubernetesBinary, type Removal, removals } from '../../catalog/removals.ts';
 import { isObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -84,7 +84,7 @@ const namesOf = (entries: readonly Entry[]): string[] => entries.map(([name]) =>
 const matchRemoved = (kind: Found['kind'], names: readonly string[], removed: readonly string[]): Found[] =>
   [...new Set(names)].filter((name) => removed.includes(name)).map((name) => ({ kind, name }));
 
-function argumentsCheck(component: Program): Check {
+function argumentsCheck(component: KubernetesBinary): Check {
   return (entries, removal) => {
     // Kubernetes components read an underscore in the name of a flag as a dash
     const flags = entries.map(([name, value]): Entry => [name.replaceAll('_', '-'), value]);
@@ -93,14 +93,14 @@ function argumentsCheck(component: Program): Check {
     const plugins = splitFlagValues('enable-admission-plugins', 'disable-admission-plugins');
     return [
       ...matchRemoved('flag', namesOf(flags), removal.flags[component]),
-      ...checkFeatureGates(splitFlagValues('feature-gates').map(gateIn), removal),
+      ...checkFeatureGates(splitFlagValues('feature-gates').map(parseFeatureGate), removal),
       ...matchRemoved('admission-plugin', plugins, removal.admissionPlugins),
     ];
   };
 }
 
 /** Parses an item of `--feature-gates`: `Name=true`, or `kube:Name=true`. */
-export function gateIn(item: string): Entry {
+export function parseFeatureGate(item: string): Entry {
   const [name = '', value = ''] = item.replace(/^kube:/, '').split('=');
   return [name.trim(), value.trim()];
 }

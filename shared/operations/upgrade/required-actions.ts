@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { minorOf } from '../../catalog/upgrade-path.ts';
-import { jsonIn } from '../../model/text/json.ts';
+import { tryParseJson } from '../../model/text/json.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -52,7 +52,8 @@ export function requiredActions(
     // an API that is not served answers with an error
     const found = resources.filter(
       (resource) =>
-        nonEmptyList.safeParse(jsonIn(answerTo({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output)).success,
+        nonEmptyList.safeParse(tryParseJson(answerTo({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output))
+          .success,
     );
     const isCertain = minorOf(cluster.spec.kubernetes.version) <= storedUntil;
     return found.length === 0

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { upgradedFlags } from './nodes.ts';
+import { upgradeKubeletFlags } from './nodes.ts';
 import { changedKubeletFlags, upgradeSettings } from './settings.ts';
 
-const plain = specOf();
+const plain = buildTestSpec();
 const withKubeadm = (kubeadm: Partial<ClusterSpec['merge']['kubeadm']>): ClusterSpec => ({
   ...plain,
   merge: { ...plain.merge, kubeadm: { ...plain.merge.kubeadm, ...kubeadm } },
@@ -35,7 +35,7 @@ test('drops only the removed feature gate from a list, also in kubeadm-flags.env
   const { spec } = upgradeSettings(recorded, recorded, 36, 37);
   expect(spec).toEqual(withGates('Other=true'));
   const file = (gates: string) => `KUBELET_KUBEADM_ARGS="--feature-gates=${gates} --v=2"\n`;
-  expect(upgradedFlags(file('BtreeWatchCache=true,Other=true'), 37, 'pause', changedKubeletFlags(recorded, spec))).toBe(
+  expect(upgradeKubeletFlags(file('BtreeWatchCache=true,Other=true'), 37, 'pause', changedKubeletFlags(recorded, spec))).toBe(
     file('Other=true'),
   );
 });

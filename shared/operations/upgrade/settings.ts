@@ -1,11 +1,11 @@
-import { changeableOf, isFollowed } from '../../cluster/changeable.ts';
-import { differencesOf } from '../../cluster/spec-differences.ts';
+import { findChangePolicy, isMutableSetting } from '../../cluster/mutability.ts';
+import { diffSpecs } from '../../cluster/spec-differences.ts';
 import { isObject, type JsonObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
-import { type Entry, entriesAt, gateIn, type RemovedSetting, removedSettings } from './removed-settings.ts';
+import { type Entry, entriesAt, parseFeatureGate, type RemovedSetting, removedSettings } from './removed-settings.ts';
 
 // An apply is refused during an unfinished upgrade, and never changes kubeadm's init and join settings. So an upgrade corrects
 // these settings itself.
@@ -69,7 +69,7 @@ function dropSetting(spec: ClusterSpec, { kind, name, path }: RemovedSetting): C
     return (
       value
         .split(',')
-        .filter((item) => gateIn(item)[0] !== name)
+        .filter((item) => parseFeatureGate(item)[0] !== name)
         .join(',') || undefined
     );
   };
@@ -101,7 +101,7 @@ export interface UpgradeSettings {
 export function upgradeSettings(recorded: ClusterSpec, wanted: ClusterSpec, fromMinor: number, toMinor: number): UpgradeSettings {
   const merged = mergeCorrections(recorded, wanted);
   const pathsBetween = (a: ClusterSpec, b: ClusterSpec): string[] =>
-    differencesOf(a, b, [])
+    diffSpecs(a, b, [])
       .map(({ path }) => path)
       .filter((path) => path.startsWith('merge.'));
   const [changed, ignored] = [pathsBetween(recorded, merged), pathsBetween(merged, wanted)];
@@ -110,7 +110,7 @@ export function upgradeSettings(recorded: ClusterSpec, wanted: ClusterSpec, from
   );
   return {
     spec: dropped.reduce(dropSetting, merged),
-    isReconfigured: changed.some((path) => isFollowed(changeableOf({ path, node: undefined }))),
+    isReconfigured: changed.some((path) => isMutableSetting(findChangePolicy({ path, node: undefined }))),
     warnings: [
       ...(changed.length > 0 ? [problem('upgrade.changed-settings', { paths: changed })] : []),
       ...(ignored.length > 0 ? [problem('upgrade.unapplied-settings', { paths: ignored })] : []),

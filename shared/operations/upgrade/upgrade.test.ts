@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
-import { foundWith } from '../../../test/fixtures/found-cluster.ts';
-import { versioned, waypoints } from '../../catalog/upgrade-path.ts';
-import { type Site, siteOf } from '../../cluster/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
+import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
+import { versionedBinaryName, findIntermediateVersions } from '../../catalog/upgrade-path.ts';
+import { type Site, assembleSite } from '../../cluster/site.ts';
 import type { BundlePart } from '../../model/bundle.ts';
 import type { HostFacts } from '../../model/facts.ts';
-import { controlPlaneImages, waypointImages, waypointPrograms } from '../../needs/waypoints.ts';
+import { controlPlaneImages, intermediateImages, listIntermediateBinaries } from '../../needs/intermediate-versions.ts';
 import { problem } from '../../problems/problem.ts';
-import { changeRequest } from '../../reports/change-request.ts';
+import { renderChangeRequest } from '../../reports/change-request.ts';
 import { clusterSpec, type ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
-import { idsOf } from '../planner/components.ts';
-import { planOf } from '../planner/plan.ts';
-import { monitoringOf } from '../planner/monitoring.ts';
+import { stepIds } from '../planner/components.ts';
+import { buildPlan } from '../planner/plan.ts';
+import { planMonitoring } from '../planner/monitoring.ts';
 import { controlPlaneStage, withVersion } from './control-plane.ts';
 import { etcdStage } from './etcd.ts';
 import type { Installed } from './installed.ts';
-import { nodesStage, upgradedFlags } from './nodes.ts';
-import { pathOf } from './path.ts';
-import { removedApis, requirementsOf } from './preflight.ts';
+import { nodesStage, upgradeKubeletFlags } from './nodes.ts';
+import { findUpgradePath } from './path.ts';
+import { checkRemovedApis, checkUpgradeRequirements } from './preflight.ts';
 import type { UpgradeRequest } from './request.ts';
 import { upgrade } from './upgrade.ts';
 import { planWith } from '../queries.fixture.ts';
@@ -29,47 +29,59 @@ function buildTargetSite(
   {
     workers = 1,
     facts = {},
-    spec = specOf({ workers }),
+    spec = buildTestSpec({ workers }),
   }: { workers?: number; facts?: Partial<HostFacts>; spec?: ClusterSpec } = {},
 ): Site {
   const wanted = withVersion(spec, '1.37.3');
-  const { parts, ...bundle } = bundleOf(wanted);
-  const intermediate = waypoints(from, '1.37.3') ?? expect.unreachable();
+  const { parts, ...bundle } = buildTestBundle(wanted);
+  const intermediate = findIntermediateVersions(from, '1.37.3') ?? expect.unreachable();
   const clonePart = (kind: string, change: object) => ({ ...parts.find((part) => part.kind === kind), ...change }) as BundlePart;
-  return siteOf(wanted, clusterUid, factsOfAll(wanted, { w1: facts }), {
+  return assembleSite(wanted, clusterUid, buildAllFacts(wanted, { w1: facts }), {
     ...bundle,
     parts: [
       ...parts
         .map((part) => (part.name === 'etcd' ? { ...part, version: '3.7.0' } : part))
         .map((part) => ({ ...part, name: part.name.replace('/coredns:1.0', '/coredns:v1.14.6') })),
-      ...waypointPrograms(intermediate).map(({ name, version }) => clonePart('binary', { name: versioned(name, version) })),
+      ...listIntermediateBinaries(intermediate).map(({ name, version }) =>
+        clonePart('binary', { name: versionedBinaryName(name, version) }),
+      ),
       ...controlPlaneImages('1.37.3').map((name) => clonePart('image', { name })),
-      ...waypointImages(intermediate).map(({ name }) => clonePart('image', { name })),
+      ...intermediateImages(intermediate).map(({ name }) => clonePart('image', { name })),
     ],
   });
 }
 
 const installed = (site: Site, version: string, etcd = '3.6.5', change: Record<string, Partial<Installed>> = {}): Installed[] =>
   site.nodes.map((node) => ({
-    ...{ node, kubelet: version, digests: new Map(), kubeletFlags: '', isUnderWay: false, isInTurn: false, edited: [] },
+    ...{
+      node,
+      kubelet: version,
+      digests: new Map(),
+      kubeletFlags: '',
+      isUpgradeInProgress: false,
+      isControlPlaneUnfinished: false,
+      edited: [],
+    },
     ...{ controlPlane: node.master ? [version] : [], etcd: node.master ? etcd : undefined, ...change[node.name] },
   }));
 
 describe('the upgrade path', () => {
   const site = buildTargetSite('1.34');
   test('includes each minor version, and the etcd patch release that is required first', () => {
-    expect(pathOf(site, installed(site, '1.34.4'))).toMatchObject({
+    expect(findUpgradePath(site, installed(site, '1.34.4'))).toMatchObject({
       kubernetes: ['1.35.12', '1.36.8', '1.37.3'],
       etcd: ['3.6.16', '3.7.0'],
     });
-    expect(pathOf(site, installed(site, '1.36.1', '3.6.11'))).toMatchObject({ kubernetes: ['1.37.3'], etcd: ['3.7.0'] });
+    expect(findUpgradePath(site, installed(site, '1.36.1', '3.6.11'))).toMatchObject({ kubernetes: ['1.37.3'], etcd: ['3.7.0'] });
   });
 
   test('resumes from the master that is furthest behind, even if only its health checks are unfinished', () => {
     const ahead = { controlPlane: ['1.36.8'] };
     const kubernetes = ['1.36.8', '1.37.3'];
-    expect(pathOf(site, installed(site, '1.35.12', '3.6.5', { m1: ahead }))).toMatchObject({ kubernetes });
-    expect(pathOf(site, installed(site, '1.36.8', '3.6.5', { m3: { isInTurn: true } }))).toMatchObject({ kubernetes });
+    expect(findUpgradePath(site, installed(site, '1.35.12', '3.6.5', { m1: ahead }))).toMatchObject({ kubernetes });
+    expect(findUpgradePath(site, installed(site, '1.36.8', '3.6.5', { m3: { isControlPlaneUnfinished: true } }))).toMatchObject({
+      kubernetes,
+    });
   });
 
   test.each([
@@ -80,13 +92,13 @@ describe('the upgrade path', () => {
     ['upgrade.bundle-lacks', buildTargetSite('1.35'), '1.34.4', '3.6.5'],
     ['upgrade.bundle-lacks', buildTargetSite('1.37'), '1.36.8', '3.6.8'],
   ])('is refused: %s (%#)', (code, one, version, etcd) => {
-    expect(pathOf(one, installed(one, version, etcd))).toMatchObject({ refused: [{ code }] });
+    expect(findUpgradePath(one, installed(one, version, etcd))).toMatchObject({ refused: [{ code }] });
   });
 });
 
 describe('the upgrade preflight', () => {
   const preflightCodes = (site: Site) => {
-    const { refused, warnings } = requirementsOf(site, installed(site, '1.34.4'), {
+    const { refused, warnings } = checkUpgradeRequirements(site, installed(site, '1.34.4'), {
       from: '1.34.4',
       kubernetes: [],
       etcd: [],
@@ -111,7 +123,7 @@ describe('the upgrade preflight', () => {
   test('warns of an API that the target removes, and when API server metrics are unavailable', () => {
     const metrics = `process_start_time_seconds 1\napiserver_requested_deprecated_apis{group="storage.k8s.io",removed_release="1.37",resource="volumeattributesclasses",subresource="",version="v1beta1"} 1\n`;
     const answers = { m1: metrics, m2: 'process_start_time_seconds 1\n' } as Record<string, string>;
-    const problems = removedApis(foundWith(specOf()), '1.37.3', ({ host }) => ({
+    const problems = checkRemovedApis(buildFoundCluster(buildTestSpec()), '1.37.3', ({ host }) => ({
       status: host in answers ? 0 : 1,
       output: answers[host] ?? '',
     }));
@@ -124,7 +136,10 @@ describe('the upgrade preflight', () => {
 
 test('upgrades masters and the first worker one at a time, and the other workers in batches with sequential drains', () => {
   const site = buildTargetSite('1.34', { workers: 6 });
-  const { steps } = planOf(site, nodesStage(site, installed(site, '1.34.4'), { losesPods: false, timeoutSeconds: 1 }, 3).steps);
+  const { steps } = buildPlan(
+    site,
+    nodesStage(site, installed(site, '1.34.4'), { losesPods: false, timeoutSeconds: 1 }, 3).steps,
+  );
   const waitsFor = steps.filter(({ title }) => title === 'drain').map(({ needs }) => needs.map((id) => id.split('/')[1]).join());
   expect(waitsFor).toEqual(['', 'm1', 'm2', 'm3', 'w1', 'w2', 'w3', 'w2,w3,w4', 'w5']);
 });
@@ -135,14 +150,14 @@ test.each([
   [37, '--node-ip=1'],
 ])("rewrites the kubelet's flags for 1.%i", (minor, flags) => {
   const before = 'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///s --node-ip=1 --pod-infra-container-image=old"\n';
-  expect(upgradedFlags(before, minor, 'new')).toBe(`KUBELET_KUBEADM_ARGS="${flags}"\n`);
+  expect(upgradeKubeletFlags(before, minor, 'new')).toBe(`KUBELET_KUBEADM_ARGS="${flags}"\n`);
 });
 
 test('only Services with a cluster IP and a TCP port are monitored', () => {
   const output =
     'kube-system/kube-dns 10.96.0.10 53 9153\ndefault/shop 10.96.1.2 8080 443\ndefault/db None 5432\ndefault/udp 10.96.1.3 \n';
   const services = ['default/shop', 'default/db', 'default/udp'];
-  const { monitoring, refused } = monitoringOf(foundWith(specOf()), { services }, () => ({ status: 0, output }));
+  const { monitoring, refused } = planMonitoring(buildFoundCluster(buildTestSpec()), { services }, () => ({ status: 0, output }));
   expect(monitoring.probes.slice(1).map(({ id, address, port }) => `${id} ${address}:${port}`)).toEqual([
     'dns 10.96.0.10:53',
     'Service default/shop 10.96.1.2:8080',
@@ -151,7 +166,7 @@ test('only Services with a cluster IP and a TCP port are monitored', () => {
 });
 
 test('a change request is bilingual, and escapes Markdown in names from the cluster', () => {
-  const text = changeRequest({
+  const text = renderChangeRequest({
     ...{ operation: 'upgrade', cluster: 'prod', practice: false, notes: [{ en: 'the path', zh: '路径' }] },
     warnings: [{ problem: problem('upgrade.single-replicas', { workloads: ['<b>[x](y)'] }) }],
     steps: [{ id: 'upgrade-etcd/m1@3.7.0', title: 'upgrade-etcd', risk: 'irreversible', satisfied: false }],
@@ -170,8 +185,11 @@ describe('upgrading a customised cluster', () => {
   }
 
   /** The upgrade from 1.34.4 to 1.37.3. */
-  function planUpgrade({ spec = specOf(), answers = {}, change = (cluster) => cluster, request }: Case): Intent {
-    const cluster = change({ ...foundWith(withVersion(spec, '1.34.4')), bundle: buildTargetSite('1.34', { spec }).bundle });
+  function planUpgrade({ spec = buildTestSpec(), answers = {}, change = (cluster) => cluster, request }: Case): Intent {
+    const cluster = change({
+      ...buildFoundCluster(withVersion(spec, '1.34.4')),
+      bundle: buildTargetSite('1.34', { spec }).bundle,
+    });
     const fullRequest = { operation: 'upgrade', bundle: 'b', accepted: [], ...request } satisfies UpgradeRequest;
     const defaultOutputs = {
       'kube-scheduler.yaml': 'image: a/kube-apiserver:v1.34.4\n',
@@ -278,7 +296,7 @@ describe('upgrading a customised cluster', () => {
   });
 
   test("loads the new images into the masters' registry before any pod is replaced", () => {
-    const ids = idsOf(planUpgrade({ spec: clusterSpec.parse({ ...specOf(), registry: { kind: 'cluster' } }) }).steps);
+    const ids = stepIds(planUpgrade({ spec: clusterSpec.parse({ ...buildTestSpec(), registry: { kind: 'cluster' } }) }).steps);
     expect(ids.filter((id) => /^(registry|upgrade-system-pods)\/m1$/.test(id))).toEqual([
       'registry/m1',
       'upgrade-system-pods/m1',
@@ -293,13 +311,13 @@ describe('upgrading a customised cluster', () => {
       }));
       return { ...cluster, observed: { ...cluster.observed, hosts } };
     };
-    const ids = idsOf(planUpgrade({ change, answers: { 'etcd --version': 'etcd Version: 3.6.5\n' } }).steps);
+    const ids = stepIds(planUpgrade({ change, answers: { 'etcd --version': 'etcd Version: 3.6.5\n' } }).steps);
     expect(ids.filter((id) => id.startsWith('upgrade-etcd/m3'))).toEqual(['upgrade-etcd/m3@3.6.16', 'upgrade-etcd/m3@3.7.0']);
   });
 });
 
 describe('after a failure', () => {
-  const stacked = buildTargetSite('1.36', { spec: specOf({ topology: 'stacked' }) });
+  const stacked = buildTargetSite('1.36', { spec: buildTestSpec({ topology: 'stacked' }) });
   const masters = (change: Record<string, Partial<Installed>> = {}) => installed(stacked, '1.37.3', '3.6.16', change).slice(0, 3);
 
   test('a stacked etcd member is rolled back, unless it is the last to get a new minor version', () => {
@@ -308,7 +326,7 @@ describe('after a failure', () => {
   });
 
   test('a member that failed to start with its new version is retried first, without waiting for a quorum', () => {
-    const [firstStep] = etcdStage(stacked, masters({ m2: { etcd: '3.7.0', isEtcdSilent: true } }), '3.7.0').steps;
+    const [firstStep] = etcdStage(stacked, masters({ m2: { etcd: '3.7.0', isEtcdUnresponsive: true } }), '3.7.0').steps;
     const quorums = firstStep?.resources.flatMap((one, index) =>
       one.kind === 'proof' && one.proof.name === 'etcd-quorum' ? [index + 1] : [],
     );
@@ -316,8 +334,8 @@ describe('after a failure', () => {
   });
 
   test('the rollback of a master with strict hardening restores the file versions that its previous API server reads', () => {
-    const spec = { ...specOf(), hardening: 'strict' } as const;
-    const site = { ...buildTargetSite('1.34', { spec }), formerly: [withVersion(spec, '1.33.4')] };
+    const spec = { ...buildTestSpec(), hardening: 'strict' } as const;
+    const site = { ...buildTargetSite('1.34', { spec }), previousSpecs: [withVersion(spec, '1.33.4')] };
     const { steps, cleanup } = controlPlaneStage(site, installed(site, '1.33.4').slice(0, 1), '1.34.4');
     const authConfigVersion = (value: unknown) => /(v1\w*)\\nkind: AuthenticationConfiguration/.exec(JSON.stringify(value))?.[1];
     expect([authConfigVersion(steps), authConfigVersion(cleanup)]).toEqual(['v1', 'v1beta1']);

@@ -1,51 +1,51 @@
 import { archOf, imagesResource } from '../../bundle/resources.ts';
-import { minorOf, versionIn } from '../../catalog/upgrade-path.ts';
+import { minorOf, extractVersion } from '../../catalog/upgrade-path.ts';
 import type { Site } from '../../cluster/site.ts';
 import { layout } from '../../model/layout.ts';
 import { yaml } from '../../model/text/yaml.ts';
-import { imagesOf, podImages } from '../../needs/images.ts';
-import { controlPlaneImages } from '../../needs/waypoints.ts';
+import { imagesForNode, podImages } from '../../needs/images.ts';
+import { controlPlaneImages } from '../../needs/intermediate-versions.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { podNetwork } from '../../plan/steps/health-checks.ts';
 import { storeSettings } from '../../plan/steps/settings.ts';
 import { bundle as bundleCheck } from '../../preflight/bundle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { kubeadmSettings, kubeletSettings } from '../../templates/cluster-settings.ts';
+import { kubeadmConfigMap, kubeletConfigMap } from '../../templates/cluster-settings.ts';
 import { snapshotCleanup } from '../planner/snapshot/steps.ts';
 import { type BackupFirst, backupFirst } from '../planner/snapshot/backup-first.ts';
 import type { FoundCluster, Intent, Planner } from '../operation.ts';
 import {
-  cordonedNodes,
-  kubeNodesOf,
+  cordonedNodeWarnings,
+  listKubeNodes,
   cordonsQuery,
-  drainCosts,
-  drainOf,
+  checkDrain,
+  drainPolicy,
   drainQueries,
   unfinishedFirst,
 } from '../planner/drain.ts';
-import { noStores } from '../planner/hand-over.ts';
+import { removeBlobStores } from '../planner/handover.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { apiOutage, leaderLast } from '../planner/rolling-update.ts';
+import { apiOutageWarnings, leaderLast } from '../planner/rolling-update.ts';
 import { inSequence, type Stage } from '../planner/sequence.ts';
-import { unreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
+import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import { verify } from '../planner/verify.ts';
-import { addOnQueries, addOnStages, keptImages } from './add-ons.ts';
-import { controlPlaneStage, kubeadmOf, kubeadmPath, withVersion } from './control-plane.ts';
-import { apiServerStarted, etcdImageOf, etcdStage, kubeadmForEtcd } from './etcd.ts';
-import { forecast } from './forecast.ts';
-import { type Installed, installedOn, installedQueries, workDirectory } from './installed.ts';
+import { addOnQueries, addOnStages, customImageWarnings } from './add-ons.ts';
+import { controlPlaneStage, versionedKubeadmBinary, kubeadmPath, withVersion } from './control-plane.ts';
+import { restoreApiServerManifest, etcdImageName, etcdStage, kubeadmForEtcd } from './etcd.ts';
+import { buildUpgradeNotes } from './forecast.ts';
+import { type Installed, parseInstalled, installedQueries, workDirectory } from './installed.ts';
 import { needsDrain, nodesStage } from './nodes.ts';
-import { isBehind, kubeadmVersions, type Path, pathOf } from './path.ts';
+import { isBehind, kubeadmVersions, type UpgradePath, findUpgradePath } from './path.ts';
 import {
   editedManifests,
   oldestMinor,
   preflightQueries,
-  removedApis,
-  requirementsOf,
-  singleReplicas,
+  checkRemovedApis,
+  checkUpgradeRequirements,
+  singleReplicaWarnings,
   unavailableNodes,
-  unfinishedApply,
+  checkUnfinishedApply,
   unmanagedNodes,
   unmanagedProblems,
 } from './preflight.ts';
@@ -53,7 +53,7 @@ import type { UpgradeRequest } from './request.ts';
 import { requiredActionQueries, requiredActions } from './required-actions.ts';
 import { type UpgradeSettings, upgradeSettings } from './settings.ts';
 import * as kinds from './steps.ts';
-import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
+import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { HostQuery } from '../queries.ts';
 
@@ -74,34 +74,34 @@ const refuse = (refused: readonly Problem[]): Intent => ({ refused, warnings: []
 export const upgrade: Planner<UpgradeRequest> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
-  mayBecome: (state) => state !== 'silent',
+  toleratesState: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, answerTo) => {
     const cordons = answerTo(cordonsQuery(cluster.first));
     const nodesInOrder = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
-    const installed = nodesInOrder.map((node) => installedOn(node, cluster, answerTo));
+    const installed = nodesInOrder.map((node) => parseInstalled(node, cluster, answerTo));
     const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;
     const blockers = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
     if (blockers.length > 0) return refuse(blockers);
     const unmanagedKubeNodes = unmanagedNodes(cluster);
     const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedProblems(site, unmanagedKubeNodes);
-    const path = pathOf(
+    const path = findUpgradePath(
       site,
       installed,
-      unmanagedKubeNodes.flatMap((one) => versionIn(one.version) ?? []),
+      unmanagedKubeNodes.flatMap((one) => extractVersion(one.version) ?? []),
     );
     if ('refused' in path) return refuse([...path.refused, ...unmanaged]);
 
-    const drain = drainOf(cluster, request);
+    const drain = drainPolicy(cluster, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
     const costs =
       drained.length > 0
-        ? drainCosts(cluster.first, drained, answerTo, { ...request, now: cluster.observed.at })
+        ? checkDrain(cluster.first, drained, answerTo, { ...request, now: cluster.observed.at })
         : { refused: [], warnings: [] };
     const requirements = [
-      unfinishedApply(cluster, installed),
-      requirementsOf(site, installed, path),
+      checkUnfinishedApply(cluster, installed),
+      checkUpgradeRequirements(site, installed, path),
       requiredActions(cluster, installed, answerTo),
     ];
     const edited = path.kubernetes.length > 0 ? editedManifests(installed) : [];
@@ -112,7 +112,7 @@ export const upgrade: Planner<UpgradeRequest> = {
       return { label, steps, cleanup: snapshotCleanup(steps) };
     };
     const withBackup = (stage: Stage): Stage[] => [backupStage(stage.label), stage];
-    const isResumed = installed.some((one) => one.isUnderWay);
+    const isResumed = installed.some((one) => one.isUpgradeInProgress);
     const changesVersion = isResumed || path.etcd.length > 0 || cluster.spec.kubernetes.version !== version;
     const { steps, cleanup } = inSequence([
       prePullStage(site, installed, path),
@@ -132,8 +132,8 @@ export const upgrade: Planner<UpgradeRequest> = {
       finalStage(site),
     ]);
     const backup = backups.get(path.kubernetes[0] ?? path.etcd.at(-1) ?? '');
-    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
-    const unready = unreadyPods(cluster, answerTo, isResumed);
+    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
+    const unready = findUnreadyPods(cluster, answerTo, isResumed);
     // it was accepted when the upgrade began
     const allowsUnmanaged = request.allowUnmanaged === true || isResumed;
     // already upgraded components keep their former settings until the next apply
@@ -153,20 +153,20 @@ export const upgrade: Planner<UpgradeRequest> = {
         ...settings.warnings,
         ...(needsApplyAfterwards ? [problem('upgrade.apply-afterwards', {})] : []),
         ...(allowsUnmanaged ? unmanaged : []),
-        ...keptImages(site, answerTo),
+        ...customImageWarnings(site, answerTo),
         ...(request.discardEdits ? edited : []),
-        ...(minorOf(path.from) < minorOf(version) ? removedApis(cluster, version, answerTo) : []),
+        ...(minorOf(path.from) < minorOf(version) ? checkRemovedApis(cluster, version, answerTo) : []),
         ...costs.warnings,
-        ...(drained.length > 0 ? [...cordonedNodes(cordons), ...singleReplicas(cluster, answerTo)] : []),
+        ...(drained.length > 0 ? [...cordonedNodeWarnings(cordons), ...singleReplicaWarnings(cluster, answerTo)] : []),
         ...unready.warnings,
-        ...(path.kubernetes.length + path.etcd.length > 0 ? apiOutage(cluster) : []),
+        ...(path.kubernetes.length + path.etcd.length > 0 ? apiOutageWarnings(cluster) : []),
         ...(backup?.warnings ?? []),
       ],
-      steps: unready.excusedIn(steps),
+      steps: unready.ignoreInSteps(steps),
       cleanup,
       monitoring,
       backup: backup ? 'none' : 'required',
-      notes: () => forecast(path, drained.length, steps),
+      notes: () => buildUpgradeNotes(path, drained.length, steps),
       after: (record) => ({
         ...record,
         spec: { ...withVersion(record.spec, version), merge: site.spec.merge },
@@ -184,14 +184,14 @@ function buildTarget(
   const { bundle, spec, wanted = spec } = cluster;
   if (bundle === undefined) throw new Error('the runner opens the bundle of a request');
   const none = new Set<never>();
-  const scope = { kind: 'follow', joining: none, started: none, settings: none, ailing: none, left: none } as const;
+  const scope = { kind: 'follow', joining: none, started: none, settings: none, brokenMasters: none, left: none } as const;
   const settings = upgradeSettings(spec, wanted, oldestMinor(installed, spec.kubernetes.version), minorOf(bundle.kubernetes));
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
 }
 
 /** etcd's leader may have changed since an interruption. A master whose upgrade had started still comes before the next drain. */
 function startedMastersFirst(cluster: FoundCluster, installed: readonly Installed[], version: string): Installed[] {
-  const cordoned = new Set(kubeNodesOf(cluster).flatMap((node) => (node.cordoned ? [node.name] : [])));
+  const cordoned = new Set(listKubeNodes(cluster).flatMap((node) => (node.cordoned ? [node.name] : [])));
   const hasStarted = ({ node, kubelet }: Installed): number =>
     Number(node.master && (kubelet === version || cordoned.has(node.hostname)));
   return installed.toSorted((a, b) => hasStarted(b) - hasStarted(a));
@@ -203,7 +203,7 @@ const finalBackupLabel = 'upgraded';
 /** The backups by the labels of their stages: one before each version of Kubernetes, one before the last of etcd, and one at the end. */
 function planBackups(
   cluster: FoundCluster,
-  { kubernetes, etcd }: Path,
+  { kubernetes, etcd }: UpgradePath,
   { skipBackup = false }: UpgradeRequest,
 ): Map<string, BackupFirst> {
   const labels = [...kubernetes, ...etcd.slice(-1), finalBackupLabel];
@@ -224,7 +224,7 @@ function planBackups(
  * Pre-pulls all images and kubeadm binaries before anything restarts. Masters do so one at a time: unpacking images stalls the
  * disk that etcd syncs to, and with two members stalled no write succeeds.
  */
-function prePullStage(site: Site, installed: readonly Installed[], path: Path): Stage {
+function prePullStage(site: Site, installed: readonly Installed[], path: UpgradePath): Stage {
   const { spec, bundle } = site;
   const podImageNames = podImages(spec, bundle);
   const stackedVersions = spec.etcd.topology === 'stacked' ? path.etcd : [];
@@ -235,10 +235,10 @@ function prePullStage(site: Site, installed: readonly Installed[], path: Path): 
       const previous = masters[masters.indexOf(node) - 1];
       const intermediateImageNames = [
         ...path.kubernetes.flatMap(controlPlaneImages),
-        ...stackedVersions.map((one) => etcdImageOf(site, node, one)),
+        ...stackedVersions.map((one) => etcdImageName(site, node, one)),
       ];
       const { images } = imagesResource(bundle, archOf(node), [
-        ...imagesOf(node, spec, podImageNames),
+        ...imagesForNode(node, spec, podImageNames),
         ...(node.master ? intermediateImageNames : []),
       ]);
       return {
@@ -246,8 +246,8 @@ function prePullStage(site: Site, installed: readonly Installed[], path: Path): 
         resources: [
           { kind: 'directory', path: workDirectory, mode: 0o700 },
           // after a run that was killed
-          ...(node.master ? [apiServerStarted] : []),
-          ...(node.master ? [...kubeadms].map((version) => kubeadmOf(site, node, version)) : []),
+          ...(node.master ? [restoreApiServerManifest] : []),
+          ...(node.master ? [...kubeadms].map((version) => versionedKubeadmBinary(site, node, version)) : []),
           { kind: 'images', images: [...new Map(images.map((image) => [image.name, image])).values()] },
         ],
       };
@@ -261,11 +261,15 @@ const uploadConfigStage = (site: Site, recorded: ClusterSpec): Stage => ({
     {
       ...{ phase: 'control-plane', kind: storeSettings, node: site.first },
       resources: [
-        { kind: 'manifest', path: `${layout.manifests}/kubeadm-config.yaml`, content: kubeadmSettings(site) },
+        { kind: 'manifest', path: `${layout.manifests}/kubeadm-config.yaml`, content: kubeadmConfigMap(site) },
         ...(yaml(site.spec.merge.kubeadm.kubelet) === yaml(recorded.merge.kubeadm.kubelet)
           ? []
           : [
-              { kind: 'manifest', path: `${layout.manifests}/kubelet-config.yaml`, content: kubeletSettings(site.spec) } as const,
+              {
+                kind: 'manifest',
+                path: `${layout.manifests}/kubelet-config.yaml`,
+                content: kubeletConfigMap(site.spec),
+              } as const,
             ]),
       ],
     },
@@ -286,8 +290,11 @@ const finalStage = ({ spec, bundle, nodes }: Site): Stage => ({
     resources: [
       ...(node.master ? [{ kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const] : []),
       ...(node.master ? kubeadmVersions(bundle).map((version) => ({ kind: 'absent', path: kubeadmPath(version) }) as const) : []),
-      { ...imagesResource(bundle, archOf(node), imagesOf(node, spec, podImages(spec, bundle))), supersedes: prunedRepositories },
-      ...noStores,
+      {
+        ...imagesResource(bundle, archOf(node), imagesForNode(node, spec, podImages(spec, bundle))),
+        supersedes: prunedRepositories,
+      },
+      ...removeBlobStores,
       { kind: 'absent', path: workDirectory },
     ],
   })),

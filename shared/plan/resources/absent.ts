@@ -1,4 +1,4 @@
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A path that must not exist, such as the join credential after the join. */
@@ -8,10 +8,10 @@ export interface AbsentResource {
 }
 
 export const absent: ResourceKind<AbsentResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'removal of', zh: '删除' },
-  does: { en: 'removes files and directories', zh: '删除文件和目录' },
-  undone: {
+  action: { en: 'removes files and directories', zh: '删除文件和目录' },
+  undoHint: {
     en: 'What was removed outside of /var/lib/barque, /opt/barque and /etc/barque is kept below /var/lib/barque/before, with its mode; what was in them is not kept, nor are files with private keys.',
     zh: '/var/lib/barque、/opt/barque 和 /etc/barque 以外被删除的文件连同权限保存在 /var/lib/barque/before 下；这些目录中的内容和含私钥的文件不保留。',
   },

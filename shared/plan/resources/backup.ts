@@ -1,4 +1,4 @@
-import { comment } from '../../model/text/shell-words.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** An etcd snapshot on this host. It is copied into the workspace as a backup, and then deleted from the host. */
@@ -14,8 +14,8 @@ export interface BackupResource {
 }
 
 export const backup: ResourceKind<BackupResource> = {
-  about: ({ name, label = name }) => label,
+  subject: ({ name, label = name }) => label,
   words: { en: 'backup', zh: '备份' },
-  does: { en: 'copies etcd snapshots to the workspace', zh: '将 etcd 快照取回工作区' },
+  action: { en: 'copies etcd snapshots to the workspace', zh: '将 etcd 快照取回工作区' },
   shell: ({ path }) => comment(`${path}: take it to a safe place, encrypted, and remove it here`),
 };

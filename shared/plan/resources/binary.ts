@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import { blobFile } from './script.ts';
 
@@ -16,10 +16,10 @@ export interface BinaryResource {
 }
 
 export const binary: ResourceKind<BinaryResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'program', zh: '程序' },
   line: ({ path, installed }) => `binary ${path} ${installed}`,
-  does: { en: 'installs programs', zh: '安装程序' },
-  undone: { en: 'Remove the programs.', zh: '删除程序。' },
+  action: { en: 'installs programs', zh: '安装程序' },
+  undoHint: { en: 'Remove the programs.', zh: '删除程序。' },
   shell: ({ path, blob }) => `install_program ${commandLine([path, blobFile(blob.digest), blob.compression])}`,
 };

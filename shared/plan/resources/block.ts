@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -13,14 +13,14 @@ export interface BlockResource {
 }
 
 export const block: ResourceKind<BlockResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'lines in', zh: '文件内容' },
   line: (resource) => `block ${resource.block} of ${resource.path}`,
-  does: {
+  action: {
     en: 'keeps a block of lines in files, and leaves the rest of them alone',
     zh: '在文件中维护一段内容，不改动其余部分',
   },
-  undone: { en: 'Take the lines between the marks out again.', zh: '删除标记之间的内容。' },
+  undoHint: { en: 'Take the lines between the marks out again.', zh: '删除标记之间的内容。' },
   chinese: { block: '内容' },
   shell: (resource) =>
     `printf '%s\\n' ${commandLine(resource.lines)} | put_block ${quoted(resource.block)} ${quoted(resource.path)}`,

@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
@@ -40,10 +40,10 @@ const manualCommands: Readonly<Record<Leftovers, (of: readonly string[]) => stri
 };
 
 export const cleared: ResourceKind<ClearedResource> = {
-  about: ({ what, of }) => [what, ...of].join(' ').slice(0, 100),
+  subject: ({ what, of }) => [what, ...of].join(' ').slice(0, 100),
   words: { en: 'removal of', zh: '清除' },
   line: ({ what, of }) => `nothing left of ${[what, ...of].join(' ')}`,
-  does: {
+  action: {
     en: 'removes the leftovers of a cluster, and restores the original files and settings',
     zh: '清除集群留下的内容，并恢复原有的文件与设置',
   },

@@ -1,7 +1,7 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import { file, type FileResource } from './file.ts';
 import type { ResourceKind } from './resource-kind.ts';
-import { valuesIn } from './script.ts';
+import { deferredValueNames } from './script.ts';
 
 /** A supervised command: it survives a lost connection, and only one command per `unit` runs on a host at a time. */
 export interface CommandResource {
@@ -53,12 +53,12 @@ export interface ResumeCommand {
 }
 
 export const command: ResourceKind<CommandResource> = {
-  about: ({ unit }) => unit,
+  subject: ({ unit }) => unit,
   words: { en: 'command', zh: '命令' },
   line: ({ argv }) => `command ${JSON.stringify(argv)}`,
-  does: { en: 'runs commands', zh: '执行命令' },
+  action: { en: 'runs commands', zh: '执行命令' },
   chinese: { done: '已完成', 'left over': '残留' },
-  values: ({ inputs = [] }) => inputs.flatMap(({ content }) => valuesIn(content)),
+  values: ({ inputs = [] }) => inputs.flatMap(({ content }) => deferredValueNames(content)),
   shell: ({ argv, done, donePrints, inputs = [] }) => {
     const check =
       donePrints === undefined

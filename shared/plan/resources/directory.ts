@@ -1,4 +1,4 @@
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A directory, owned by root. */
@@ -9,10 +9,10 @@ export interface DirectoryResource {
 }
 
 export const directory: ResourceKind<DirectoryResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'directory', zh: '目录' },
   line: ({ path, mode }) => `directory ${path} ${mode.toString(8)}`,
-  does: { en: 'makes directories', zh: '创建目录' },
-  undone: { en: 'Remove the directories that are new and empty.', zh: '删除新建且为空的目录。' },
+  action: { en: 'makes directories', zh: '创建目录' },
+  undoHint: { en: 'Remove the directories that are new and empty.', zh: '删除新建且为空的目录。' },
   shell: ({ path, mode }) => `mkdir -p ${quoted(path)}\nchmod ${mode.toString(8)} ${quoted(path)}`,
 };

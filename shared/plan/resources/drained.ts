@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import { type HostLayout, adminKubectl } from '../../model/host-layout.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
@@ -51,11 +51,11 @@ export const outOfServiceCommand = (layout: HostLayout, { node }: DrainedResourc
   adminKubectl(layout, 'taint', 'nodes', node, 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', '--overwrite');
 
 export const drained: ResourceKind<DrainedResource> = {
-  about: ({ node }) => node,
+  subject: ({ node }) => node,
   words: { en: 'drain of', zh: '排空节点' },
   line: ({ node }) => `no pods on ${node} but its own`,
-  does: { en: 'moves pods to other nodes', zh: '将 Pod 迁移到其他节点' },
-  undone: { en: 'kubectl uncordon makes the node schedulable again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
+  action: { en: 'moves pods to other nodes', zh: '将 Pod 迁移到其他节点' },
+  undoHint: { en: 'kubectl uncordon makes the node schedulable again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
   chinese: { pods: 'Pod', 'new pods': '新的 Pod', refused: '拒绝', accepted: '接受' },
   shell: (resource) =>
     [

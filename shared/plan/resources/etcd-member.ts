@@ -1,5 +1,5 @@
 import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import { type EtcdClientPki, etcdctl } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
@@ -21,11 +21,11 @@ export interface EtcdMemberResource {
 }
 
 export const etcdMember: ResourceKind<EtcdMemberResource> = {
-  about: ({ member }) => member.name,
+  subject: ({ member }) => member.name,
   words: { en: 'etcd member', zh: 'etcd 成员' },
   line: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
-  does: { en: 'changes etcd membership', zh: '更改 etcd 成员' },
-  undone: {
+  action: { en: 'changes etcd membership', zh: '更改 etcd 成员' },
+  undoHint: {
     en: 'etcdctl member remove, on another master, for a member that was added; a removed member has to join again.',
     zh: '对新加入的成员，在另一台 master 上执行 etcdctl member remove；已移除的成员需重新加入。',
   },

@@ -1,5 +1,5 @@
-import type { Language, Words } from '../../model/language.ts';
-import { quoted } from '../../model/text/shell-words.ts';
+import type { Language, LocalizedText } from '../../model/language.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { HealthCheckResource } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
@@ -18,7 +18,7 @@ export type TimedFault = (typeof timedFaults)[number];
 export const faultNames = [...timedFaults, 'reboot', 'unplug'] as const;
 export type FaultName = (typeof faultNames)[number];
 
-export const faultWords: Readonly<Record<FaultName, Words>> = {
+export const faultLabels: Readonly<Record<FaultName, LocalizedText>> = {
   'api-server': { en: 'API server killed', zh: '强制终止 API server' },
   'etcd-member': { en: 'etcd follower frozen', zh: '冻结 etcd follower' },
   'etcd-leader': { en: 'etcd leader frozen', zh: '冻结 etcd leader' },
@@ -33,7 +33,7 @@ export const faultWords: Readonly<Record<FaultName, Words>> = {
 /** Names from other versions of Barque are shown unchanged. */
 export function faultName(name: string, language: Language): string {
   const known = faultNames.find((one) => one === name);
-  return known === undefined ? name : faultWords[known][language];
+  return known === undefined ? name : faultLabels[known][language];
 }
 
 /** A fault that is injected, measured until the cluster has recovered, and leaves no trace. */
@@ -47,9 +47,9 @@ export interface FaultResource {
 }
 
 export const fault: ResourceKind<FaultResource> = {
-  about: (resource) => resource.fault,
+  subject: (resource) => resource.fault,
   words: { en: 'fault', zh: '故障' },
-  does: { en: 'injects a fault', zh: '注入故障' },
+  action: { en: 'injects a fault', zh: '注入故障' },
   isTest: true,
   chinese: { fault: '故障', 'not injected in this run': '本次运行尚未注入', measured: '已测量' },
   shell: (resource) => `say ${quoted(`fault: ${resource.fault}`)}`,

@@ -1,7 +1,7 @@
-import { type Content, holdsSecret } from '../../model/content.ts';
-import { quoted } from '../../model/text/shell-words.ts';
+import { type Content, containsSecret } from '../../model/content.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
-import { printed, valuesIn } from './script.ts';
+import { printCommands, deferredValueNames } from './script.ts';
 
 /** A file with this content and mode, owned by root. With `unlessPresent`, an existing file is left unchanged. */
 export interface FileResource {
@@ -13,19 +13,19 @@ export interface FileResource {
 }
 
 export const file: ResourceKind<FileResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'file', zh: '文件' },
   line: ({ path, mode }) => `file ${path} ${mode.toString(8)}`,
-  does: { en: 'writes files', zh: '写入文件' },
-  undone: {
+  action: { en: 'writes files', zh: '写入文件' },
+  undoHint: {
     en: 'Remove the files that are new; what stood in the place of the others is kept below /var/lib/barque/before, with its mode.',
     zh: '删除新建的文件；被替换的文件连同权限保存在 /var/lib/barque/before 下。',
   },
   chinese: { 'another secret': '其他机密', 'the secret': '该机密' },
-  values: ({ content }) => valuesIn(content),
+  values: ({ content }) => deferredValueNames(content),
   shell: ({ path, mode, content, unlessPresent }) => {
     // a secret is never readable by group or others, whatever mode the plan has
-    const put = `${printed(content)} | put ${(holdsSecret(content) ? mode & 0o700 : mode).toString(8)} ${quoted(path)}`;
+    const put = `${printCommands(content)} | put ${(containsSecret(content) ? mode & 0o700 : mode).toString(8)} ${quoted(path)}`;
     return unlessPresent ? `if [ ! -e ${quoted(path)} ]; then\n${put}\nfi` : put;
   },
 };

@@ -1,6 +1,6 @@
 import type { EtcdMemberName } from '../../model/etcd-member.ts';
 import { layout } from '../../model/layout.ts';
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -210,10 +210,10 @@ function manualCommand(healthCheck: HealthCheck): string {
 }
 
 export const healthCheck: ResourceKind<HealthCheckResource> = {
-  about: (resource) => resource.proof.name,
+  subject: (resource) => resource.proof.name,
   words: { en: 'proof', zh: '验证' },
   // the step's title says what is verified
-  does: { en: () => 'verifies that it works', zh: () => '验证可用' },
+  action: { en: () => 'verifies that it works', zh: () => '验证可用' },
   isTest: true,
   chinese: { proof: '验证', 'not proven in this run': '本次运行尚未验证', proven: '通过' },
   shell: (resource) => manualCommand(resource.proof),

@@ -1,4 +1,4 @@
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** The host's name. */
@@ -8,10 +8,10 @@ export interface HostnameResource {
 }
 
 export const hostname: ResourceKind<HostnameResource> = {
-  about: (resource) => resource.hostname,
+  subject: (resource) => resource.hostname,
   words: { en: 'host name', zh: '主机名' },
-  does: { en: 'sets the host name', zh: '设置主机名' },
-  undone: { en: 'Set the former name with hostnamectl set-hostname.', zh: '用 hostnamectl set-hostname 恢复原主机名。' },
+  action: { en: 'sets the host name', zh: '设置主机名' },
+  undoHint: { en: 'Set the former name with hostnamectl set-hostname.', zh: '用 hostnamectl set-hostname 恢复原主机名。' },
   chinese: { name: '名称' },
   shell: (resource) => `hostnamectl set-hostname ${quoted(resource.hostname)}`,
 };

@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import { blobFile } from './script.ts';
 
@@ -15,14 +15,14 @@ const countImages = (names: readonly string[]): number =>
   names.reduce((sum, count) => sum + Number(/\d+/.exec(count)?.[0] ?? 0), 0);
 
 export const images: ResourceKind<ImagesResource> = {
-  about: (resource) => `(${resource.images.length})`,
+  subject: (resource) => `(${resource.images.length})`,
   words: { en: 'images', zh: '镜像' },
   line: (resource) => `images ${resource.images.map((image) => image.name).join(' ')}`,
-  does: {
+  action: {
     en: (names) => `imports ${countImages(names)} image${countImages(names) === 1 ? '' : 's'} into containerd`,
     zh: (names) => `将 ${countImages(names)} 个镜像导入 containerd`,
   },
-  undone: { en: "The images go with containerd's directory.", zh: '镜像随 containerd 的目录一并删除。' },
+  undoHint: { en: "The images go with containerd's directory.", zh: '镜像随 containerd 的目录一并删除。' },
   chinese: { pinned: '已固定', unpinned: '未固定' },
   shell: (resource) =>
     resource.images

@@ -1,4 +1,4 @@
-import { comment } from '../../model/text/shell-words.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
@@ -12,12 +12,12 @@ export interface InventoryResource {
 }
 
 /** The file that lists the inventoried directories. */
-export const inventoried = `${barqueFiles.state}/before/inventoried`;
+export const inventoryIndexPath = `${barqueFiles.state}/before/inventoried`;
 
 export const inventory: ResourceKind<InventoryResource> = {
   words: { en: 'inventory of existing files', zh: '原有文件清单' },
   line: () => 'inventory of existing files',
-  does: { en: 'notes which files exist already, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
+  action: { en: 'notes which files exist already, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
   chinese: { inventoried: '已记录' },
   shell: () => comment('Barque notes here which files exist already, and never deletes them'),
 };

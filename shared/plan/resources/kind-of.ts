@@ -9,13 +9,13 @@ export const kindOf = <K extends KindName>(resource: ResourceOf<K>): ResourceKin
 
 const isKind = (name: string): name is KindName => Object.hasOwn(kinds, name);
 /** Looks up a kind by name, for messages that need no resource. Returns undefined if this version does not know it. */
-export const kindNamed = (name: string): ResourceKind<never> | undefined => (isKind(name) ? kinds[name] : undefined);
+export const findResourceKind = (name: string): ResourceKind<never> | undefined => (isKind(name) ? kinds[name] : undefined);
 
 /** The short name of a resource, for events and problems: `file /etc/hosts`. */
 export function nameOf(resource: Resource): string {
-  const { called = resource.kind, about } = kindOf(resource);
-  return about ? `${called} ${about(resource)}` : called;
+  const { namePrefix = resource.kind, subject } = kindOf(resource);
+  return subject ? `${namePrefix} ${subject(resource)}` : namePrefix;
 }
 
 /** Formats a resource as one line of a printed plan. */
-export const lineOf = (resource: Resource): string => kindOf(resource).line?.(resource) ?? nameOf(resource);
+export const formatResource = (resource: Resource): string => kindOf(resource).line?.(resource) ?? nameOf(resource);

@@ -1,5 +1,5 @@
 import { layout } from '../../model/layout.ts';
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A taint, identified by its key and effect. */
@@ -42,7 +42,7 @@ export const taintArguments = ({ node, taints, unwanted }: LabelsResource): stri
 };
 
 export const labels: ResourceKind<LabelsResource> = {
-  about: ({ node }) => node,
+  subject: ({ node }) => node,
   words: { en: 'labels and taints of', zh: '标签与污点' },
   line: ({ node, labels: wanted, taints, unwanted }) =>
     [
@@ -51,8 +51,8 @@ export const labels: ResourceKind<LabelsResource> = {
       ...taints.map((taint) => `${taint.key}=${taint.value}:${taint.effect}`),
       ...[...unwanted.labels, ...unwanted.taints.map(taintName)].map((name) => `${name}-`),
     ].join(' '),
-  does: { en: 'sets labels and taints of nodes', zh: '设置节点的标签与污点' },
-  undone: {
+  action: { en: 'sets labels and taints of nodes', zh: '设置节点的标签与污点' },
+  undoHint: {
     en: 'Set the former ones with kubectl label and kubectl taint.',
     zh: '用 kubectl label 和 kubectl taint 恢复原有的标签与污点。',
   },

@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A symbolic link. With `unlessPresent`, anything that exists at the path is left unchanged. */
@@ -10,11 +10,11 @@ export interface LinkResource {
 }
 
 export const link: ResourceKind<LinkResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'link', zh: '符号链接' },
   line: ({ path, to }) => `link ${path} -> ${to}`,
-  does: { en: 'makes links', zh: '创建链接' },
-  undone: { en: 'Remove the links.', zh: '删除链接。' },
+  action: { en: 'makes links', zh: '创建链接' },
+  undoHint: { en: 'Remove the links.', zh: '删除链接。' },
   chinese: { target: '指向' },
   shell: ({ path, to, unlessPresent }) =>
     `${unlessPresent ? `[ -e ${quoted(path)} ] || ` : ''}ln -sfn ${commandLine([to, path])}`,

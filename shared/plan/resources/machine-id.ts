@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** The host's machine-id. */
@@ -14,12 +14,12 @@ export const dbusIdFile = '/var/lib/dbus/machine-id';
  * udev derives the MAC addresses of new NICs from the id that it read at start, and journalctl finds only logs stored under the
  * current id.
  */
-export const readIdAgain = ['systemctl', 'try-restart', 'systemd-udevd.service', 'systemd-journald.service'];
+export const reloadMachineIdCommand = ['systemctl', 'try-restart', 'systemd-udevd.service', 'systemd-journald.service'];
 
 export const machineId: ResourceKind<MachineIdResource> = {
   words: { en: 'machine-id', zh: '机器标识' },
-  does: { en: 'sets a new machine-id, and restarts udev and journald', zh: '设置新的 machine-id，并重启 udev 和 journald' },
-  undone: {
+  action: { en: 'sets a new machine-id, and restarts udev and journald', zh: '设置新的 machine-id，并重启 udev 和 journald' },
+  undoHint: {
     en: 'Write the former one to /etc/machine-id, and restart the host.',
     zh: '将原值写回 /etc/machine-id，并重启主机。',
   },
@@ -27,6 +27,6 @@ export const machineId: ResourceKind<MachineIdResource> = {
     [
       `echo ${quoted(id)} >${machineIdFile}`,
       `[ ! -f ${dbusIdFile} ] || echo ${quoted(id)} >${dbusIdFile}`,
-      commandLine(readIdAgain),
+      commandLine(reloadMachineIdCommand),
     ].join('\n'),
 };

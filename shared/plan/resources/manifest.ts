@@ -1,7 +1,7 @@
 import { layout } from '../../model/layout.ts';
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
-import { printed } from './script.ts';
+import { printCommands } from './script.ts';
 
 /**
  * Kubernetes objects, applied server-side from a file on a master. An annotation with the file's digest marks them as up to date.
@@ -17,14 +17,14 @@ export const digestAnnotation = 'barque/digest';
 export const fieldManager = 'barque';
 
 export const manifest: ResourceKind<ManifestResource> = {
-  about: ({ path }) => path,
+  subject: ({ path }) => path,
   words: { en: 'manifest', zh: '资源清单' },
-  does: { en: 'applies Kubernetes objects', zh: '应用 Kubernetes 对象' },
-  undone: {
+  action: { en: 'applies Kubernetes objects', zh: '应用 Kubernetes 对象' },
+  undoHint: {
     en: 'kubectl delete -f, with the file that was applied. A namespace or a CRD in it is deleted with all its objects, also those of others.',
     zh: '用所应用的文件执行 kubectl delete -f。其中的命名空间和 CRD 会连同其全部对象一起删除，包括他人创建的对象。',
   },
   chinese: { objects: '对象' },
   shell: ({ path, content }) =>
-    `${printed(content)} | put 600 ${quoted(path)}\nkubectl --kubeconfig ${layout.adminConf} apply --server-side --force-conflicts --field-manager=${fieldManager} -f ${quoted(path)}`,
+    `${printCommands(content)} | put 600 ${quoted(path)}\nkubectl --kubeconfig ${layout.adminConf} apply --server-side --force-conflicts --field-manager=${fieldManager} -f ${quoted(path)}`,
 };

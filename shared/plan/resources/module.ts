@@ -1,4 +1,4 @@
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A kernel module, loaded or built in. */
@@ -8,10 +8,10 @@ export interface ModuleResource {
 }
 
 export const module: ResourceKind<ModuleResource> = {
-  about: ({ name }) => name,
+  subject: ({ name }) => name,
   words: { en: 'kernel module', zh: '内核模块' },
-  does: { en: 'loads kernel modules', zh: '加载内核模块' },
-  undone: {
+  action: { en: 'loads kernel modules', zh: '加载内核模块' },
+  undoHint: {
     en: 'Remove the file that names the modules and restart the host.',
     zh: '删除列出模块的文件并重启主机。',
   },

@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** Moves `from` to `to` within one file system. It does nothing if `from` is missing or `to` exists. */
@@ -9,10 +9,10 @@ export interface MovedResource {
 }
 
 export const moved: ResourceKind<MovedResource> = {
-  about: ({ to }) => to,
+  subject: ({ to }) => to,
   words: { en: 'move to', zh: '移动到' },
   line: ({ from, to }) => `moved ${from} -> ${to}`,
-  does: { en: 'moves files and directories', zh: '移动文件和目录' },
-  undone: { en: 'Move them back.', zh: '移回原处。' },
+  action: { en: 'moves files and directories', zh: '移动文件和目录' },
+  undoHint: { en: 'Move them back.', zh: '移回原处。' },
   shell: ({ from, to }) => `if [ -e ${quoted(from)} ] && [ ! -e ${quoted(to)} ]; then ${commandLine(['mv', from, to])}; fi`,
 };

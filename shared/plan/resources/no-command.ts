@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A supervised command that must not be running. It is stopped with all its child processes. */
@@ -8,8 +8,8 @@ export interface NoCommandResource {
 }
 
 export const noCommand: ResourceKind<NoCommandResource> = {
-  about: ({ unit }) => unit,
+  subject: ({ unit }) => unit,
   words: { en: 'stop of command', zh: '终止命令' },
-  does: { en: 'stops commands that Barque started', zh: '终止 Barque 启动的命令' },
+  action: { en: 'stops commands that Barque started', zh: '终止 Barque 启动的命令' },
   shell: ({ unit }) => `${commandLine(['systemctl', 'stop', `barque-${unit}.service`])} 2>/dev/null || true`,
 };

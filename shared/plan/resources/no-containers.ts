@@ -1,6 +1,6 @@
-import { comment } from '../../model/text/shell-words.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
-import type { ContainersOf } from './restarted.ts';
+import type { ContainerSelector } from './restarted.ts';
 
 /**
  * No Kubernetes container runs on this host. Each is stopped with its own stop signal and grace period. The kubelet must be
@@ -9,7 +9,7 @@ import type { ContainersOf } from './restarted.ts';
 export interface NoContainersResource {
   readonly kind: 'no-containers';
   /** Containers that may keep running. */
-  readonly but: readonly ContainersOf[];
+  readonly but: readonly ContainerSelector[];
 }
 
 const exceptions = ({ but }: NoContainersResource): string =>
@@ -18,8 +18,8 @@ const exceptions = ({ but }: NoContainersResource): string =>
 export const noContainers: ResourceKind<NoContainersResource> = {
   words: { en: 'stop of containers', zh: '停止容器' },
   line: (resource) => `no containers run${exceptions(resource)}`,
-  does: { en: 'stops containers', zh: '停止容器' },
-  undone: { en: 'systemctl start kubelet starts them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
+  action: { en: 'stops containers', zh: '停止容器' },
+  undoHint: { en: 'systemctl start kubelet starts them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
   chinese: { containers: '容器', 'not known': '未知', none: '无' },
   shell: (resource) => comment(`end all containers${exceptions(resource)}`),
 };

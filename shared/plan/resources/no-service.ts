@@ -1,5 +1,5 @@
 import { unitPath } from '../../model/layout.ts';
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A Barque unit that must not exist: it is stopped and disabled, and its unit file is removed. */
@@ -9,11 +9,11 @@ export interface NoServiceResource {
 }
 
 export const noService: ResourceKind<NoServiceResource> = {
-  about: ({ unit }) => unit,
+  subject: ({ unit }) => unit,
   words: { en: 'removal of service', zh: '停用服务' },
   line: ({ unit }) => `service ${unit} stopped and removed`,
-  does: { en: 'stops services and removes their units', zh: '停止服务并删除其单元文件' },
-  undone: {
+  action: { en: 'stops services and removes their units', zh: '停止服务并删除其单元文件' },
+  undoHint: {
     en: 'Put back into the spec what wanted the service, and apply it.',
     zh: '在配置中恢复需要该服务的设置并重新应用。',
   },

@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
@@ -10,13 +10,13 @@ export interface NotedResource {
 }
 
 /** The file with the saved sysctls, one per line: `net/ipv4/ip_forward 0`. */
-export const notedSettings = `${barqueFiles.state}/before/settings`;
+export const savedSysctlsPath = `${barqueFiles.state}/before/settings`;
 
 export const noted: ResourceKind<NotedResource> = {
   words: { en: 'note of kernel settings', zh: '内核参数备注' },
   line: ({ settings }) => `note of ${settings.length} kernel settings as they are`,
-  does: { en: 'notes kernel settings as they are', zh: '记录内核参数的现值' },
+  action: { en: 'notes kernel settings as they are', zh: '记录内核参数的现值' },
   chinese: { noted: '已记录' },
   shell: ({ settings }) =>
-    `mkdir -p ${quoted(notedSettings.replace(/\/[^/]*$/, ''))}\nsysctl --ignore ${commandLine(settings)} >${quoted(notedSettings)}`,
+    `mkdir -p ${quoted(savedSysctlsPath.replace(/\/[^/]*$/, ''))}\nsysctl --ignore ${commandLine(settings)} >${quoted(savedSysctlsPath)}`,
 };

@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import { blobFile } from './script.ts';
 
@@ -14,14 +14,14 @@ export interface PackagesResource {
 }
 
 export const packages: ResourceKind<PackagesResource> = {
-  about: ({ names }) => names.join(', '),
+  subject: ({ names }) => names.join(', '),
   words: { en: 'packages', zh: '软件包' },
   line: ({ names }) => `packages ${names.join(' ')}`,
-  does: {
+  action: {
     en: 'installs OS packages that are not there, from files and without a repository',
     zh: '从文件安装尚未安装的操作系统软件包，不使用软件仓库',
   },
-  undone: {
+  undoHint: {
     en: 'Remove them with dpkg --purge or rpm -e; what was installed before is listed in /var/lib/barque/before/packages.',
     zh: '用 dpkg --purge 或 rpm -e 删除；安装前已有的软件包列在 /var/lib/barque/before/packages。',
   },

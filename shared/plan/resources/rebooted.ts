@@ -10,7 +10,7 @@ export interface RebootedResource {
 export const rebooted: ResourceKind<RebootedResource> = {
   words: { en: 'reboot', zh: '重启' },
   line: () => 'reboot',
-  does: { en: 'reboots the host', zh: '重启主机' },
+  action: { en: 'reboots the host', zh: '重启主机' },
   chinese: { rebooted: '已重启' },
   shell: () => 'systemctl reboot',
 };

@@ -1,5 +1,5 @@
 import { layout } from '../../model/layout.ts';
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -18,9 +18,9 @@ export interface ReloadResource {
 const ctr = ['ctr', '--address', layout.containerdSocket, '--namespace', 'k8s.io'];
 
 export const reload: ResourceKind<ReloadResource> = {
-  about: ({ container }) => container,
+  subject: ({ container }) => container,
   words: { en: 'reload of', zh: '重新加载' },
-  does: { en: 'reloads the configuration of running processes', zh: '让运行中的程序重新读取配置' },
+  action: { en: 'reloads the configuration of running processes', zh: '让运行中的程序重新读取配置' },
   chinese: { containers: '容器', 'not known': '未知', known: '已知', 'an unknown configuration': '未知的配置' },
   shell: ({ container }) => {
     const listContainers = [...ctr, 'containers', 'ls', '--quiet', `labels."io.kubernetes.container.name"==${container}`];

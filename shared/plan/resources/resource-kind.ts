@@ -1,24 +1,24 @@
-import type { Language, Words } from '../../model/language.ts';
+import type { Language, LocalizedText } from '../../model/language.ts';
 
 /** The host-independent part of a resource kind. Observing and reconciling are in electron/engine/resources. */
 export interface ResourceKind<R extends { readonly kind: string }> {
   /** The first word of its resources' names, if it is not the name of the kind. Journals contain it, so it never changes. */
-  readonly called?: string;
+  readonly namePrefix?: string;
   /** The rest of a resource's name: `/etc/hosts` in `file /etc/hosts`. */
-  readonly about?: (resource: R) => string;
+  readonly subject?: (resource: R) => string;
   /** The translation of the first word. */
-  readonly words: Words;
+  readonly words: LocalizedText;
   /** Formats the resource for a printed plan, if the name alone is not enough. */
   readonly line?: (resource: R) => string;
   /** Describes a change: `writes files`. The resource names are appended, unless this is a function that includes them. */
-  readonly does: Readonly<Record<Language, string | ((names: readonly string[]) => string)>>;
+  readonly action: Readonly<Record<Language, string | ((names: readonly string[]) => string)>>;
   /** How to undo a change manually; absent if there is nothing to undo. */
-  readonly undone?: Words;
+  readonly undoHint?: LocalizedText;
   /** Whether it starts or stops a service. Affected services are listed separately. */
   readonly isService?: true;
   /** Whether it only tests something. A test is not a change, and runs again in every run. */
   readonly isTest?: true;
-  /** Chinese translations of the terms in its diffs, in addition to those in words.ts. */
+  /** Chinese translations of the terms in its diffs, in addition to those in translate.ts. */
   readonly chinese?: Readonly<Record<string, string>>;
   /** The names of the deferred values in its documents. The runbook's script requires them up front. */
   readonly values?: (resource: R) => readonly string[];

@@ -1,8 +1,8 @@
-import { comment } from '../../model/text/shell-words.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** Selects the containers of a Kubernetes namespace, optionally by name. */
-export interface ContainersOf {
+export interface ContainerSelector {
   readonly namespace: string;
   readonly container?: string;
 }
@@ -10,7 +10,7 @@ export interface ContainersOf {
 /** Stops the containers on this host that started before the file `watch` last changed. The kubelet then restarts them. */
 export interface RestartedResource {
   readonly kind: 'restarted';
-  readonly containers: readonly ContainersOf[];
+  readonly containers: readonly ContainerSelector[];
   readonly watch: string;
 }
 
@@ -18,9 +18,9 @@ const names = ({ containers }: RestartedResource): string =>
   containers.map(({ namespace, container }) => container ?? namespace).join(', ');
 
 export const restarted: ResourceKind<RestartedResource> = {
-  about: names,
+  subject: names,
   words: { en: 'restart of', zh: '重启' },
-  does: { en: 'restarts containers', zh: '重启容器' },
+  action: { en: 'restarts containers', zh: '重启容器' },
   chinese: { older: '更早启动', newer: '更晚启动' },
   shell: (resource) => comment(`${names(resource)}: end these containers, the kubelet starts them again`),
 };

@@ -1,12 +1,12 @@
 import { type Content, deferredName } from '../../model/content.ts';
-import { quoted } from '../../model/text/shell-words.ts';
+import { quoted } from '../../model/text/shell-quoting.ts';
 
 /** The names of the deferred values in a document. */
-export const valuesIn = (content: Content): string[] =>
+export const deferredValueNames = (content: Content): string[] =>
   typeof content === 'string' ? [] : content.flatMap((part) => (typeof part === 'string' ? [] : deferredName(part)));
 
 /** Shell commands that print a document, with variables for its deferred values. */
-export function printed(content: Content): string {
+export function printCommands(content: Content): string {
   const parts = typeof content === 'string' ? [content] : content;
   const lines = parts.map((part) =>
     typeof part === 'string' ? `printf '%s' ${quoted(part)}` : `late ${quoted(deferredName(part))} ${part.encoding}`,

@@ -8,8 +8,8 @@ export interface SelinuxResource {
 export const selinux: ResourceKind<SelinuxResource> = {
   words: { en: 'SELinux mode', zh: 'SELinux 模式' },
   line: () => 'SELinux permissive',
-  does: { en: 'sets SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
-  undone: {
+  action: { en: 'sets SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
+  undoHint: {
     en: 'Set SELINUX=enforcing in /etc/selinux/config, and run setenforce 1.',
     zh: '在 /etc/selinux/config 中设置 SELINUX=enforcing，并执行 setenforce 1。',
   },

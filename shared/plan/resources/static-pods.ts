@@ -1,4 +1,4 @@
-import { comment } from '../../model/text/shell-words.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -21,11 +21,11 @@ export interface StaticPodsResource {
 const components = ({ pods }: StaticPodsResource): string[] => pods.map(({ component }) => component);
 
 export const staticPods: ResourceKind<StaticPodsResource> = {
-  called: 'static pods',
-  about: (resource) => components(resource).join(', '),
+  namePrefix: 'static pods',
+  subject: (resource) => components(resource).join(', '),
   words: { en: 'static pods', zh: '静态 Pod' },
   line: (resource) => `static pods ${components(resource).join(' ')}`,
-  does: { en: "restarts the control plane's pods", zh: '重启控制平面的 Pod' },
+  action: { en: "restarts the control plane's pods", zh: '重启控制平面的 Pod' },
   chinese: {
     'not seen running': '未见运行',
     'runs with older files': '使用旧文件运行',

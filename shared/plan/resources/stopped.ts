@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-words.ts';
+import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A unit that is stopped. It stays enabled, so it starts with the host. */
@@ -8,10 +8,10 @@ export interface StoppedResource {
 }
 
 export const stopped: ResourceKind<StoppedResource> = {
-  about: ({ unit }) => unit,
+  subject: ({ unit }) => unit,
   words: { en: 'stop of', zh: '停止' },
-  does: { en: 'stops services', zh: '停止服务' },
-  undone: { en: 'Start the services again with systemctl start.', zh: '用 systemctl start 重新启动服务。' },
+  action: { en: 'stops services', zh: '停止服务' },
+  undoHint: { en: 'Start the services again with systemctl start.', zh: '用 systemctl start 重新启动服务。' },
   isService: true,
   shell: ({ unit }) => commandLine(['systemctl', 'stop', unit]),
 };

@@ -8,8 +8,8 @@ export interface SwapResource {
 export const swapOff: ResourceKind<SwapResource> = {
   words: { en: 'swap', zh: '交换空间' },
   line: () => 'swap off',
-  does: { en: 'turns swap off', zh: '关闭 swap' },
-  undone: {
+  action: { en: 'turns swap off', zh: '关闭 swap' },
+  undoHint: {
     en: 'Put the lines of /etc/fstab back, unmask the swap units in /etc/systemd/system, and run swapon -a.',
     zh: '恢复 /etc/fstab 中的行，取消屏蔽 /etc/systemd/system 中的 swap 单元，并执行 swapon -a。',
   },

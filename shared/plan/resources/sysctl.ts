@@ -1,4 +1,4 @@
-import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -13,11 +13,11 @@ export interface SysctlResource {
 }
 
 export const sysctl: ResourceKind<SysctlResource> = {
-  about: ({ key }) => key,
+  subject: ({ key }) => key,
   words: { en: 'kernel parameter', zh: '内核参数' },
   line: ({ key, value, atLeast }) => `sysctl ${key} ${atLeast === true ? '>=' : '='} ${value}`,
-  does: { en: 'sets kernel settings', zh: '设置内核参数' },
-  undone: {
+  action: { en: 'sets kernel settings', zh: '设置内核参数' },
+  undoHint: {
     en: 'Remove the file that keeps the settings and restart the host.',
     zh: '删除保存参数的文件并重启主机。',
   },

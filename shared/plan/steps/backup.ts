@@ -10,7 +10,7 @@ export const stopControlPlane: StepKind = {
   words: { en: 'stop the control plane', zh: '停止控制平面' },
 };
 
-export const forgetRange: StepKind = {
+export const clearPodCidr: StepKind = {
   title: 'forget-pod-range',
   words: { en: 'clear the node’s current pod CIDR', zh: '清除该节点当前的 Pod 网段' },
 };
@@ -25,7 +25,7 @@ export const startEtcd: StepKind = {
   words: { en: 'start the restored etcd member', zh: '启动恢复后的 etcd 成员' },
 };
 
-export const etcdAgrees: StepKind = {
+export const etcdConsistent: StepKind = {
   title: 'etcd-agrees',
   words: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
 };
@@ -40,12 +40,12 @@ export const restartKubelet: StepKind = {
   words: { en: 'restart the kubelet', zh: '重启 kubelet' },
 };
 
-export const registerAgain: StepKind = {
+export const restoreNodeLabels: StepKind = {
   title: 'register-again',
   words: { en: 'set the labels and taints of a node that joined since the backup', zh: '设置备份之后加入的节点的标签与污点' },
 };
 
-export const removeFormer: StepKind = {
+export const removeFormerNodes: StepKind = {
   title: 'remove-former-nodes',
   words: { en: 'remove nodes that the cluster no longer has', zh: '移除集群中已不存在的节点' },
 };
@@ -82,7 +82,7 @@ export const verifySnapshot: StepKind = {
   without: notVerified('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
 };
 
-export const keepBackup: StepKind = {
+export const saveBackup: StepKind = {
   title: 'keep-backup',
   words: { en: 'copy the snapshot to the workspace', zh: '将快照取回工作区' },
   without: noBackupWarning,

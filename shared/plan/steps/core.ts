@@ -76,12 +76,12 @@ export const etcd: StepKind = {
   usualMs: 6_900,
 };
 
-export const etcdPlace: StepKind = {
+export const etcdAddLearner: StepKind = {
   title: 'etcd-place',
   words: { en: 'add the etcd learner', zh: '添加 etcd learner' },
 };
 
-export const etcdVote: StepKind = {
+export const etcdPromoteLearner: StepKind = {
   title: 'etcd-vote',
   words: { en: 'promote the etcd learner', zh: '提升 etcd learner' },
 };
@@ -110,7 +110,7 @@ export const kubelet: StepKind = {
   usualMs: 300,
 };
 
-export const handOver: StepKind = {
+export const handover: StepKind = {
   title: 'hand-over',
   words: { en: 'clean up', zh: '清理' },
   usualMs: 300,

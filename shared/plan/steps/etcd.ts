@@ -1,4 +1,4 @@
-import { takePart } from './renewal.ts';
+import { returnMasterToService } from './renewal.ts';
 import type { StepKind } from '../step-kind.ts';
 
 export const compact: StepKind = {
@@ -16,7 +16,7 @@ export const changeQuota: StepKind = {
   words: { en: 'restart the etcd member with the new quota', zh: '以新配额重启 etcd 成员' },
 };
 
-export const serveAgain: StepKind = { title: 'serve-again', words: takePart.words };
+export const returnEtcdToService: StepKind = { title: 'serve-again', words: returnMasterToService.words };
 
 export const clearProgress: StepKind = {
   title: 'clear-progress',

@@ -5,7 +5,7 @@ export const renew: StepKind = {
   words: { en: 'renew the control plane’s certificates', zh: '控制平面证书续期' },
 };
 
-export const takePart: StepKind = {
+export const returnMasterToService: StepKind = {
   title: 'take-part',
   words: { en: 'return the master to service', zh: '恢复转发 API 请求' },
 };

@@ -1,4 +1,4 @@
-import { takePart } from './renewal.ts';
+import { returnMasterToService } from './renewal.ts';
 import type { StepKind } from '../step-kind.ts';
 
 export const storeSettings: StepKind = {
@@ -36,7 +36,7 @@ export const switchEncryption: StepKind = {
   words: { en: 'switch the encryption of Secrets', zh: '切换 Secret 加密' },
 };
 
-export const encryptionSwitched: StepKind = { ...takePart, title: 'encryption-switched' };
+export const encryptionSwitched: StepKind = { ...returnMasterToService, title: 'encryption-switched' };
 
 export const rewriteSecrets: StepKind = {
   title: 'rewrite-secrets',

@@ -1,5 +1,5 @@
 import { hostname } from '../../model/scalars.ts';
-import { type Flow, flowsTo } from '../../needs/flows.ts';
+import { type Flow, flowsToRole } from '../../needs/flows.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { SiteNode, SurveyedSite } from '../../cluster/site.ts';
 
@@ -12,15 +12,15 @@ export interface Attempt {
 }
 
 /** The label of an attempt, such as `TCP 2379`. */
-export const flowOf = ({ kind, what }: Attempt): string => (kind === 'name' ? kind : `${kind.toUpperCase()} ${what}`.trim());
+export const formatFlow = ({ kind, what }: Attempt): string => (kind === 'name' ? kind : `${kind.toUpperCase()} ${what}`.trim());
 
 /** Whether no deployment has begun on a host. */
 export const isNew = ({ facts }: SiteNode): boolean => facts.cluster === undefined;
 
-const inboundFlows = (spec: ClusterSpec, { master, port }: SiteNode) => flowsTo(master ? 'master' : 'worker', spec, port);
+const inboundFlows = (spec: ClusterSpec, { master, port }: SiteNode) => flowsToRole(master ? 'master' : 'worker', spec, port);
 
 /** Everything about a node that determines its tests. Results are valid only while this key stays the same. */
-export const triedAs = (spec: ClusterSpec, node: SiteNode): string =>
+export const connectivityKey = (spec: ClusterSpec, node: SiteNode): string =>
   [node.nodeAddress, node.hostname, ...inboundFlows(spec, node).map(({ protocol, port }) => `${protocol}${port ?? ''}`)].join(
     ' ',
   );
@@ -29,7 +29,7 @@ export const triedAs = (spec: ClusterSpec, node: SiteNode): string =>
  * Lists a node's tests against the others: every flow that it will send, packets of its NIC's MTU, and host name resolution. Two
  * nodes that are both in the cluster already do not test each other.
  */
-export function attemptsOf({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>): (from: SiteNode) => Attempt[] {
+export function planAttempts({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>): (from: SiteNode) => Attempt[] {
   // invalid and duplicate names are reported by the host name check
   const hasOwnName = (node: SiteNode) =>
     hostname.safeParse(node.hostname).success &&
@@ -52,7 +52,7 @@ export function attemptsOf({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>
 }
 
 /** Whether a process on the target is known to receive the packet without replying. */
-export const isSwallowed = ({ kind, what, to }: Attempt): boolean =>
+export const isConsumedByListener = ({ kind, what, to }: Attempt): boolean =>
   kind === 'udp'
     ? to.facts.listeners.some(({ protocol, port }) => protocol === 'udp' && `${port}` === what)
     : (kind === 'vrrp' || kind === 'ipip') && !isNew(to);

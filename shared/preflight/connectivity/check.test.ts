@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
-import { type Change, siteWith } from '../../../test/fixtures/findings.ts';
-import { triedAs } from './attempts.ts';
-import { connectivityCheckOf } from './check.ts';
+import { type SiteOverrides, buildTestSite } from '../../../test/fixtures/findings.ts';
+import { connectivityKey } from './attempts.ts';
+import { buildConnectivityCheck } from './check.ts';
 
 test('connectivity results are discarded for a node whose role has changed', () => {
-  const { spec, nodes } = siteWith();
-  const facts = Object.fromEntries(nodes.map((node) => [node.name, { neighbours: { as: triedAs(spec, node), missed: [] } }]));
-  const states = (change: Change) => connectivityCheckOf(siteWith(change))?.nodes.map(({ state }) => state);
+  const { spec, nodes } = buildTestSite();
+  const facts = Object.fromEntries(
+    nodes.map((node) => [node.name, { neighbours: { as: connectivityKey(spec, node), missed: [] } }]),
+  );
+  const states = (change: SiteOverrides) => buildConnectivityCheck(buildTestSite(change))?.nodes.map(({ state }) => state);
   expect(states({})).toBeUndefined();
   expect(states({ facts, nodes: { w1: { roles: ['master'] } } })).toEqual(['new', 'new', 'new', 'absent']);
 });

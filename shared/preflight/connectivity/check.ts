@@ -1,17 +1,17 @@
 import { z } from 'zod';
-import { missed } from '../../model/neighbours.ts';
+import { missedConnection } from '../../model/connectivity.ts';
 import type { SiteNode, SurveyedSite } from '../../cluster/site.ts';
-import { isNew, triedAs } from './attempts.ts';
+import { isNew, connectivityKey } from './attempts.ts';
 
-const name = missed.shape.to;
+const name = missedConnection.shape.to;
 
 /** One node's failed or untested connections, grouped by flow and outcome. */
-const gap = missed.extend({ from: name, to: z.array(name) });
+const gap = missedConnection.extend({ from: name, to: z.array(name) });
 export type Gap = z.infer<typeof gap>;
 
 /** The results of all pairs of nodes. Only exceptions are listed: a thousand nodes are a million pairs. */
 export const connectivityCheck = z.strictObject({
-  /** `absent`: the node was not tested, or was edited since. `clockMs`: its clock's offset from the median. */
+  /** `absent`: the node was not tested, or was edited since. `parseClockMs`: its clock's offset from the median. */
   nodes: z.array(z.strictObject({ name, state: z.enum(['new', 'existing', 'absent']), clockMs: z.number() })),
   gaps: z.array(gap),
 });
@@ -24,7 +24,7 @@ export type SavedConnectivityCheck = z.infer<typeof savedConnectivityChecks>[num
 type SpecAndNodes = Pick<SurveyedSite, 'spec' | 'nodes'>;
 
 /** Lists failed and untested connections. A failure towards a firewall that the deployment will open counts as untested. */
-export function gapsOf({ spec, nodes }: SpecAndNodes): Gap[] {
+export function findGaps({ spec, nodes }: SpecAndNodes): Gap[] {
   const firewalled = new Set(
     nodes.flatMap(({ name, facts }) => (spec.firewall === 'manage' && facts.firewalls.length > 0 ? name : [])),
   );
@@ -43,8 +43,8 @@ export function gapsOf({ spec, nodes }: SpecAndNodes): Gap[] {
 }
 
 /** Collects the results from the nodes' facts. Undefined if fewer than two nodes were tested. */
-export function connectivityCheckOf(site: SpecAndNodes): ConnectivityCheck | undefined {
-  const tookPart = (node: SiteNode) => node.facts.neighbours?.as === triedAs(site.spec, node);
+export function buildConnectivityCheck(site: SpecAndNodes): ConnectivityCheck | undefined {
+  const tookPart = (node: SiteNode) => node.facts.neighbours?.as === connectivityKey(site.spec, node);
   const present = new Set(site.nodes.filter(tookPart));
   if (present.size < 2) return undefined;
   const skews = site.nodes.map(({ facts }) => facts.skewMs).sort((a, b) => a - b);
@@ -55,6 +55,6 @@ export function connectivityCheckOf(site: SpecAndNodes): ConnectivityCheck | und
       state: !present.has(node) ? 'absent' : isNew(node) ? 'new' : 'existing',
       clockMs: node.facts.skewMs - median,
     })),
-    gaps: gapsOf(site),
+    gaps: findGaps(site),
   };
 }

@@ -1,14 +1,14 @@
 import type { Language } from '../../model/language.ts';
-import { notTriedWords } from '../problems/connections.ts';
-import { connectivityWords } from './words.ts';
+import { notTriedReasons } from '../problems/connections.ts';
+import { connectivityLabels } from './labels.ts';
 import type { Gap, ConnectivityCheck } from './check.ts';
 
 /** The most nodes that fit side by side on a page. */
 const maxColumns = 10;
 
 /** The symbol for each result. `none`: a node with itself, or two nodes that are in the cluster already. */
-export const signs = { passed: '✓', failed: '✗', untried: '?', none: '–' } as const;
-export type PairResult = keyof typeof signs;
+export const resultSymbols = { passed: '✓', failed: '✗', untried: '?', none: '–' } as const;
+export type PairResult = keyof typeof resultSymbols;
 
 /** A connectivity check as a localised table, for the UI and the report. */
 export interface Matrix {
@@ -23,8 +23,8 @@ export interface Matrix {
 const severity = ({ outcome }: Gap) => (outcome === 'failed' ? 2 : 1);
 
 /** Builds a row per source node. If not all nodes fit as columns, those with the worst results are shown. */
-export function matrixOf({ nodes, gaps }: ConnectivityCheck, language: Language): Matrix {
-  const labels = connectivityWords[language];
+export function buildConnectivityMatrix({ nodes, gaps }: ConnectivityCheck, language: Language): Matrix {
+  const labels = connectivityLabels[language];
   const worstFirst = [...gaps].sort((a, b) => severity(b) - severity(a));
   const newFirst = [...nodes.filter(({ state }) => state === 'new'), ...nodes].map(({ name }) => name);
   const columnNames = [...new Set([...worstFirst.flatMap(({ to }) => to), ...newFirst])].slice(0, maxColumns);
@@ -42,12 +42,12 @@ export function matrixOf({ nodes, gaps }: ConnectivityCheck, language: Language)
   });
   const formatResult = ({ outcome, found }: Gap) =>
     outcome !== 'failed'
-      ? labels.notTried(notTriedWords[outcome][language])
+      ? labels.notTried(notTriedReasons[outcome][language])
       : found
         ? labels.leadsTo(found)
         : labels.results.failed;
   const meanings = (['passed', 'failed', 'untried', 'none'] as const).map(
-    (result) => `${signs[result]} ${labels.results[result]}`,
+    (result) => `${resultSymbols[result]} ${labels.results[result]}`,
   );
   return {
     columns: columns.map(({ name }) => name),

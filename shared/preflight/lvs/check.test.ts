@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { recordFor } from '../../../test/fixtures/cluster.ts';
+import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
 import { lvsSpec, newDirector, runningDirector } from '../../../test/fixtures/directors.ts';
-import { card, siteWith } from '../../../test/fixtures/findings.ts';
+import { buildNic, buildTestSite } from '../../../test/fixtures/findings.ts';
 import type { EndpointHost } from '../../cluster/site.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { lvsCheck } from './check.ts';
@@ -9,7 +9,7 @@ import { clusterUid } from '../../../test/fixtures/site.ts';
 
 const found = (reached: readonly EndpointHost[], spec = lvsSpec(3, 4), deployed?: ClusterSpec) =>
   lvsCheck
-    .run({ ...siteWith({ spec, known: { record: deployed && recordFor(deployed) } }), endpointHosts: reached })
+    .run({ ...buildTestSite({ spec, known: { record: deployed && buildTestRecord(deployed) } }), endpointHosts: reached })
     .map(({ severity, problem: { host = '-', code, params } }) =>
       [severity, host, code, params['need'] ?? params['by'] ?? []].flat().join(' '),
     );
@@ -26,10 +26,10 @@ test.each<[string, EndpointHost]>([
   ['check.director-lacks systemd', newDirector(4, { systemd: false })],
   ['check.director-in-use ipvs', { ...newDirector(4), probeOutput: runningDirector(4).probeOutput }],
   ['check.director-in-use kubernetes', newDirector(4, { present: ['/etc/kubernetes/kubelet.conf'] })],
-  ['check.director-in-use kubernetes', newDirector(4, { cards: [card('eth0', '10.0.0.4'), card('eth1', '10.1.0.2')] })],
+  ['check.director-in-use kubernetes', newDirector(4, { cards: [buildNic('eth0', '10.0.0.4'), buildNic('eth1', '10.1.0.2')] })],
   ['check.other-cluster', newDirector(4, { cluster: 'another' })],
-  ['check.node-address', newDirector(4, { cards: [card('eth0', '10.0.0.44')] })],
-  ['check.vip-outside', newDirector(4, { cards: [card('eth0', '10.0.0.4', 32)] })],
+  ['check.node-address', newDirector(4, { cards: [buildNic('eth0', '10.0.0.44')] })],
+  ['check.vip-outside', newDirector(4, { cards: [buildNic('eth0', '10.0.0.4', 32)] })],
   ['check.vip-taken', newDirector(4, { answering })],
 ])('an unsuitable director is refused with %s', (finding, director) => {
   expect(found([newDirector(3), director])).toEqual([`blocker lvs-10-0-0-4 ${finding}`]);

@@ -1,8 +1,8 @@
 import {
   isInstalled,
-  leavingEndpointHosts,
+  removedEndpointHosts,
   lostEndpointHosts,
-  unreachedEndpointHosts,
+  unreachableEndpointHosts,
   wantedEndpointHosts,
 } from '../../cluster/endpoint-hosts.ts';
 import type { EndpointHost, Site } from '../../cluster/site.ts';
@@ -15,7 +15,7 @@ import { firewall } from '../firewall.ts';
 import { leftoverPaths } from '../leftovers.ts';
 import { nics } from '../nics.ts';
 import { directors, directorUnit } from '../../components/endpoint/lvs/hosts.ts';
-import { ipvsServices } from '../../components/endpoint/lvs/ipvs.ts';
+import { parseIpvsServices } from '../../components/endpoint/lvs/ipvs.ts';
 
 /** Each director is a dedicated host that can run LVS, in the subnet of an otherwise unused VIP. */
 export const lvsCheck: Check = {
@@ -29,9 +29,9 @@ export const lvsCheck: Check = {
     const vipResults = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reachable], wanted);
     // a director that is unreachable over SSH may still hold the VIP
     const mayBeOurs = ({ code }: Problem): boolean =>
-      code === 'check.vip-taken' && unreachedEndpointHosts(site).length > 0 && site.deployed !== undefined;
+      code === 'check.vip-taken' && unreachableEndpointHosts(site).length > 0 && site.deployed !== undefined;
     return [
-      ...[...wanted, ...leavingEndpointHosts(site)].flatMap((one) => checkUnused(site, one)).map(refusal),
+      ...[...wanted, ...removedEndpointHosts(site)].flatMap((one) => checkUnused(site, one)).map(refusal),
       ...wanted.flatMap(checkRequirements).map(refusal),
       ...nics.run({ ...site, nodes: wanted }),
       ...(spec.firewall === 'leave' ? firewall.run({ ...site, nodes: wanted }) : []),
@@ -44,16 +44,16 @@ export const lvsCheck: Check = {
   },
 };
 
-function checkUnused({ cluster, nodes, away }: Site, director: EndpointHost): Problem[] {
+function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHost): Problem[] {
   const { facts, probeOutput: table = '', name: host } = director;
   if (facts.cluster !== undefined && facts.cluster !== cluster)
     return [problem('check.other-cluster', { found: facts.cluster, expected: cluster }, { host })];
   const ownAddresses = new Set(facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isNode =
-    [...nodes, ...away].some(({ nodeAddress }) => ownAddresses.has(nodeAddress)) ||
+    [...nodes, ...unreachable].some(({ nodeAddress }) => ownAddresses.has(nodeAddress)) ||
     leftoverPaths.some((path) => facts.present.includes(path));
   if (isNode) return [problem('check.director-in-use', { by: 'kubernetes' }, { host })];
-  const hasOtherServices = !isInstalled(director, cluster) && ipvsServices(table).size > 0;
+  const hasOtherServices = !isInstalled(director, cluster) && parseIpvsServices(table).size > 0;
   return hasOtherServices ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];
 }
 

@@ -3,7 +3,7 @@ import type { Json } from '../../model/scalars.ts';
 import { problem } from '../../problems/problem.ts';
 import { valueAt } from '../../spec/shape.ts';
 import { minor } from '../../templates/kubeadm.ts';
-import { type Fault, type Keys, pathOf, type Subject } from './fault.ts';
+import { type Fault, type Keys, mergePath, type MergeInput } from './fault.ts';
 import { entriesAt } from './flags.ts';
 
 // Source: containerd's docs/cri/config.md. Version 3 of the configuration splits the CRI plugin of version 2 into three.
@@ -25,11 +25,11 @@ const nonNullEntries = (value: Json | undefined): [string, Json][] =>
 function pathInVersion3(key: string): string {
   if (key === 'sandbox_image') return '';
   const plugin = serverKeys.test(key) ? serverPlugin : imageKeys.test(key) ? imagesPlugin : runtimePlugin;
-  return pathOf(['containerd', 'plugins', plugin, key]);
+  return mergePath(['containerd', 'plugins', plugin, key]);
 }
 
 const ignored = (keys: Keys, instead: string): Fault => ({
-  problem: problem('check.merge-containerd', { path: pathOf(['containerd', ...keys]), instead }),
+  problem: problem('check.merge-containerd', { path: mergePath(['containerd', ...keys]), instead }),
   refuses: false,
 });
 
@@ -41,14 +41,14 @@ function findMisplacedKeys(plugin: string, settings: Json): Fault[] {
     const moved = key === 'containerd' ? nonNullEntries(value).filter(([inner]) => imageKeys.test(inner)) : [];
     const inner = moved.map(([name]) => ignored([...keys, name], pathInVersion3(name)));
     const isKnown = key === 'sandbox_image' || key === 'containerd' || imageKeys.test(key) || serverKeys.test(key);
-    const isElsewhere = (isOld || isKnown) && pathInVersion3(key) !== pathOf(['containerd', ...keys]);
+    const isElsewhere = (isOld || isKnown) && pathInVersion3(key) !== mergePath(['containerd', ...keys]);
     const hasMore = key !== 'containerd' || moved.length < nonNullEntries(value).length;
     return [...inner, ...(isElsewhere && hasMore ? [ignored(keys, pathInVersion3(key))] : [])];
   });
 }
 
 /** Keys that containerd 2 silently ignores, and settings with which no kubelet can use it. */
-export function containerdFaults(subject: Subject): Fault[] {
+export function containerdFaults(subject: MergeInput): Fault[] {
   const overrides = subject.spec.merge.containerd;
   const unknownKeys = nonNullEntries(overrides).filter(([key]) => !topLevel.test(key));
   const pluginFaults = nonNullEntries(overrides['plugins']).flatMap(([plugin, settings]) => {
@@ -75,7 +75,7 @@ function disabledCri({ disabled_plugins: value = [] }: JsonObject): Fault[] {
 const systemdCgroup = ['plugins', runtimePlugin, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'];
 
 /** The kubelet and containerd must use the same cgroup driver. */
-function cgroupDriverFaults({ spec, cgroupDrivers }: Subject): Fault[] {
+function cgroupDriverFaults({ spec, cgroupDrivers }: MergeInput): Fault[] {
   const option = valueAt(spec.merge.containerd, systemdCgroup);
   const runtimeDrivers = typeof option === 'boolean' ? [option ? 'systemd' : 'cgroupfs'] : cgroupDrivers;
   const flags = ['init', 'join'].map((command) => `${command}.nodeRegistration.kubeletExtraArgs`);
@@ -85,7 +85,7 @@ function cgroupDriverFaults({ spec, cgroupDrivers }: Subject): Fault[] {
   ].flatMap(([place, driver]) =>
     typeof driver === 'string' && driver !== '' ? [{ path: `merge.kubeadm.${place}`, driver }] : [],
   );
-  const other = pathOf(['containerd', ...systemdCgroup]);
+  const other = mergePath(['containerd', ...systemdCgroup]);
   const fault = (path: string, partner: string, value: string): Fault => ({
     problem: problem('check.merge-cgroup-driver', { path, other: partner }),
     refuses: true,

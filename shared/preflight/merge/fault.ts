@@ -2,7 +2,7 @@ import type { Json } from '../../model/scalars.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Peer } from '../../spec/resolve.ts';
-import { written } from '../../spec/shape.ts';
+import { formatSpecPath } from '../../spec/shape.ts';
 
 /** A faulty setting below the spec's `merge`. Its problem names keys and never a value, which may be a secret. */
 export interface Fault {
@@ -14,7 +14,7 @@ export interface Fault {
 }
 
 /** The input of the `merge` checks: a spec, and the values that depend on its hosts. */
-export interface Subject {
+export interface MergeInput {
   readonly spec: ClusterSpec;
   /** The master on which `kubeadm init` runs. */
   readonly first: Peer;
@@ -25,4 +25,4 @@ export interface Subject {
 /** Keys below `merge`. */
 export type Keys = readonly (string | number)[];
 
-export const pathOf = (keys: Keys): string => written(['merge', ...keys]);
+export const mergePath = (keys: Keys): string => formatSpecPath(['merge', ...keys]);

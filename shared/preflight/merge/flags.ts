@@ -1,17 +1,17 @@
 import { additions } from '../../catalog/additions.ts';
-import { earlyRemovals, type Program, type Removal, removals } from '../../catalog/removals.ts';
+import { earlyRemovals, type KubernetesBinary, type Removal, removals } from '../../catalog/removals.ts';
 import { isObject, type JsonObject } from '../../model/merge.ts';
 import type { MergeOption } from '../problems/merge.ts';
 import { problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { nearest } from '../../spec/issues.ts';
+import { findNearestWord } from '../../spec/issues.ts';
 import { valueAt } from '../../spec/shape.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { minor } from '../../templates/kubeadm.ts';
-import type { Fault, Subject } from './fault.ts';
+import type { Fault, MergeInput } from './fault.ts';
 
 /** Where each component's flags are, below `merge.kubeadm`. */
-const flagPaths: readonly (readonly [place: string, program: Program])[] = [
+const flagPaths: readonly (readonly [place: string, program: KubernetesBinary])[] = [
   ['cluster.apiServer.extraArgs', 'kube-apiserver'],
   ['cluster.controllerManager.extraArgs', 'kube-controller-manager'],
   ['cluster.scheduler.extraArgs', 'kube-scheduler'],
@@ -60,7 +60,7 @@ const gateUses = (entries: readonly Entry[]): OptionUse[] =>
   // if a gate is set twice, the last value wins
   [...new Map(entries)].map(([name, value]) => ({ kind: 'gate', name, value, namesIn: ({ gates }) => gates }));
 
-function parseUses(flags: readonly Entry[], program: Program): OptionUse[] {
+function parseUses(flags: readonly Entry[], program: KubernetesBinary): OptionUse[] {
   const splitValues = (pattern: RegExp): string[] =>
     flags
       .flatMap(([name, value]) => (pattern.test(name) ? value.split(',') : []))
@@ -85,7 +85,7 @@ function parseUses(flags: readonly Entry[], program: Program): OptionUse[] {
 }
 
 /** Flags, feature gates and admission plugins that the spec's version of Kubernetes has removed, or may not have. */
-export function flagFaults({ spec }: Subject): Fault[] {
+export function flagFaults({ spec }: MergeInput): Fault[] {
   const version = minor(spec);
   const flagResults = flagPaths.flatMap(([place, program]) => {
     const flags = entriesAt(spec, place);
@@ -126,7 +126,7 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, place: string,
     [...namesIn(entry), ...entry.lockedGates.true, ...entry.lockedGates.false].includes(name),
   );
   if (added ? added.minor <= Math.max(version, earlyRemovals.minor) : isMentioned) return [];
-  const similar = added ? undefined : nearest(name, additions.flatMap(namesIn));
+  const similar = added ? undefined : findNearestWord(name, additions.flatMap(namesIn));
   return [unknown(kind, name, place, version, similar)];
 }
 

@@ -5,12 +5,12 @@ import { problem, type Problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { valueAt } from '../../spec/shape.ts';
-import { minor, volumesOf } from '../../templates/kubeadm.ts';
-import type { Fault, Subject } from './fault.ts';
+import { minor, apiServerVolumes } from '../../templates/kubeadm.ts';
+import type { Fault, MergeInput } from './fault.ts';
 import { entriesAt } from './flags.ts';
 
 /** Valid settings that cause failures later. */
-export const hazards = ({ spec }: Subject): Fault[] =>
+export const hazards = ({ spec }: MergeInput): Fault[] =>
   [eviction, servingCertificates, maxPods, unmountedFiles]
     .flatMap((check) => check(spec))
     .map((found) => ({ problem: found, refuses: false }));
@@ -73,7 +73,7 @@ const certificateDirectories = [
 function unmountedFiles(spec: ClusterSpec): Problem[] {
   const etcdDirectories = spec.etcd.topology === 'external' ? [etcdFiles(spec).directory] : [];
   const mounted = {
-    apiServer: [...certificateDirectories, ...etcdDirectories, ...volumesOf(spec).map(({ mountPath }) => mountPath)],
+    apiServer: [...certificateDirectories, ...etcdDirectories, ...apiServerVolumes(spec).map(({ mountPath }) => mountPath)],
     controllerManager: [...certificateDirectories, '/etc/kubernetes/controller-manager.conf'],
     scheduler: ['/etc/kubernetes/scheduler.conf'],
   };

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { load } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
-import { recordFor } from '../../../test/fixtures/cluster.ts';
-import { type Change, siteWith } from '../../../test/fixtures/findings.ts';
-import { followOf } from '../../../test/fixtures/scope.ts';
-import { specOf } from '../../../test/fixtures/site.ts';
+import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { type SiteOverrides, buildTestSite } from '../../../test/fixtures/findings.ts';
+import { buildFollowScope } from '../../../test/fixtures/scope.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { explain } from '../../problems/problem.ts';
 import { clusterSpec, type ClusterSpec } from '../../spec/cluster-spec.ts';
 import { runChecks } from '../run.ts';
 import { merge } from './merge.ts';
 
-const baseSpec = specOf();
+const baseSpec = buildTestSpec();
 const stacked = { etcd: { ...baseSpec.etcd, topology: 'stacked' } } as const;
 const withVersion = (version: string): Partial<ClusterSpec> => ({ kubernetes: { ...baseSpec.kubernetes, version } });
 
@@ -21,9 +21,9 @@ function parseMerge(text: string): ClusterSpec['merge'] {
 }
 
 /** One line for each finding: what happens, its code, and its parameters. */
-const findings = (text: string, spec: Partial<ClusterSpec> = {}, change: Change = {}): string[] =>
+const findings = (text: string, spec: Partial<ClusterSpec> = {}, change: SiteOverrides = {}): string[] =>
   merge
-    .run(siteWith({ ...change, spec: { ...withVersion('1.34.4'), ...spec, merge: parseMerge(text) } }))
+    .run(buildTestSite({ ...change, spec: { ...withVersion('1.34.4'), ...spec, merge: parseMerge(text) } }))
     .map(({ acceptable, problem: { code, params } }) =>
       [acceptable ? 'warns' : 'refuses', code.replace('check.merge-', ''), ...Object.values(params).flat()]
         .join(' ')
@@ -203,8 +203,8 @@ test.each<[merge: string, spec?: Partial<ClusterSpec>]>([
 
 describe('on an existing cluster', () => {
   const text = 'kubelet: { clusterDNS: [10.233.0.3] }';
-  const record = recordFor({ ...baseSpec, ...withVersion('1.34.4'), merge: parseMerge(text) });
-  const existingCluster: Change = { known: { record, scope: followOf({}) } };
+  const record = buildTestRecord({ ...baseSpec, ...withVersion('1.34.4'), merge: parseMerge(text) });
+  const existingCluster: SiteOverrides = { known: { record, scope: buildFollowScope({}) } };
 
   test('a setting that the cluster already runs with is only a warning', () => {
     expect(findings(text, {}, existingCluster)).toEqual(['warns owned kubelet.clusterDNS network.serviceSubnet yes']);
@@ -221,7 +221,7 @@ describe('on an existing cluster', () => {
   });
 
   test('a rebuilt cluster may keep the settings of a backup of the same minor version', () => {
-    const site = siteWith({ spec: { ...withVersion('1.34.4'), merge: parseMerge(text) } });
+    const site = buildTestSite({ spec: { ...withVersion('1.34.4'), merge: parseMerge(text) } });
     const isAccepted = (version: string) =>
       merge.run({ ...site, backedUp: [{ ...record.spec, ...withVersion(version) }] }).every(({ acceptable }) => acceptable);
     expect([isAccepted('1.34.1'), isAccepted('1.33.4')]).toEqual([true, false]);
@@ -233,7 +233,7 @@ describe('on an existing cluster', () => {
 });
 
 test('a refused setting is a preflight blocker that cannot be accepted', () => {
-  const site = siteWith({ spec: { merge: parseMerge('cluster: { imageRepository: hub.corp }') } });
+  const site = buildTestSite({ spec: { merge: parseMerge('cluster: { imageRepository: hub.corp }') } });
   expect(runChecks(site)[0]).toMatchObject({ check: 'merge', severity: 'blocker', acceptable: false });
 });
 
@@ -251,7 +251,7 @@ test('arbitrary settings never throw, and findings never show a value', () => {
       fc.array(tie('map'), { maxLength: 2 }),
     ),
   }));
-  const site = siteWith();
+  const site = buildTestSite();
   fc.assert(
     fc.property(fc.record({ containerd: map, kubeadm: fc.record({ init: map, cluster: map, kubelet: map }) }), (settings) => {
       const found = merge.run({ ...site, spec: { ...site.spec, merge: clusterSpec.shape.merge.parse(settings) } });

@@ -1,4 +1,4 @@
-import { systemOf, systems } from '../../catalog/systems/all.ts';
+import { systemId, systems } from '../../catalog/systems/all.ts';
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import type { Site } from '../../cluster/site.ts';
 import type { Problem } from '../../problems/problem.ts';
@@ -6,13 +6,13 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { masters, withHostname } from '../../spec/resolve.ts';
 import { type Check, refusal, warning } from '../check.ts';
 import { containerdFaults } from './containerd.ts';
-import type { Fault, Subject } from './fault.ts';
+import type { Fault, MergeInput } from './fault.ts';
 import { flagFaults } from './flags.ts';
 import { hazards } from './hazards.ts';
 import { ownedFaults } from './owned.ts';
 import { shapeFaults } from './shapes.ts';
 
-const findFaults = (input: Subject): Fault[] =>
+const findFaults = (input: MergeInput): Fault[] =>
   [ownedFaults, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((check) => check(input));
 
 /** The problems in a spec's `merge` that can be found without probing hosts. */
@@ -24,10 +24,10 @@ export const mergeProblems = (spec: ClusterSpec): Problem[] =>
 
 const faultKey = ({ problem: { code, params }, value }: Fault): string => JSON.stringify([code, params, value]);
 
-const buildInput = ({ spec, first, nodes }: Site): Subject => ({
+const buildInput = ({ spec, first, nodes }: Site): MergeInput => ({
   spec,
   first,
-  cgroupDrivers: [...new Set(nodes.map(({ facts }) => systems[systemOf(facts)]?.cgroupDriver ?? 'systemd'))],
+  cgroupDrivers: [...new Set(nodes.map(({ facts }) => systems[systemId(facts)]?.cgroupDriver ?? 'systemd'))],
 });
 
 /**
@@ -40,9 +40,9 @@ export const merge: Check = {
   appliesTo: ({ spec }) =>
     [spec.merge.containerd, ...Object.values(spec.merge.kubeadm)].some((map) => Object.keys(map).length > 0),
   run: (site) => {
-    const { spec, scope, formerly, backedUp = [] } = site;
+    const { spec, scope, previousSpecs, backedUp = [] } = site;
     const input = buildInput(site);
-    const applied = scope.kind === 'follow' || scope.founded ? formerly.slice(0, 1) : [];
+    const applied = scope.kind === 'follow' || scope.founded ? previousSpecs.slice(0, 1) : [];
     const toRestore = backedUp.filter(({ kubernetes }) => minorOf(kubernetes.version) === minorOf(spec.kubernetes.version));
     const inUse = new Set([...applied, ...toRestore].flatMap((one) => findFaults({ ...input, spec: one })).map(faultKey));
     return findFaults(input).map((fault) => {

@@ -1,4 +1,4 @@
-import { kubeadmTags, releaseOf } from '../../catalog/releases.ts';
+import { kubeadmTags, findRelease } from '../../catalog/releases.ts';
 import { layout } from '../../model/layout.ts';
 import { isObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
@@ -9,7 +9,7 @@ import { apiPort, masters, resolveStorage } from '../../spec/resolve.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { clusterDns, patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
-import { type Fault, pathOf, type Subject } from './fault.ts';
+import { type Fault, mergePath, type MergeInput } from './fault.ts';
 
 /** A key whose value Barque manages. */
 interface OwnedKey {
@@ -50,8 +50,8 @@ const commonValue = (values: readonly string[]): string[] => (new Set(values).si
 const commonDirectory = (spec: ClusterSpec, part: 'kubelet' | 'containerd' | 'logs'): string[] =>
   commonValue(spec.nodes.map((node) => resolveStorage(spec, node)[part]));
 
-function images({ spec }: Subject): OwnedKey[] {
-  const release = releaseOf(spec.kubernetes.version);
+function images({ spec }: MergeInput): OwnedKey[] {
+  const release = findRelease(spec.kubernetes.version);
   const tags = release && kubeadmTags(release);
   const pause = [`${registry}/pause:${tags?.pause}`];
   const version = 'kubernetes.version';
@@ -69,7 +69,7 @@ function images({ spec }: Subject): OwnedKey[] {
   ];
 }
 
-function etcd({ spec }: Subject): OwnedKey[] {
+function etcd({ spec }: MergeInput): OwnedKey[] {
   if (spec.etcd.topology === 'stacked') {
     const memberFlags = 'name initial-cluster initial-advertise-peer-urls advertise-client-urls'.split(' ');
     const ifSingleMaster = { mayWork: masters(spec).length === 1 };
@@ -104,7 +104,7 @@ function allowOwnMembers(spec: ClusterSpec): Partial<OwnedKey> {
 const toText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 const splitItems = (value: Json): string[] => (Array.isArray(value) ? value : [value]).flatMap((one) => toText(one).split(','));
 
-function controlPlane({ spec }: Subject): OwnedKey[] {
+function controlPlane({ spec }: MergeInput): OwnedKey[] {
   const { network, certificates } = spec;
   const addresses = commonValue(masters(spec).map(({ nodeAddress }) => nodeAddress));
   const hours = (days: number): string[] => [`${days * 24}h`, `${days * 24}h0m0s`];
@@ -141,7 +141,7 @@ function dnsAddress({ network, merge }: ClusterSpec): [string, OwnedKey['equival
   return ['network.serviceSubnet', [address], { mayWork: works }];
 }
 
-function registration({ spec, first }: Subject, command: 'init' | 'join'): OwnedKey[] {
+function registration({ spec, first }: MergeInput, command: 'init' | 'join'): OwnedKey[] {
   const [names, addresses] = command === 'init' ? [[first.hostname], [first.nodeAddress]] : [[], []];
   const [node, flags] = [`${command}.nodeRegistration`, `${command}.nodeRegistration.kubeletExtraArgs`];
   const hasLabels = spec.nodes.some(({ labels }) => Object.keys(labels).length > 0);
@@ -167,7 +167,7 @@ function registration({ spec, first }: Subject, command: 'init' | 'join'): Owned
   ];
 }
 
-function nodes(input: Subject): OwnedKey[] {
+function nodes(input: MergeInput): OwnedKey[] {
   const { spec, first } = input;
   const ca = `${layout.kubernetesPki}/ca.crt`;
   return [
@@ -192,7 +192,7 @@ function nodes(input: Subject): OwnedKey[] {
   ];
 }
 
-const runtime = ({ spec }: Subject): OwnedKey[] => [
+const runtime = ({ spec }: MergeInput): OwnedKey[] => [
   // Barque's keys are those of version 3
   containerd(['version'], '', [3], { ...required, mayWork: (value) => typeof value === 'number' && value > 3 }),
   containerd(['root'], 'storage.containerd', commonDirectory(spec, 'containerd'), required),
@@ -213,14 +213,14 @@ function settingAt(parent: Json, keys: readonly string[], depth = 0): { value: J
 }
 
 /** Finds overrides of what Barque manages: images, sockets, directories, and each node's identity. */
-export function ownedFaults(input: Subject): Fault[] {
+export function ownedFaults(input: MergeInput): Fault[] {
   const overrides = argumentsAsMaps(input.spec.merge);
   const faults = new Map<string, Fault>();
   for (const owned of [images, etcd, controlPlane, nodes, runtime].flatMap((listKeys) => listKeys(input))) {
     const found = settingAt(overrides, owned.keys);
     if (found === undefined || matchesManagedValue(found.value, owned)) continue;
     const { value, depth } = found;
-    const path = pathOf(owned.keys.slice(0, depth));
+    const path = mergePath(owned.keys.slice(0, depth));
     const refuses = !(typeof owned.mayWork === 'function' ? owned.mayWork(value) : owned.mayWork === true);
     if (!faults.has(path))
       faults.set(path, { problem: problem('check.merge-owned', { path, settings: owned.settings }), refuses, value });

@@ -2,13 +2,13 @@ import { isObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
 import type { MergeType } from '../problems/merge.ts';
 import { problem } from '../../problems/problem.ts';
-import { nearest } from '../../spec/issues.ts';
+import { findNearestWord } from '../../spec/issues.ts';
 import { minor } from '../../templates/kubeadm.ts';
-import { type Fault, type Keys, pathOf, type Subject } from './fault.ts';
+import { type Fault, type Keys, mergePath, type MergeInput } from './fault.ts';
 import { addedFields, documents, type Fields, kinds, replacedFields, type Scalar, type Shape } from './fields.ts';
 
 /** Unknown fields, which kubeadm drops, and values of the wrong type, on which it fails. */
-export function shapeFaults({ spec }: Subject): Fault[] {
+export function shapeFaults({ spec }: MergeInput): Fault[] {
   const overrides = new Map(Object.entries(spec.merge.kubeadm));
   return Object.entries(documents).flatMap(([name, fields]) => {
     // Barque writes the header
@@ -28,7 +28,7 @@ export function shapeFaults({ spec }: Subject): Fault[] {
   });
 }
 
-const kubeadmPath = (keys: Keys): string => pathOf(['kubeadm', ...keys]);
+const kubeadmPath = (keys: Keys): string => mergePath(['kubeadm', ...keys]);
 const isFields = (shape: Shape): shape is Fields => typeof shape === 'object' && !Array.isArray(shape);
 
 /** As Go's time.ParseDuration reads it. */
@@ -93,7 +93,7 @@ function suggestPath(key: string, siblings: Fields, keys: Keys): string | undefi
   const below = (above: string): string | undefined => matches.find((path) => path.startsWith(`${above}.`));
   const flags = Object.keys(siblings).find((name) => siblings[name] === 'arguments');
   if (flags !== undefined && key.includes('-')) return below(parentPath) ?? `${parentPath}.${flags}.${key}`;
-  const similar = nearest(key, Object.keys(siblings));
+  const similar = findNearestWord(key, Object.keys(siblings));
   const elsewhere = below(parentPath) ?? below(String(keys[0])) ?? (matches.length === 1 ? matches[0] : undefined);
   return elsewhere ?? (similar === undefined ? undefined : `${parentPath}.${similar}`);
 }

@@ -1,9 +1,9 @@
-import type { Words } from '../../model/language.ts';
-import type { WhyNotTried } from '../../model/neighbours.ts';
+import type { LocalizedText } from '../../model/language.ts';
+import type { NotTriedReason } from '../../model/connectivity.ts';
 import { kind, list } from '../../problems/define.ts';
 
 /** Why a connection was not tried. */
-export const notTriedWords: Readonly<Record<WhyNotTried, Words>> = {
+export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = {
   firewall: { en: 'the destination’s own firewall is only opened by the deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
   listens: { en: 'a program listens there, and does not answer test packets', zh: '对方已有程序监听，不会应答测试包' },
   program: {
@@ -42,10 +42,10 @@ export const connectionProblems = {
       ],
     }),
   }),
-  'check.connections-not-tried': kind<{ why: WhyNotTried; flows: readonly string[]; between: readonly string[] }>({
+  'check.connections-not-tried': kind<{ why: NotTriedReason; flows: readonly string[]; between: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: `Some connections between nodes were not tried: ${notTriedWords[p.why].en}`,
+      what: `Some connections between nodes were not tried: ${notTriedReasons[p.why].en}`,
       found: `${list(p.flows)}: ${list(p.between)}`,
       expected: 'a network that lets them through; if it does not, that shows only during the deployment',
       remedies: [
@@ -53,7 +53,7 @@ export const connectionProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `节点之间的部分连接未测试：${notTriedWords[p.why].zh}`,
+      what: `节点之间的部分连接未测试：${notTriedReasons[p.why].zh}`,
       found: `${list(p.flows, '、').replace('name', '主机名')}：${list(p.between, '、')}`,
       expected: '网络放行这些连接；如未放行，要到部署过程中才会发现',
       remedies: ['如果节点之间有防火墙或安全组，请其管理人员确认已放行这些连接'],

@@ -1,4 +1,4 @@
-import { binarySizeText, sizeText } from '../../model/text/size.ts';
+import { formatBinarySize, formatSize } from '../../model/text/size.ts';
 import { kind } from '../../problems/define.ts';
 
 /** File systems that are too full, too slow or unsuitable. */
@@ -22,14 +22,14 @@ export const diskProblems = {
     retry: false,
     en: (p) => ({
       what: 'The disk would be full before etcd reaches its quota',
-      found: `${sizeText(p.free)} free for ${p.path}`,
-      expected: `more than the quota of ${binarySizeText(p.quota)}; a defragmentation needs up to as much again`,
+      found: `${formatSize(p.free)} free for ${p.path}`,
+      expected: `more than the quota of ${formatBinarySize(p.quota)}; a defragmentation needs up to as much again`,
       remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
     }),
     zh: (p) => ({
       what: 'etcd 达到配额之前，磁盘就会写满',
-      found: `${p.path} 可用 ${sizeText(p.free)}`,
-      expected: `大于配额 ${binarySizeText(p.quota)}；整理碎片时最多还需要同样大小的空间`,
+      found: `${p.path} 可用 ${formatSize(p.free)}`,
+      expected: `大于配额 ${formatBinarySize(p.quota)}；整理碎片时最多还需要同样大小的空间`,
       remedies: ['将 etcd 数据放到更大的文件系统（`storage.etcd`）', '或设置更小的 `etcd: { quota: … }`'],
     }),
   }),

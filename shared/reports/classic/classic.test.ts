@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { shown } from '../../model/content.ts';
+import { formatContent } from '../../model/content.ts';
 import { parseSpec } from '../../spec/parse.ts';
 import { classicDocuments } from './documents.ts';
 import { masterConfiguration } from './kubeadm.ts';
-import { paperSpec, siteOf } from './site.fixture.ts';
+import { classicSpecText, parseClassicSite } from './site.fixture.ts';
 
-const site = siteOf(paperSpec);
-const written = new Map(classicDocuments(site).map(({ path, content }) => [path, shown(content)]));
+const site = parseClassicSite(classicSpecText);
+const written = new Map(classicDocuments(site).map(({ path, content }) => [path, formatContent(content)]));
 
 /** master01's configuration in the original 2018 procedure. */
 const original = `apiVersion: kubeadm.k8s.io/v1alpha1
@@ -48,8 +48,8 @@ describe('the kubeadm configuration', () => {
   });
 
   test('includes the networks and the port if they differ from the defaults', () => {
-    const other = siteOf(
-      paperSpec.replace('10.96.0.0/12', '10.112.0.0/16').replace('  address: 192.168.2.5', '$&\n  port: 8443'),
+    const other = parseClassicSite(
+      classicSpecText.replace('10.96.0.0/12', '10.112.0.0/16').replace('  address: 192.168.2.5', '$&\n  port: 8443'),
     );
     const configuration = masterConfiguration(other, other.first);
     expect(configuration).toContain('  bindPort: 8443\n');
@@ -70,12 +70,12 @@ test.each(['master01', 'worker02'])('renders the files of %s', async (name) => {
 });
 
 test('rejects a spec without a VIP', () => {
-  expect(() => siteOf(paperSpec.replace('kind: keepalived', 'kind: external'))).toThrow('spec.choice');
+  expect(() => parseClassicSite(classicSpecText.replace('kind: keepalived', 'kind: external'))).toThrow('spec.choice');
 });
 
 test.each([
   ['name: master01', `name: "m';reboot;'"`],
   ['address: 192.168.2.11', 'address: "$(reboot)"'],
 ])('the spec parser rejects a shell command in place of %s', (good, bad) => {
-  expect(parseSpec(paperSpec.replace(good, bad))).toHaveProperty('problems');
+  expect(parseSpec(classicSpecText.replace(good, bad))).toHaveProperty('problems');
 });

@@ -1,7 +1,7 @@
 import type { FileResource } from '../../plan/resources/file.ts';
-import { clusterPoints } from './cluster-points.ts';
+import { buildClusterSteps } from './cluster-steps.ts';
 import { file, hostFiles } from './host-files.ts';
-import { hostPoints } from './host-points.ts';
+import { buildHostSteps } from './host-steps.ts';
 import { procedureMarkdown } from './procedure.ts';
 import { procedureScript } from './script.ts';
 import type { ClassicSite } from './site.ts';
@@ -9,7 +9,7 @@ import type { ClassicSite } from './site.ts';
 /** Builds every file of the procedure, with paths relative to the target directory. */
 export function classicDocuments(site: ClassicSite): FileResource[] {
   // drop empty command blocks, such as those for workers if there are none
-  const steps = [...hostPoints(site), ...clusterPoints(site)].map((step) => ({
+  const steps = [...buildHostSteps(site), ...buildClusterSteps(site)].map((step) => ({
     ...step,
     work: step.work.filter(({ on, lines }) => on?.length !== 0 && lines.length > 0),
   }));

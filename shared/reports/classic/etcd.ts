@@ -1,4 +1,4 @@
-import { shown } from '../../model/content.ts';
+import { formatContent } from '../../model/content.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
@@ -6,7 +6,7 @@ import { type ClassicSite, versions } from './site.ts';
 
 /** /etc/etcd.env, without settings that etcd 3.1 does not know: it would warn about each. */
 export const etcdSettings = ({ spec, masters }: ClassicSite, node: NamedNode): string =>
-  shown(etcdEnvironment({ spec, masters, cluster: spec.name }, node, versions.etcd)).replace(
+  formatContent(etcdEnvironment({ spec, masters, cluster: spec.name }, node, versions.etcd)).replace(
     /^ETCD_(EXPERIMENTAL_\w+|LISTEN_METRICS_URLS)=.*\n/gm,
     '',
   );

@@ -1,7 +1,7 @@
 import { type Content, secret } from '../../model/content.ts';
 import { layout, unitPath } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
-import { etcdMemberPki, pair } from '../../operations/planner/certificates.ts';
+import { etcdMemberPki, certificatePair } from '../../operations/planner/certificates.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
@@ -43,9 +43,9 @@ const kubeletDropIn = ({ spec: { network } }: ClassicSite, { nodeAddress }: Name
 
 /** All masters get the same CAs, which kubeadm then uses: otherwise each `kubeadm init` would create a separate cluster. */
 const masterFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
-  ...pair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
-  ...pair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
-  ...pair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
+  ...certificatePair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
+  ...certificatePair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
+  ...certificatePair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
   ...etcdMemberPki(site, node),
   file(`${etcdFiles(site.spec).directory}/ca-key.pem`, [secret(pkiNames.etcdAuthority.key)], 0o600),
   file(etcdFiles(site.spec).environment, etcdSettings(site, node)),

@@ -5,10 +5,10 @@ import type { ClassicSite } from './site.ts';
 // Written for keepalived.conf(5) of version 1.3, which CentOS 7 ships. It lacks many options that current clusters use.
 
 /** The placeholder for the NIC if the spec names none; step 16 replaces it. */
-export const unknownNic = 'CARD';
+export const nicPlaceholder = 'CARD';
 
 /** keepalived.conf: a master keeps the VIP as long as its API server is healthy. */
-export const keepalivedConf = ({ virtual }: ClassicSite, node: NamedNode): string => `global_defs {
+export const keepalivedConf = ({ vip }: ClassicSite, node: NamedNode): string => `global_defs {
     router_id ${node.hostname}
     script_user root
     enable_script_security
@@ -24,12 +24,12 @@ vrrp_script api {
 
 vrrp_instance api {
     state BACKUP
-    interface ${node.interface ?? unknownNic}
-    virtual_router_id ${virtual.routerId}
+    interface ${node.interface ?? nicPlaceholder}
+    virtual_router_id ${vip.routerId}
     priority 100
     advert_int 1
     virtual_ipaddress {
-        ${virtual.address}
+        ${vip.address}
     }
     track_script {
         api

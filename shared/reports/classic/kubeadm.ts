@@ -9,11 +9,11 @@ const withoutDefaults = (settings: Readonly<Record<string, string | number>>) =>
   Object.fromEntries(Object.entries(settings).filter(([, value]) => !defaults.has(value)));
 
 /** The configuration of `kubeadm init` (v1alpha1) for one master. Only `advertiseAddress` differs between them. */
-export function masterConfiguration({ spec, masters, virtual }: ClassicSite, { nodeAddress }: Peer): string {
+export function masterConfiguration({ spec, masters, vip }: ClassicSite, { nodeAddress }: Peer): string {
   const { ca, client } = etcdFiles(spec);
   const { podSubnet, serviceSubnet, dnsDomain, nodePorts } = spec.network;
   const addresses = masters.map((master) => master.nodeAddress);
-  const names = [virtual.address, '127.0.0.1', ...addresses, ...masters.map(({ hostname }) => hostname)];
+  const names = [vip.address, '127.0.0.1', ...addresses, ...masters.map(({ hostname }) => hostname)];
   const configuration = {
     apiVersion: 'kubeadm.k8s.io/v1alpha1',
     kind: 'MasterConfiguration',

@@ -1,6 +1,6 @@
 import type { Language } from '../../model/language.ts';
-import { runbookWords } from '../runbook/markdown-words.ts';
-import type { Point, Work } from './point.ts';
+import { runbookMessages } from '../runbook/markdown-messages.ts';
+import type { ProcedureStep, CommandBlock } from './step.ts';
 import { type ClassicSite, notice, versions } from './site.ts';
 
 const messages = {
@@ -33,11 +33,11 @@ const messages = {
 };
 
 /** Renders the procedure as a Markdown guide. */
-export function procedureMarkdown({ spec }: ClassicSite, steps: readonly Point[], language: Language): string {
+export function procedureMarkdown({ spec }: ClassicSite, steps: readonly ProcedureStep[], language: Language): string {
   const msg = messages[language];
-  const { about, listed } = runbookWords[language];
-  const block = ({ on, lines }: Work) =>
-    `${about(on === undefined ? msg.here : msg.on(listed(on.map(({ name }) => name))), '').trim()}\n\n\`\`\`sh\n${lines.join('\n')}\n\`\`\``;
+  const { labelled, joinList } = runbookMessages[language];
+  const block = ({ on, lines }: CommandBlock) =>
+    `${labelled(on === undefined ? msg.here : msg.on(joinList(on.map(({ name }) => name))), '').trim()}\n\n\`\`\`sh\n${lines.join('\n')}\n\`\`\``;
   const parts = [
     `# ${msg.title(spec.name)}`,
     `**${notice[language]}**`,
@@ -47,7 +47,7 @@ export function procedureMarkdown({ spec }: ClassicSite, steps: readonly Point[]
       text[language],
       ...work.map(block),
       `**${msg.check}** ${block(check)}`,
-      about(msg.expected, expected[language]),
+      labelled(msg.expected, expected[language]),
     ]),
   ];
   return `${parts.join('\n\n')}\n`;

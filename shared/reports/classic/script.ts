@@ -1,9 +1,9 @@
-import { comment } from '../../model/text/shell-words.ts';
-import { type Point, remote, type Work } from './point.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
+import { type ProcedureStep, sshCommand, type CommandBlock } from './step.ts';
 import { type ClassicSite, notice } from './site.ts';
 
 /** The procedure as a POSIX script for the operator's machine, with a function for each step. */
-export const procedureScript = ({ nodes }: ClassicSite, steps: readonly Point[]): string => `#!/bin/sh
+export const procedureScript = ({ nodes }: ClassicSite, steps: readonly ProcedureStep[]): string => `#!/bin/sh
 ${comment(notice.en)}
 ${comment(notice.zh)}
 set -eu
@@ -13,7 +13,7 @@ cd -- "$(dirname -- "$0")"
 on() {
   echo "== $1" >&2
   case $1 in
-${nodes.map((node) => `  ${node.name}) set -- ${remote(node, 'sh -eu')} ;;`).join('\n')}
+${nodes.map((node) => `  ${node.name}) set -- ${sshCommand(node, 'sh -eu')} ;;`).join('\n')}
   esac
   { echo '{' && cat && echo '} </dev/null'; } | "$@"
 }
@@ -26,13 +26,16 @@ fi
 for point in "$@"; do "point_$point"; done
 `;
 
-const renderStepFunction = ({ title, work, check }: Point, index: number): string => `${comment(`${index + 1}. ${title.en}`)}
+const renderStepFunction = (
+  { title, work, check }: ProcedureStep,
+  index: number,
+): string => `${comment(`${index + 1}. ${title.en}`)}
 point_${index + 1}() {
 ${[...work, check].map(renderBlock).join('\n')}
 }
 `;
 
-const renderBlock = ({ on, lines }: Work): string =>
+const renderBlock = ({ on, lines }: CommandBlock): string =>
   on === undefined
     ? lines.join('\n')
     : `for host in ${on.map(({ name }) => name).join(' ')}; do\n  on "$host" <<'END'\n${lines.join('\n')}\nEND\ndone`;

@@ -1,12 +1,12 @@
 import type { LeafCluster } from '../../cluster/certificates/leaves.ts';
-import { unsurveyed } from '../../cluster/certificates/unsurveyed.ts';
-import type { Words } from '../../model/language.ts';
+import { clusterFromSpec } from '../../cluster/certificates/cluster-from-spec.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import { problem, ProblemError } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 
 /** The warning at the top of every document of the procedure. */
-export const notice: Words = {
+export const notice: LocalizedText = {
   en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with Kubernetes 1.23 and Docker 20.10.',
   zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用 Kubernetes 1.23 和 Docker 20.10 测试过。',
 };
@@ -27,7 +27,7 @@ export interface ClassicSite extends LeafCluster {
   readonly first: NamedNode;
   readonly workers: readonly NamedNode[];
   /** The VIP that Keepalived holds. */
-  readonly virtual: { readonly address: string; readonly routerId: number };
+  readonly vip: { readonly address: string; readonly routerId: number };
 }
 
 /**
@@ -35,7 +35,7 @@ export interface ClassicSite extends LeafCluster {
  * overridden.
  * @throws {ProblemError} `spec.choice` if the endpoint is not a Keepalived VIP
  */
-export function classicSite(original: ClusterSpec): ClassicSite {
+export function buildClassicSite(original: ClusterSpec): ClassicSite {
   const { endpoint } = original;
   if (endpoint.kind !== 'keepalived')
     throw new ProblemError(problem('spec.choice', { path: 'endpoint.kind', found: endpoint.kind, allowed: ['keepalived'] }));
@@ -44,10 +44,10 @@ export function classicSite(original: ClusterSpec): ClassicSite {
     etcd: { ...original.etcd, topology: 'external', files: 'classic' },
     hardening: undefined,
   };
-  const { nodes } = unsurveyed(spec);
+  const { nodes } = clusterFromSpec(spec);
   const masters = nodes.filter(({ master }) => master);
   const [first] = masters;
   if (first === undefined) throw new ProblemError(problem('spec.no-master', { nodes: nodes.length }));
-  const virtual = { address: endpoint.address, routerId: endpoint.virtualRouterId };
-  return { spec, nodes, masters, first, workers: nodes.filter(({ master }) => !master), virtual };
+  const vip = { address: endpoint.address, routerId: endpoint.virtualRouterId };
+  return { spec, nodes, masters, first, workers: nodes.filter(({ master }) => !master), vip };
 }

@@ -38,7 +38,7 @@ test('the JSON has the verdict of the drill and of each fault', () => {
 
 test('a cancelled drill is reported as not completed, and names are escaped', () => {
   const faults = (run.faults ?? []).slice(0, 1).map((fault) => ({ ...fault, host: '<img src=x>' }));
-  const [[, page] = []] = drillFiles({ ...run, cluster: '<b>', status: 'cancelled', problems: [], faults }, report.made);
+  const [[, page] = []] = drillFiles({ ...run, cluster: '<b>', status: 'cancelled', problems: [], faults }, report.generatedAt);
   expect(page).toContain('not completed');
   expect(page).not.toMatch(/<img|<b>/);
 });

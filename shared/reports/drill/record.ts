@@ -4,10 +4,10 @@ import { hasPassed, inSeconds } from '../../operations/drill/verdict.ts';
 import { longestOutage } from '../../operations/run/availability.ts';
 import type { FaultResult, ProbeResult } from '../../operations/run/fault-result.ts';
 import type { RunState } from '../../operations/run/state.ts';
-import { faultWords } from '../../plan/resources/fault.ts';
-import { explainInWindow } from '../../problems/problem.ts';
-import { type Made, minute, zoneOf } from '../local-time.ts';
-import { drillWords } from './words.ts';
+import { faultLabels } from '../../plan/resources/fault.ts';
+import { explainForUi } from '../../problems/problem.ts';
+import { type DocumentTime, formatLocalTime, formatTimeZone } from '../local-time.ts';
+import { drillMessages } from './messages.ts';
 
 /** The fields of a run that a drill's report needs. */
 export type DrillRun = Pick<RunState, 'run' | 'cluster' | 'status' | 'startedAt' | 'finishedAt' | 'problems' | 'faults'>;
@@ -16,11 +16,15 @@ export type DrillRun = Pick<RunState, 'run' | 'cluster' | 'status' | 'startedAt'
 export const latestDrill = (runs: readonly RunState[]): RunState | undefined =>
   runs.findLast(({ faults }) => faults !== undefined);
 
-export function drillSummary({ status, startedAt = 0, faults = [] }: DrillRun, generatedAt: Made, language: Language): string {
-  const msg = drillWords[language];
+export function drillSummary(
+  { status, startedAt = 0, faults = [] }: DrillRun,
+  generatedAt: DocumentTime,
+  language: Language,
+): string {
+  const msg = drillMessages[language];
   const outcome = msg.outcome[status === 'success' || status === 'failed' ? status : 'other'];
   return msg.summary(
-    `${minute(startedAt, generatedAt)} ${zoneOf(generatedAt)}`,
+    `${formatLocalTime(startedAt, generatedAt)} ${formatTimeZone(generatedAt)}`,
     outcome,
     faults.filter(hasPassed).length,
     faults.length,
@@ -31,8 +35,8 @@ export function drillSummary({ status, startedAt = 0, faults = [] }: DrillRun, g
 export function faultRow(
   result: FaultResult,
   language: Language,
-): Record<keyof (typeof drillWords)[Language]['columns'], string> {
-  const msg = drillWords[language];
+): Record<keyof (typeof drillMessages)[Language]['columns'], string> {
+  const msg = drillMessages[language];
   const formatWorstOutage = (isApi: boolean): string => {
     const probes = result.probes.filter(({ probe }) => probe.startsWith('api-') === isApi);
     const [first] = probes;
@@ -42,7 +46,7 @@ export function faultRow(
   };
   const { recoveredAt, injectedAt } = result;
   return {
-    fault: faultWords[result.fault][language],
+    fault: faultLabels[result.fault][language],
     host: result.host,
     api: formatWorstOutage(true),
     workload: formatWorstOutage(false),
@@ -54,14 +58,14 @@ export function faultRow(
 /** One line for each problem of the run, with its remedies. */
 export const findingLines = ({ problems }: DrillRun, language: Language): string[] =>
   problems.map((problem) => {
-    const { what, found, remedies } = explainInWindow(problem, language);
+    const { what, found, remedies } = explainForUi(problem, language);
     const host = problem.host === undefined ? '' : `${problem.host}: `;
     return host + [what, found, ...remedies].join(language === 'zh' ? '。' : '. ');
   });
 
 /** The paragraphs of a drill's report as Markdown, without a heading. */
-export function drillParagraphs(run: DrillRun, generatedAt: Made, language: Language): string[] {
-  const msg = drillWords[language];
+export function drillParagraphs(run: DrillRun, generatedAt: DocumentTime, language: Language): string[] {
+  const msg = drillMessages[language];
   const findings = findingLines(run, language).map((line) => `- ${markdownCell(line)}`);
   return [
     `**${drillSummary(run, generatedAt, language)}**`,

@@ -3,10 +3,10 @@ import { probeName } from '../../model/probe-names.ts';
 import { inSeconds, isOverBudget } from '../../operations/drill/verdict.ts';
 import { longestOutage, type Outage } from '../../operations/run/availability.ts';
 import type { FaultResult } from '../../operations/run/fault-result.ts';
-import { faultWords } from '../../plan/resources/fault.ts';
-import { fonts, ink } from '../topology/drawing.ts';
+import { faultLabels } from '../../plan/resources/fault.ts';
+import { fonts, palette } from '../topology/drawing.ts';
 import { type Svg, svg } from '../topology/svg.ts';
-import { drillWords } from './words.ts';
+import { drillMessages } from './messages.ts';
 
 const width = 900;
 const plot = { left: 200, right: 740, top: 34 };
@@ -14,20 +14,20 @@ const row = { height: 18, bar: 10 };
 const colours = { fault: '#e4edfb', ok: '#bfe3cd', errors: '#e9a23b', outage: '#b3261e' } as const;
 
 /** A fault's timeline: a row for each probe, with its outages and failed requests, in seconds since the injection. */
-export function timelineOf(result: FaultResult, language: Language): Svg {
-  const msg = drillWords[language];
+export function drawTimeline(result: FaultResult, language: Language): Svg {
+  const msg = drillMessages[language];
   const { injectedAt, healedAt, endedAt, probes } = result;
   const length = Math.max(1000, endedAt - injectedAt);
   const timeToX = (at: number) =>
     plot.left + Math.round((plot.right - plot.left) * Math.min(1, Math.max(0, (at - injectedAt) / length)));
   const bottom = plot.top + probes.length * row.height;
   const text = (x: number, y: number, content: string, attributes: Svg['attributes'] = {}) =>
-    svg('text', { x, y, fill: ink.text, ...attributes }, content);
+    svg('text', { x, y, fill: palette.text, ...attributes }, content);
   const span = ({ from, to }: Outage, y: number, height: number, fill: string) =>
     svg('rect', { x: timeToX(from), y, width: Math.max(2, timeToX(to) - timeToX(from)), height, fill });
   const tick = 1000 * ([1, 2, 5, 10, 30, 60, 120].find((seconds) => length / seconds <= 10_000) ?? Math.ceil(length / 10_000));
   const ticks = Array.from({ length: Math.floor(length / tick) + 1 }, (_, index) => index * tick);
-  const heading = msg.heading(faultWords[result.fault][language], result.host);
+  const heading = msg.heading(faultLabels[result.fault][language], result.host);
   return svg(
     'svg',
     {
@@ -44,10 +44,10 @@ export function timelineOf(result: FaultResult, language: Language): Svg {
       const x = [440, 510, 665][index] ?? 0;
       return [
         svg('rect', { x, y: 11, width: 14, height: row.bar, fill: colours[kind] }),
-        text(x + 19, 20, msg.legend[kind], { fill: ink.quiet }),
+        text(x + 19, 20, msg.legend[kind], { fill: palette.quiet }),
       ];
     }),
-    text(plot.right + 12, 20, msg.sentFrom(result.from.slice(0, 12)), { fill: ink.quiet }),
+    text(plot.right + 12, 20, msg.sentFrom(result.from.slice(0, 12)), { fill: palette.quiet }),
     span({ from: injectedAt, to: healedAt }, plot.top - 4, bottom - plot.top + 4, colours.fault),
     ...probes.flatMap((probe, index) => {
       const y = plot.top + index * row.height;
@@ -63,8 +63,8 @@ export function timelineOf(result: FaultResult, language: Language): Svg {
     ...ticks.flatMap((ms) => {
       const x = timeToX(injectedAt + ms);
       return [
-        svg('line', { x1: x, x2: x, y1: bottom, y2: bottom + 4, stroke: ink.line }),
-        text(x, bottom + 17, `${ms / 1000} s`, { fill: ink.quiet, 'text-anchor': 'middle' }),
+        svg('line', { x1: x, x2: x, y1: bottom, y2: bottom + 4, stroke: palette.line }),
+        text(x, bottom + 17, `${ms / 1000} s`, { fill: palette.quiet, 'text-anchor': 'middle' }),
       ];
     }),
   );

@@ -104,7 +104,7 @@ export const samplePlan: Plan = {
 };
 
 /** Diffs a plan against empty hosts; managed blocks get a short diff with hostile characters. */
-export const comparedWithBareHosts = ({ steps }: Plan): PlannedStep[] =>
+export const diffAgainstEmptyHosts = ({ steps }: Plan): PlannedStep[] =>
   steps.map(({ id, phase, title, host, risk, resources }) => ({
     id,
     phase,

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { changesByHost, runbookMarkdown } from './markdown.ts';
-import { comparedWithBareHosts, samplePlan } from './plan.fixture.ts';
+import { diffAgainstEmptyHosts, samplePlan } from './plan.fixture.ts';
 import { runbookShell } from './shell.ts';
-import { comment } from '../../model/text/shell-words.ts';
+import { comment } from '../../model/text/shell-quoting.ts';
 
-const planned = comparedWithBareHosts(samplePlan);
+const planned = diffAgainstEmptyHosts(samplePlan);
 
 describe.each(['en', 'zh'] as const)('the runbook (%s)', (language) => {
   test("renders each host's changes, affected services and undo steps as Markdown", async () => {

@@ -1,7 +1,7 @@
 import { registryAuthorization } from '../../components/registry/external/definition.ts';
 import { nodeTrustKeyFile } from '../../model/key-files.ts';
 import { layout, nodePath } from '../../model/layout.ts';
-import { type NamedCluster, practiceWords } from '../../bundle/practice/words.ts';
+import { type NamedCluster, practiceLabels } from '../../bundle/practice/labels.ts';
 import type { Language } from '../../model/language.ts';
 import { proxyVariables } from '../../model/text/unit.ts';
 
@@ -43,7 +43,7 @@ const messages = {
 /** The head of the script: usage notes, and a shell function for each kind of resource. */
 export function prelude(cluster: NamedCluster, values: readonly string[], language: Language): string {
   const msg = messages[language];
-  const practice = cluster.practice === true ? [practiceWords[language].note, ''] : [];
+  const practice = cluster.practice === true ? [practiceLabels[language].note, ''] : [];
   const login = values.includes(registryAuthorization) ? [msg.login] : [];
   // a line break would end the comment
   const name = cluster.name.replace(/[\p{C}\p{Z}]+/gu, ' ');

@@ -2,9 +2,9 @@ import type { PlannedStep } from '../../contract/plans.ts';
 import type { Plan, Step } from '../../plan/plan.ts';
 import type { Language } from '../../model/language.ts';
 import { kindOf } from '../../plan/resources/kind-of.ts';
-import { wordsOf } from '../../operations/step-kinds.ts';
+import { stepLabel } from '../../operations/step-kinds.ts';
 import { dispatch, prelude } from './script-prelude.ts';
-import { comment, commandLine, quoted } from '../../model/text/shell-words.ts';
+import { comment, commandLine, quoted } from '../../model/text/shell-quoting.ts';
 
 /**
  * Renders the plan as one POSIX shell script for manual installation, run on each host with that host's name. It performs the
@@ -27,7 +27,7 @@ const functionName = ({ id }: Step): string => `step_${id.replace(/[^A-Za-z0-9]/
 
 function stepFunction(step: Step, language: Language): string {
   const body = step.resources.map((resource) => kindOf(resource).shell(resource)).join('\n');
-  return `${comment(`${step.host}: ${wordsOf(step.title, language)}`)}\n${functionName(step)}() {\n${body === '' ? ':' : body}\n}\n`;
+  return `${comment(`${step.host}: ${stepLabel(step.title, language)}`)}\n${functionName(step)}() {\n${body === '' ? ':' : body}\n}\n`;
 }
 
 function hostBody(steps: readonly Step[], host: string, language: Language): string {
@@ -37,10 +37,10 @@ function hostBody(steps: readonly Step[], host: string, language: Language): str
   const need = values.length === 0 ? [] : [`  need ${commandLine(values)}`];
   const lines = hostSteps.flatMap((step) => {
     const remoteDependencies = step.needs.flatMap((id) => stepsById.get(id) ?? []).filter((need) => need.host !== host);
-    const labels = remoteDependencies.map((need) => quoted(`${need.host}: ${wordsOf(need.title, language)}`));
+    const labels = remoteDependencies.map((need) => quoted(`${need.host}: ${stepLabel(need.title, language)}`));
     return [
       ...(labels.length === 0 ? [] : [`  wait_for ${labels.join(' ')}`]),
-      `  say ${quoted(`${host}: ${wordsOf(step.title, language)}`)}`,
+      `  say ${quoted(`${host}: ${stepLabel(step.title, language)}`)}`,
       `  ${functionName(step)}`,
     ];
   });

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { factsOf } from '../../../test/fixtures/site.ts';
+import { buildHostFacts } from '../../../test/fixtures/site.ts';
 import { sheet } from '../../contract/documents.ts';
 import { emptyDraft, emptyNode } from '../../spec/draft/draft.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { problem } from '../../problems/problem.ts';
-import { type ProbeResult, surveyMarkdown, surveySheets, type Surveyed } from './document.ts';
-import { surveyOf } from './survey.ts';
+import { type ProbeResult, surveyMarkdown, surveySheets, type SurveyData } from './document.ts';
+import { buildSurvey } from './survey.ts';
 
 const uid = 'c0ffee00c0ffee00c0ffee00c0ffee00';
 const names = ['a', 'b', 'c', 'd'] as const;
 
-function buildSurveyData(change: Partial<Record<(typeof names)[number], Partial<HostFacts>>>): Surveyed {
+function buildSurveyData(change: Partial<Record<(typeof names)[number], Partial<HostFacts>>>): SurveyData {
   const nodes = names.map((name, i) => ({
     ...emptyNode(name),
     name,
@@ -19,10 +19,10 @@ function buildSurveyData(change: Partial<Record<(typeof names)[number], Partial<
     roles: name === 'a' ? ('master' as const) : ('worker' as const),
   }));
   const draft = { ...emptyDraft('site', 'survey'), nodes };
-  const facts = new Map(nodes.slice(0, 2).map(({ name, address }) => [name, factsOf(name, address, change[name])]));
+  const facts = new Map(nodes.slice(0, 2).map(({ name, address }) => [name, buildHostFacts(name, address, change[name])]));
   const failed = problem('ssh.unreachable', { address: '10.0.0.3', port: 22, reason: 'timeout' }, { host: 'c' });
   return {
-    ...surveyOf(draft, facts, uid),
+    ...buildSurvey(draft, facts, uid),
     ...{ site: 'site', cluster: uid, nodes },
     found: new Map<string, ProbeResult>([
       ...[...facts].map(([name, hostFacts]) => [name, { facts: hostFacts }] as const),

@@ -1,12 +1,12 @@
-import type { Newest } from '../../catalog/newest.ts';
+import type { NewestSupported } from '../../catalog/newest.ts';
 import type { Finding } from '../../preflight/check.ts';
 import type { Sheet } from '../../contract/documents.ts';
 import type { Draft } from '../../spec/draft/draft.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { explain, type Problem } from '../../problems/problem.ts';
 import type { Language } from '../../model/language.ts';
-import { nicsOf, disksOf, occupantsOf, seenAt } from './host.ts';
-import { surveyWords } from './words.ts';
+import { listExternalNics, listDataDisks, findPotentialConflicts, probedAt } from './host.ts';
+import { surveyMessages } from './messages.ts';
 import { markdownCell } from '../../model/text/markdown.ts';
 
 /** The facts of a host, or why there are none. Both are absent if it was not probed yet. */
@@ -16,18 +16,18 @@ export interface ProbeResult {
 }
 
 /** The content of the survey document. */
-export interface Surveyed {
+export interface SurveyData {
   readonly site: string;
   /** The workspace's uid. */
   readonly cluster: string;
   readonly nodes: Draft['nodes'];
   readonly found: ReadonlyMap<string, ProbeResult>;
-  readonly newest: Newest;
+  readonly newest: NewestSupported;
   readonly findings: readonly Finding[];
 }
 
 /** The tables of a survey: conclusions, hosts and findings. Sizes are in GB, times in UTC. */
-export const surveySheets = (survey: Surveyed, language: Language): Sheet[] =>
+export const surveySheets = (survey: SurveyData, language: Language): Sheet[] =>
   buildSheets(survey, language).map(({ rows, ...sheet }) => ({
     ...sheet,
     rows: rows.map((row) => row.map((value) => (typeof value === 'string' ? value.slice(0, maxCellLength) : value))),
@@ -36,11 +36,11 @@ export const surveySheets = (survey: Surveyed, language: Language): Sheet[] =>
 /** Just below the cell length limit of spreadsheets. */
 const maxCellLength = 32_000;
 
-function buildSheets(survey: Surveyed, language: Language): Sheet[] {
-  const msg = surveyWords[language];
+function buildSheets(survey: SurveyData, language: Language): Sheet[] {
+  const msg = surveyMessages[language];
   const { nodes, found, findings, newest, site } = survey;
   const hostFacts = [...found.values()].flatMap(({ facts }) => facts ?? []);
-  const probeTimes = hostFacts.map(seenAt);
+  const probeTimes = hostFacts.map(probedAt);
   return [
     {
       title: msg.summary,
@@ -70,12 +70,12 @@ function buildSheets(survey: Surveyed, language: Language): Sheet[] {
   ];
 }
 
-function buildHostCells(name: string, { found, cluster }: Surveyed, language: Language): (string | number)[] {
-  const msg = surveyWords[language];
+function buildHostCells(name: string, { found, cluster }: SurveyData, language: Language): (string | number)[] {
+  const msg = surveyMessages[language];
   const { facts, problems } = found.get(name) ?? {};
   if (facts === undefined) {
     const [problem] = problems ?? [];
-    return [problem === undefined ? msg.notSeen : explain(problem, language).what];
+    return [problem === undefined ? msg.notChecked : explain(problem, language).what];
   }
   const { hostname, os, arch, kernel, cgroup, cpus, memoryBytes, skewMs } = facts;
   return [
@@ -86,15 +86,15 @@ function buildHostCells(name: string, { found, cluster }: Surveyed, language: La
     cgroup,
     cpus,
     gigabytes(memoryBytes),
-    disksOf(facts)
+    listDataDisks(facts)
       .map((disk) => msg.disk(disk.path, disk.type, gigabytes(disk.freeBytes), gigabytes(disk.sizeBytes)))
       .join('; '),
-    nicsOf(facts)
+    listExternalNics(facts)
       .map(({ name: nic, addresses }) => [nic, ...addresses.map((a) => `${a.address}/${a.prefix}`)].join(' '))
       .join('; '),
     Math.round(skewMs / 100) / 10,
     facts.selinux,
-    occupantsOf(facts, cluster)
+    findPotentialConflicts(facts, cluster)
       .filter(({ what }) => what !== 'selinux')
       .map((occupant) => msg.occupant(occupant))
       .join('; '),
@@ -107,8 +107,8 @@ const gigabytes = (bytes: number): number => Math.round(bytes / 1e8) / 10;
 const formatUtcTime = (at: number): string => new Date(at).toISOString().slice(0, 16).replace('T', ' ');
 
 /** The survey as Markdown. The same content always gives the same text. */
-export function surveyMarkdown(survey: Surveyed, language: Language): string {
-  const msg = surveyWords[language];
+export function surveyMarkdown(survey: SurveyData, language: Language): string {
+  const msg = surveyMessages[language];
   const sections = surveySheets(survey, language).map(
     ({ title, head, rows }) => `## ${title}\n\n${rows.length === 0 ? msg.none : table(head, rows)}`,
   );

@@ -1,9 +1,9 @@
 import { leftoverPaths } from '../../preflight/leftovers.ts';
 import type { Nic, HostFacts } from '../../model/facts.ts';
-import { runtimesIn } from './runtimes.ts';
+import { detectRuntimes } from './runtimes.ts';
 
 /** Existing software or state on a host that may conflict with a cluster. */
-export type Occupant =
+export type PotentialConflict =
   | { readonly what: 'firewall' | 'runtime'; readonly name: string }
   | { readonly what: 'selinux'; readonly mode: 'permissive' | 'enforcing' }
   | { readonly what: 'swap'; readonly bytes: number }
@@ -13,12 +13,15 @@ export type Occupant =
   | { readonly what: 'leftovers'; readonly paths: readonly string[] };
 
 /** Lists what is already installed on a host. `cluster` is the uid of the current workspace. */
-export function occupantsOf({ firewalls, present, selinux, swapBytes, cluster: owner }: HostFacts, cluster: string): Occupant[] {
+export function findPotentialConflicts(
+  { firewalls, present, selinux, swapBytes, cluster: owner }: HostFacts,
+  cluster: string,
+): PotentialConflict[] {
   const isOtherCluster = owner !== undefined && owner !== cluster;
   const paths = owner === undefined ? leftoverPaths.filter((path) => present.includes(path)) : [];
   return [
     ...firewalls.map((name) => ({ what: 'firewall' as const, name })),
-    ...runtimesIn(present).map((name) => ({ what: 'runtime' as const, name })),
+    ...detectRuntimes(present).map((name) => ({ what: 'runtime' as const, name })),
     ...(selinux === 'enforcing' || selinux === 'permissive' ? [{ what: 'selinux' as const, mode: selinux }] : []),
     ...(swapBytes > 0 ? [{ what: 'swap' as const, bytes: swapBytes }] : []),
     ...(isOtherCluster ? [{ what: 'cluster' as const }] : []),
@@ -30,13 +33,14 @@ export function occupantsOf({ firewalls, present, selinux, swapBytes, cluster: o
 const nonDiskTypes = /^(|tmpfs|devtmpfs|ramfs|overlay|squashfs|iso9660|efivarfs|fuse\..*|nsfs|autofs)$/;
 
 /** The file systems on which a cluster could keep its data, the largest first. */
-export const disksOf = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts['mounts'] =>
+export const listDataDisks = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts['mounts'] =>
   mounts
     .filter(({ path, type, sizeBytes }) => sizeBytes > 0 && !nonDiskTypes.test(type) && !/^\/boot(\/|$)/.test(path))
     .sort((a, b) => b.sizeBytes - a.sizeBytes);
 
 /** The NICs that connect a host to others. */
-export const nicsOf = ({ cards }: Pick<HostFacts, 'cards'>): readonly Nic[] => cards.filter(({ name }) => name !== 'lo');
+export const listExternalNics = ({ cards }: Pick<HostFacts, 'cards'>): readonly Nic[] =>
+  cards.filter(({ name }) => name !== 'lo');
 
 /** When a host was probed, by the operator's clock, in ms since the epoch. */
-export const seenAt = ({ clockMs, skewMs }: Pick<HostFacts, 'clockMs' | 'skewMs'>): number => clockMs - skewMs;
+export const probedAt = ({ clockMs, skewMs }: Pick<HostFacts, 'clockMs' | 'skewMs'>): number => clockMs - skewMs;

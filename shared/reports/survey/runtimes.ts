@@ -1,4 +1,4 @@
-import type { Needs } from '../../cluster/facts/query.ts';
+import type { FactsNeeds } from '../../cluster/facts/query.ts';
 import { layout } from '../../model/layout.ts';
 
 /** Container runtimes and Kubernetes distributions, recognised by their sockets in /run, which exist only while they run. */
@@ -11,10 +11,10 @@ export const runtimeSockets = {
   '/run/k0s/containerd.sock': 'k0s',
 } as const;
 
-export const runtimeNeeds: Needs = { paths: [...Object.keys(runtimeSockets), layout.containerdSocket] };
+export const runtimeNeeds: FactsNeeds = { paths: [...Object.keys(runtimeSockets), layout.containerdSocket] };
 
 /** Detects the runtimes on a host. If Barque's containerd is present, the standard socket may be a link to it and is ignored. */
-export const runtimesIn = (present: readonly string[]): string[] =>
+export const detectRuntimes = (present: readonly string[]): string[] =>
   Object.entries(runtimeSockets)
     .flatMap(([path, name]) => (present.includes(path) ? [name] : []))
     .filter((name) => name !== 'containerd' || !present.includes(layout.containerdSocket));

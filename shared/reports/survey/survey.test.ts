@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { factsOf } from '../../../test/fixtures/site.ts';
-import { parseInventory, inventoryText } from '../../needs/inventory.ts';
-import { newestOf, releases } from '../../catalog/releases.ts';
+import { buildHostFacts } from '../../../test/fixtures/site.ts';
+import { parseInventory, formatInventory } from '../../needs/inventory.ts';
+import { latestPatchVersion, releases } from '../../catalog/releases.ts';
 import { anyDraft } from '../../spec/draft/draft.fixture.ts';
 import { emptyDraft, emptyNode, type Draft } from '../../spec/draft/draft.ts';
 import type { HostFacts } from '../../model/facts.ts';
-import { occupantsOf } from './host.ts';
-import { surveyOf } from './survey.ts';
+import { findPotentialConflicts } from './host.ts';
+import { buildSurvey } from './survey.ts';
 
 const uid = 'c0ffee00c0ffee00c0ffee00c0ffee00';
 const addressOf = (i: number) => `10.0.0.${i + 1}`;
@@ -17,10 +17,10 @@ const buildDraft = (...names: string[]): Draft => ({
   nodes: names.map((name, i) => ({ ...emptyNode(`n${i}`), name, address: addressOf(i) })),
 });
 const factsFor = (draft: Draft, change: Readonly<Record<string, Partial<HostFacts>>> = {}) =>
-  new Map(draft.nodes.map(({ name, address }) => [name, factsOf(name, address, change[name])]));
+  new Map(draft.nodes.map(({ name, address }) => [name, buildHostFacts(name, address, change[name])]));
 const codes = (draft: Draft, change: Readonly<Record<string, Partial<HostFacts>>>) =>
-  surveyOf(draft, factsFor(draft, change), uid).findings.map(({ problem }) => `${problem.host ?? ''} ${problem.code}`);
-const newest = releases.map(newestOf).at(-1);
+  buildSurvey(draft, factsFor(draft, change), uid).findings.map(({ problem }) => `${problem.host ?? ''} ${problem.code}`);
+const newest = releases.map(latestPatchVersion).at(-1);
 
 describe('a site survey', () => {
   test('needs no bundle, endpoint or roles to report findings', () => {
@@ -36,7 +36,7 @@ describe('a site survey', () => {
     const kylin = { a: { kernel: '4.19.90-52.ky10.x86_64', cgroup: 'v1' } } as const;
     const plain = buildDraft('a');
     const allowed = { ...plain, more: 'merge: { kubeadm: { kubelet: { failCgroupV1: false } } }' };
-    const proposed = (draft: Draft) => surveyOf(draft, factsFor(draft, kylin), uid).inventory?.kubernetes;
+    const proposed = (draft: Draft) => buildSurvey(draft, factsFor(draft, kylin), uid).inventory?.kubernetes;
     expect(proposed(plain)).toMatch(/^1\.34\./);
     expect(proposed(allowed)).toBe(newest);
     for (const draft of [plain, allowed]) expect(codes(draft, kylin)).toEqual(['a check.kernel']);
@@ -61,31 +61,31 @@ describe('a site survey', () => {
 
   test('produces a parsable inventory with the newest version that all hosts can run', () => {
     const draft = buildDraft('a', 'b');
-    const { inventory, newest: found } = surveyOf(draft, factsFor(draft, { b: { cgroup: 'v1' } }), uid);
+    const { inventory, newest: found } = buildSurvey(draft, factsFor(draft, { b: { cgroup: 'v1' } }), uid);
     expect(found).toMatchObject({
       version: inventory?.kubernetes,
       next: { minor: '1.35', limits: [{ host: 'b', of: 'cgroup' }] },
     });
-    expect(inventory && parseInventory(inventoryText(inventory), 'site.json')).toEqual(inventory);
-    expect(surveyOf(draft, factsFor(draft), uid).inventory?.kubernetes).toBe(newest);
+    expect(inventory && parseInventory(formatInventory(inventory), 'site.json')).toEqual(inventory);
+    expect(buildSurvey(draft, factsFor(draft), uid).inventory?.kubernetes).toBe(newest);
     expect(JSON.stringify(inventory)).not.toContain(addressOf(0));
   });
 
   test('produces no inventory if no version runs on all hosts', () => {
     const draft = buildDraft('a');
-    expect(surveyOf(draft, factsFor(draft, { a: { kernel: '2.6.32' } }), uid)).toMatchObject({
+    expect(buildSurvey(draft, factsFor(draft, { a: { kernel: '2.6.32' } }), uid)).toMatchObject({
       newest: { version: undefined },
       inventory: undefined,
     });
-    expect(surveyOf(draft, new Map(), uid)).toMatchObject({ findings: [], inventory: undefined });
+    expect(buildSurvey(draft, new Map(), uid)).toMatchObject({ findings: [], inventory: undefined });
   });
 
   test('ignores hosts that are not in the list', () => {
-    const { inventory, findings } = surveyOf(
+    const { inventory, findings } = buildSurvey(
       buildDraft('a'),
       new Map([
-        ['a', factsOf('a', addressOf(0))],
-        ['gone', factsOf('gone', '10.9.9.9', { firewalls: ['ufw'], kernel: '2.6.32' })],
+        ['a', buildHostFacts('a', addressOf(0))],
+        ['gone', buildHostFacts('gone', '10.9.9.9', { firewalls: ['ufw'], kernel: '2.6.32' })],
       ]),
       uid,
     );
@@ -96,28 +96,28 @@ describe('a site survey', () => {
   test('works with any input in the draft', () => {
     fc.assert(
       fc.property(anyDraft, (draft) => {
-        const facts = new Map(draft.nodes.map(({ name, address }) => [name, factsOf(name, address)]));
-        expect(surveyOf(draft, facts, uid).newest.version).toBe(newest);
+        const facts = new Map(draft.nodes.map(({ name, address }) => [name, buildHostFacts(name, address)]));
+        expect(buildSurvey(draft, facts, uid).newest.version).toBe(newest);
       }),
     );
   });
 });
 
 test('detects running software and leftovers on a host', () => {
-  const facts = factsOf('a', '10.0.0.1', {
+  const facts = buildHostFacts('a', '10.0.0.1', {
     firewalls: ['ufw'],
     present: ['/run/docker.sock', '/etc/k0s'],
     selinux: 'permissive',
     swapBytes: 2e9,
   });
-  expect(occupantsOf(facts, uid)).toEqual([
+  expect(findPotentialConflicts(facts, uid)).toEqual([
     { what: 'firewall', name: 'ufw' },
     { what: 'runtime', name: 'Docker' },
     { what: 'selinux', mode: 'permissive' },
     { what: 'swap', bytes: 2e9 },
     { what: 'leftovers', paths: ['/etc/k0s'] },
   ]);
-  expect(occupantsOf({ ...facts, cluster: uid }, uid).map(({ what }) => what)).not.toContain('leftovers');
-  expect(occupantsOf(factsOf('a', '10.0.0.1', { cluster: 'another' }), uid)).toEqual([{ what: 'cluster' }]);
-  expect(occupantsOf(factsOf('a', '10.0.0.1'), uid)).toEqual([]);
+  expect(findPotentialConflicts({ ...facts, cluster: uid }, uid).map(({ what }) => what)).not.toContain('leftovers');
+  expect(findPotentialConflicts(buildHostFacts('a', '10.0.0.1', { cluster: 'another' }), uid)).toEqual([{ what: 'cluster' }]);
+  expect(findPotentialConflicts(buildHostFacts('a', '10.0.0.1'), uid)).toEqual([]);
 });

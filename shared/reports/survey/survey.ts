@@ -1,22 +1,22 @@
-import { inventoryOf } from '../../needs/inventory.ts';
-import { newestFor, type Newest } from '../../catalog/newest.ts';
-import { newestOf, releases } from '../../catalog/releases.ts';
+import { buildInventory } from '../../needs/inventory.ts';
+import { findNewestSupported, type NewestSupported } from '../../catalog/newest.ts';
+import { latestPatchVersion, releases } from '../../catalog/releases.ts';
 import type { Finding } from '../../preflight/check.ts';
 import { runHostChecks } from '../../preflight/run.ts';
-import { documentOf } from '../../spec/draft/document.ts';
+import { draftToDocument } from '../../spec/draft/document.ts';
 import type { Draft } from '../../spec/draft/draft.ts';
 import { validSpec } from '../../spec/draft/valid-part.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import type { Inventory } from '../../model/inventory.ts';
 import { arch, type Arch } from '../../model/scalars.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { surveyedSite } from '../../cluster/site.ts';
-import { runnersOf } from '../../spec/system-verification.ts';
+import { assembleSurveyedSite } from '../../cluster/site.ts';
+import { effectiveCapabilities } from '../../spec/system-verification.ts';
 
 /** What can be reported about hosts before there is a bundle, whatever else the draft contains. */
 export interface Survey {
   /** The newest Kubernetes that all hosts can run, and why it is not a newer one. */
-  readonly newest: Newest;
+  readonly newest: NewestSupported;
   /** Findings of the checks that only need facts about hosts, for the role of each host. */
   readonly findings: readonly Finding[];
   /** The inventory for building a bundle; undefined if no version runs on all hosts. */
@@ -24,32 +24,32 @@ export interface Survey {
 }
 
 /** @param cluster the workspace's uid: hosts of other clusters are reported */
-export function surveyOf(draft: Draft, facts: ReadonlyMap<string, HostFacts>, cluster: string): Survey {
+export function buildSurvey(draft: Draft, facts: ReadonlyMap<string, HostFacts>, cluster: string): Survey {
   const listed = new Set(draft.nodes.map(({ name }) => name.trim()));
   const known = new Map([...facts].filter(([name]) => listed.has(name)));
   const commonArch = mostCommonArch([...known.values()]);
   const hosts = [...known].map(([name, host]) => ({ ...host, name }));
   const settings = hosts.some(({ cgroup }) => cgroup !== 'v2')
-    ? buildSpec(draft, releases.map(newestOf).at(-1), commonArch)
+    ? buildSpec(draft, releases.map(latestPatchVersion).at(-1), commonArch)
     : undefined;
-  const newest = newestFor(runnersOf(settings, hosts));
+  const newest = findNewestSupported(effectiveCapabilities(settings, hosts));
   const spec = buildSpec(draft, newest.version, commonArch);
   if (spec === undefined || known.size === 0) return { newest, findings: [], inventory: undefined };
   const nodes = spec.nodes.filter(({ name }) => known.has(name));
   return {
     newest,
-    findings: runHostChecks(surveyedSite({ ...spec, nodes }, cluster, known)),
-    inventory: newest.version === undefined ? undefined : inventoryOf(spec, known),
+    findings: runHostChecks(assembleSurveyedSite({ ...spec, nodes }, cluster, known)),
+    inventory: newest.version === undefined ? undefined : buildInventory(spec, known),
   };
 }
 
 /** Builds a spec from the draft with the newest version that all hosts can run, or with the oldest version if there is none. */
 function buildSpec(draft: Draft, version: string | undefined, commonArch: Arch | undefined): ClusterSpec | undefined {
-  const { document } = documentOf(draft);
+  const { document } = draftToDocument(draft);
   return validSpec({
     ...(commonArch && { arch: commonArch }),
     ...document,
-    kubernetes: { version: version ?? releases.map(newestOf)[0] ?? '' },
+    kubernetes: { version: version ?? releases.map(latestPatchVersion)[0] ?? '' },
   });
 }
 

@@ -1,5 +1,5 @@
 import { faultsByHost } from '../../cluster/advice.ts';
-import { type ClusterStatus, endpointHostsIn, type MemberStatus } from '../../cluster/status.ts';
+import { type ClusterStatus, endpointHostStatuses, type MemberStatus } from '../../cluster/status.ts';
 import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
 import type { ExtraHosts } from '../../components/endpoint/extra-hosts.ts';
 
@@ -12,7 +12,7 @@ export interface DrawnNode {
   readonly master: boolean;
   readonly state: DrawnState;
   /** Its extra roles: etcd leader (`leads`) and VIP holder (`holds`). */
-  readonly also?: readonly ('leads' | 'holds')[];
+  readonly extraRoles?: readonly ('leads' | 'holds')[];
 }
 
 /** What a drawing of a cluster shows. */
@@ -39,7 +39,7 @@ export const drawnEndpointHost = ({ words }: ExtraHosts, address: string, state:
  * has finished, no host is `good` or `bad`.
  * @param endpoint the API endpoint
  */
-export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnCluster {
+export function topologyFromStatus(status: ClusterStatus, endpoint: string): DrawnCluster {
   const { state, hosts, nodes, etcd, apiServers, vip } = status;
   const members = new Map(etcd.map((member) => [member.host, member]));
   const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
@@ -51,13 +51,13 @@ export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnClust
   const vipRole = (host: string): 'holds'[] => (vip?.holders.includes(host) ? ['holds'] : []);
   return {
     endpoint,
-    endpointHosts: endpointHostsIn(status).map(({ host, address, state: forwarding, pool }) => ({
+    endpointHosts: endpointHostStatuses(status).map(({ host, address, state: forwarding, pool }) => ({
       ...drawnEndpointHost(
         declarationOfHost(host),
         address,
         toDrawnState(forwarding !== 'unknown', pool.length === apiServers.length),
       ),
-      also: vipRole(host),
+      extraRoles: vipRole(host),
     })),
     nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
       const member = members.get(name);
@@ -72,7 +72,7 @@ export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnClust
         address: nodeAddress,
         master: apis.has(name),
         state: toDrawnState(reached, isGood),
-        also: [...(isLeader(member) ? (['leads'] as const) : []), ...vipRole(name)],
+        extraRoles: [...(isLeader(member) ? (['leads'] as const) : []), ...vipRole(name)],
       };
     }),
   };

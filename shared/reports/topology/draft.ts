@@ -1,24 +1,24 @@
 import { endpointAddress, typedEndpointHosts } from '../../spec/draft/document.ts';
 import type { Draft } from '../../spec/draft/draft.ts';
-import { plain, plainNetwork } from '../../spec/draft/lists.ts';
+import { normalizeInput, normalizeCidr } from '../../spec/draft/normalize.ts';
 import { defaultNetworks } from '../../spec/cluster-spec.ts';
 import { type DrawnCluster, drawnEndpointHost, type DrawnState } from './cluster.ts';
 import { declarationFor } from '../../spec/endpoint-hosts.ts';
 
 /** Builds the drawing's model from a draft. @param stateOf returns the state of a node by its name */
-export function drawnDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
+export function topologyFromDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
   const { nodes, endpoint, network } = draft;
   const address = endpointAddress(draft);
   return {
-    endpoint: address === '' ? '' : `${address}:${plain(endpoint.port) || '6443'}`,
+    endpoint: address === '' ? '' : `${address}:${normalizeInput(endpoint.port) || '6443'}`,
     nodes: nodes.map((node) => ({
       name: node.name,
-      address: plain(node.nodeAddress) || plain(node.address),
+      address: normalizeInput(node.nodeAddress) || normalizeInput(node.address),
       master: node.roles !== 'worker',
       state: stateOf(node.name),
     })),
     endpointHosts: typedEndpointHosts(endpoint).map((one) => drawnEndpointHost(declarationFor(endpoint), one, 'planned')),
-    pods: plainNetwork(network.podSubnet) || defaultNetworks.podSubnet,
-    services: plainNetwork(network.serviceSubnet) || defaultNetworks.serviceSubnet,
+    pods: normalizeCidr(network.podSubnet) || defaultNetworks.podSubnet,
+    services: normalizeCidr(network.serviceSubnet) || defaultNetworks.serviceSubnet,
   };
 }

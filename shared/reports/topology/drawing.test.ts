@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
+import { buildObservedHosts, buildTestRecord } from '../../../test/fixtures/cluster.ts';
 import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
 import { clusterUid } from '../../../test/fixtures/site.ts';
-import { statusIn } from '../../cluster/status.ts';
-import { type DrawnNode, type DrawnState, drawnStatus } from './cluster.ts';
-import { drawingOf } from './drawing.ts';
+import { buildClusterStatus } from '../../cluster/status.ts';
+import { type DrawnNode, type DrawnState, topologyFromStatus } from './cluster.ts';
+import { drawTopology } from './drawing.ts';
 import { svgText } from './svg.ts';
 
 const nodes = (count: number, state: DrawnState = 'good'): DrawnNode[] =>
   Array.from({ length: count }, (_, i) => ({ name: `n${i}`, address: `10.0.0.${i}`, master: i < 3, state }));
 const render = (all: readonly DrawnNode[], endpoint = '10.0.0.5:6443') =>
-  svgText(drawingOf({ endpoint, nodes: all, pods: '10.244.0.0/16' }, 'en'));
+  svgText(drawTopology({ endpoint, nodes: all, pods: '10.244.0.0/16' }, 'en'));
 
 test('draws the endpoint, every node, the VIP holder and the etcd leader', () => {
   const [first, ...others] = nodes(5);
   if (first === undefined) throw new Error('there is one');
-  const text = render([{ ...first, also: ['leads', 'holds'] }, ...others]);
+  const text = render([{ ...first, extraRoles: ['leads', 'holds'] }, ...others]);
   for (const part of ['10.0.0.5:6443', '10.244.0.0/16', ...others.map(({ name }) => `>${name}<`)]) expect(text).toContain(part);
   expect(text).toContain('etcd leader, VIP');
   expect(text).toContain('<title>3 masters and 2 workers; the API is reached at 10.0.0.5:6443</title>');
@@ -24,8 +24,8 @@ test('draws the endpoint, every node, the VIP holder and the etcd leader', () =>
 
 test('with LVS, the API is reached through the director that has the VIP, and each director shows its state', () => {
   const spec = lvsSpec(3, 4);
-  const status = statusIn(spec, clusterUid, {
-    ...{ record: recordFor(spec), observed: observedOf(spec), vipHolders: ['lvs-10-0-0-3'] },
+  const status = buildClusterStatus(spec, clusterUid, {
+    ...{ record: buildTestRecord(spec), observed: buildObservedHosts(spec), vipHolders: ['lvs-10-0-0-3'] },
     ...{
       endpointHosts: [runningDirector(3), runningDirector(4, [11])],
       problems: [],
@@ -34,7 +34,7 @@ test('with LVS, the API is reached through the director that has the VIP, and ea
       mounts: new Map(),
     },
   });
-  const text = svgText(drawingOf(drawnStatus(status, '10.0.0.5:6443'), 'en'));
+  const text = svgText(drawTopology(topologyFromStatus(status, '10.0.0.5:6443'), 'en'));
   expect(text).toContain('<title>LVS · 10.0.0.3 · healthy · VIP</title>');
   expect(text).toContain('<title>LVS · 10.0.0.4 · not healthy</title>');
   expect(text).toContain('3 masters and 1 worker');

@@ -1,7 +1,7 @@
 import type { Language } from '../../model/language.ts';
 import type { DrawnCluster, DrawnNode, DrawnState } from './cluster.ts';
 import { type Svg, svg } from './svg.ts';
-import { topologyWords } from './words.ts';
+import { topologyMessages } from './messages.ts';
 
 const box = { width: 128, height: 58, gap: 14 };
 const perRow = 7;
@@ -15,19 +15,19 @@ const address = { top: 32, width: 220, height: 30 };
 const hostsTop = 96;
 
 /** The colours for documents. In the UI, the style sheet overrides them by class. */
-export const ink = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
+export const palette = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
 const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]>> = {
   good: ['#ffffff', '#1c7445'],
   busy: ['#e4edfb', '#1d5fbf'],
   bad: ['#fdeae8', '#b3261e'],
   unknown: ['#fdf0d8', '#8a5300'],
-  planned: ['#ffffff', ink.line],
+  planned: ['#ffffff', palette.line],
 };
 export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /** Draws a cluster with its state: clients, the endpoint and its hosts, masters, workers and networks. */
-export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
-  const msg = topologyWords[language];
+export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
+  const msg = topologyMessages[language];
   const { endpoint, pods, services, endpointHosts = [] } = cluster;
   const [masters, workers] = [cluster.nodes.filter(({ master }) => master), cluster.nodes.filter(({ master }) => !master)];
   const mastersTop = hostsTop + (endpointHosts.length === 0 ? 0 : rowsHeight(endpointHosts.length) + 26);
@@ -84,11 +84,11 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
         height: address.height,
         rx: address.height / 2,
         fill: '#e3f0f4',
-        stroke: ink.accent,
+        stroke: palette.accent,
       }),
       svg(
         'text',
-        { x: middle, y: address.top + 20, 'text-anchor': 'middle', 'font-weight': 600, fill: ink.accent },
+        { x: middle, y: address.top + 20, 'text-anchor': 'middle', 'font-weight': 600, fill: palette.accent },
         endpoint === '' ? msg.noAddress : endpoint,
       ),
     ),
@@ -104,7 +104,7 @@ interface PlacedBox {
   readonly y: number;
 }
 
-const holdsVip = ({ node }: PlacedBox): boolean => node?.also?.includes('holds') === true;
+const holdsVip = ({ node }: PlacedBox): boolean => node?.extraRoles?.includes('holds') === true;
 
 const rowsHeight = (nodes: number): number => Math.ceil(Math.min(nodes, maxBoxes) / perRow) * (box.height + box.gap);
 
@@ -129,14 +129,14 @@ function layOutNodes(nodes: readonly DrawnNode[], top: number): PlacedBox[] {
 }
 
 function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
-  const msg = topologyWords[language];
+  const msg = topologyMessages[language];
   const state = node?.state ?? 'planned';
   const [fill, stroke] = fills[state];
-  const { also = [] } = node ?? {};
-  const caption = also.length > 0 ? also.map((one) => msg[one]).join(', ') : msg.states[state];
+  const { extraRoles = [] } = node ?? {};
+  const caption = extraRoles.length > 0 ? extraRoles.map((one) => msg[one]).join(', ') : msg.states[state];
   const frame = { x, y, width: box.width, height: box.height, rx: 5, fill, stroke, 'stroke-width': node?.master ? 1.5 : 1 };
   const line = (dy: number, kind: string, text: string, attributes: Svg['attributes'] = {}) =>
-    svg('text', { class: kind, x: x + 10, y: y + dy, fill: ink.quiet, ...attributes }, text);
+    svg('text', { class: kind, x: x + 10, y: y + dy, fill: palette.quiet, ...attributes }, text);
   return svg(
     'g',
     { class: `node ${node?.master ? 'master' : 'worker'} ${state}` },
@@ -144,13 +144,13 @@ function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
     ...(node === undefined
       ? [line(34, 'name', msg.others(others))]
       : [
-          line(19, 'name', truncate(node.name, 16), { fill: ink.text, 'font-weight': 600 }),
+          line(19, 'name', truncate(node.name, 16), { fill: palette.text, 'font-weight': 600 }),
           line(35, 'address', truncate(node.address, 19), { 'font-size': 11 }),
           ...(caption === '' ? [] : [line(50, 'said', caption, { 'font-size': 11 })]),
           svg(
             'title',
             {},
-            [node.name, node.address, msg.states[state], ...also.map((one) => msg[one])].filter(Boolean).join(' · '),
+            [node.name, node.address, msg.states[state], ...extraRoles.map((one) => msg[one])].filter(Boolean).join(' · '),
           ),
         ]),
   );
@@ -159,7 +159,7 @@ function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
 const truncate = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
 
 const label = (x: number, y: number, text: string, anchor = 'start'): Svg =>
-  svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: ink.quiet }, text);
+  svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: palette.quiet }, text);
 
 const wire = (x1: number, y1: number, x2: number, y2: number, isHeld = false): Svg =>
   svg('line', {
@@ -168,6 +168,6 @@ const wire = (x1: number, y1: number, x2: number, y2: number, isHeld = false): S
     y1,
     x2,
     y2,
-    stroke: isHeld ? ink.accent : ink.line,
+    stroke: isHeld ? palette.accent : palette.line,
     'stroke-width': isHeld ? 2 : 1,
   });

@@ -14,11 +14,11 @@ export const svg = (tag: Tag, attributes: Svg['attributes'], ...children: Svg['c
 });
 
 /** Escapes text for XML and HTML, including attribute values. */
-export const escaped = (text: string): string => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+export const escapeXml = (text: string): string => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** A drawing as SVG, for a file or inside of HTML. */
 export function svgText({ tag, attributes, children }: Svg): string {
-  const attributeTexts = Object.entries(attributes).map(([name, value]) => ` ${name}="${escaped(String(value))}"`);
-  const childTexts = children.map((child) => (typeof child === 'string' ? escaped(child) : svgText(child)));
+  const attributeTexts = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeXml(String(value))}"`);
+  const childTexts = children.map((child) => (typeof child === 'string' ? escapeXml(child) : svgText(child)));
   return `<${tag}${attributeTexts.join('')}>${childTexts.join('')}</${tag}>`;
 }

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import { bundleOf, specOf as fixture } from '../../../test/fixtures/site.ts';
+import { buildTestBundle, buildTestSpec as fixture } from '../../../test/fixtures/site.ts';
 import { clusterSpec } from '../cluster-spec.ts';
-import { addOnsIn, applicationsIn, applicationsOf } from './applications.ts';
-import { draftOf } from './draft-of.ts';
-import { specOf } from './spec.ts';
+import { listBundledAddOns, listBundledApplications, buildApplications } from './applications.ts';
+import { specToDraft } from './from-spec.ts';
+import { draftToSpec } from './to-spec.ts';
 
 const blob = { digest: `sha256:${'0'.repeat(64)}`, size: 1, arch: 'any' } as const;
 
 test('a bundle offers its charts and manifests, but neither other files nor CNI manifests', () => {
-  const bundle = bundleOf(fixture());
+  const bundle = buildTestBundle(fixture());
   const parts = [
     { kind: 'file', name: 'metrics.yaml', text: 'kind: List', ...blob },
     { kind: 'file', name: 'canal.yaml', text: 'kind: List', ...blob },
     { kind: 'file', name: 'manual.pdf', ...blob },
     { kind: 'chart', name: 'harbor', version: '1.18.0', ...blob },
   ] as const;
-  expect(applicationsIn({ ...bundle, parts: [...bundle.parts, ...parts] })).toEqual(['metrics.yaml', 'harbor']);
+  expect(listBundledApplications({ ...bundle, parts: [...bundle.parts, ...parts] })).toEqual(['metrics.yaml', 'harbor']);
 });
 
 test.each([
@@ -23,44 +23,44 @@ test.each([
   ['with settings go into the extra YAML', { kind: 'chart', chart: 'harbor', values: { a: 1 } }, undefined],
 ])('applications %s, and the spec round-trips', (_, chart, names) => {
   const spec = clusterSpec.parse({ ...fixture(), applications: [{ kind: 'manifest', file: 'metrics.yaml' }, chart] });
-  const draft = draftOf(spec);
+  const draft = specToDraft(spec);
   expect(draft.applications).toEqual(names);
   expect(draft.more.includes('harbor')).toBe(names === undefined);
-  expect(specOf(draft)).toMatchObject({ spec: { applications: spec.applications } });
+  expect(draftToSpec(draft)).toMatchObject({ spec: { applications: spec.applications } });
 });
 
 test("offers an upstream manifest as an add-on, but not the operator's file of the same name", () => {
-  const bundle = bundleOf(fixture());
+  const bundle = buildTestBundle(fixture());
   const parts = [
     { kind: 'file', name: 'metallb-native.yaml', text: 'kind: List', source: 'https://example.org/metallb-native.yaml', ...blob },
     { kind: 'file', name: 'local-path-storage.yaml', text: 'kind: List', ...blob },
   ] as const;
   const both = { ...bundle, parts: [...bundle.parts, ...parts] };
-  expect([addOnsIn(both), applicationsIn(both)]).toEqual([['metallb'], ['local-path-storage.yaml']]);
+  expect([listBundledAddOns(both), listBundledApplications(both)]).toEqual([['metallb'], ['local-path-storage.yaml']]);
 });
 
 test('reads add-on fields, and accepts a range with spaces and any dash', () => {
   const typed = { volumes: '/data/v/', addressPool: '10.9.0.200 ～ 10.9.0.220，10.9.0.224/28' };
-  const draft = draftOf(clusterSpec.parse({ ...fixture(), ...applicationsOf(typed) }));
+  const draft = specToDraft(clusterSpec.parse({ ...fixture(), ...buildApplications(typed) }));
   expect(draft).toMatchObject({ volumes: '/data/v', addressPool: '10.9.0.200-10.9.0.220, 10.9.0.224/28' });
   expect(draft.more).not.toContain('applications');
 });
 
 test('reports an invalid address pool at its field', () => {
-  const result = specOf({ ...draftOf(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
+  const result = draftToSpec({ ...specToDraft(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
   expect(result).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, places: [{ field: 'addressPool' }] }] });
 });
 
 test('NFS is the default storage class if there is no other, and add-ons without settings are a list', () => {
   const typed = { nfsExport: ' 10.9.0.9：/data/k8s/', addOns: ['monitoring', 'gateway'] };
-  const spec = clusterSpec.parse({ ...fixture(), ...applicationsOf(typed) });
+  const spec = clusterSpec.parse({ ...fixture(), ...buildApplications(typed) });
   expect(spec.applications).toMatchObject([
     { kind: 'nfs', export: '10.9.0.9:/data/k8s', default: true },
     { kind: 'gateway' },
     { kind: 'monitoring' },
   ]);
-  expect(draftOf(spec)).toMatchObject({ nfsExport: '10.9.0.9:/data/k8s', addOns: ['gateway', 'monitoring'] });
-  expect(applicationsOf({ ...typed, volumes: '' }).applications).toContainEqual(
+  expect(specToDraft(spec)).toMatchObject({ nfsExport: '10.9.0.9:/data/k8s', addOns: ['gateway', 'monitoring'] });
+  expect(buildApplications({ ...typed, volumes: '' }).applications).toContainEqual(
     expect.objectContaining({ kind: 'nfs', default: false }),
   );
 });

@@ -6,7 +6,7 @@ import type { JsonObject } from '../../model/merge.ts';
 import { isManifestName } from '../../model/scalars.ts';
 import type { ClusterSpec } from '../cluster-spec.ts';
 import type { Draft } from './draft.ts';
-import { entries, plainPath } from './lists.ts';
+import { splitEntries, normalizePathInput } from './normalize.ts';
 
 type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPool' | 'addOns'>;
 
@@ -22,17 +22,17 @@ const isAddOnManifest = (part: BundlePart) =>
   addOnChoices.some(({ manifests }) => manifests.some((one) => isPublished(part, one)));
 
 /** Lists the add-ons in a bundle. An image without a licence does not count: it came with one of the operator's manifests. */
-export const addOnsIn = (bundle: BundleManifest): readonly string[] =>
+export const listBundledAddOns = (bundle: BundleManifest): readonly string[] =>
   addOnChoices
     .filter(({ manifests }) => manifests.every((one) => bundle.parts.some((part) => isPublished(part, one))))
     .filter(({ images }) => images.every(({ repository }) => findImage(bundle, repository)?.licence !== undefined))
     .map(({ id }) => id);
 
 /** The add-ons without settings, which are only enabled or disabled. */
-export const plainAddOns = addOnChoices.filter(({ id }) => !['local-path', 'nfs', 'metallb'].includes(id));
+export const addOnsWithoutSettings = addOnChoices.filter(({ id }) => !['local-path', 'nfs', 'metallb'].includes(id));
 
 /** Lists the charts in a bundle, and its manifests other than those of CNIs and add-ons. */
-export const applicationsIn = ({ parts }: BundleManifest): readonly string[] =>
+export const listBundledApplications = ({ parts }: BundleManifest): readonly string[] =>
   parts.flatMap((part) => {
     const isManifest =
       part.kind === 'file' && part.text !== undefined && !cniManifestNames.has(part.name) && !isAddOnManifest(part);
@@ -40,10 +40,10 @@ export const applicationsIn = ({ parts }: BundleManifest): readonly string[] =>
   });
 
 /** Converts a draft's applications to the spec's format. Add-ons come first, because the others may depend on them. */
-export function applicationsOf({ volumes, nfsExport, addressPool, addOns = [], applications: names = [] }: Fields): {
+export function buildApplications({ volumes, nfsExport, addressPool, addOns = [], applications: names = [] }: Fields): {
   applications?: JsonObject[];
 } {
-  const path = plainPath(volumes ?? '');
+  const path = normalizePathInput(volumes ?? '');
   const applications = [
     ...(volumes === undefined ? [] : [{ kind: 'local-path', ...(path !== '' && { path }) }]),
     ...(nfsExport === undefined
@@ -60,8 +60,8 @@ export function applicationsOf({ volumes, nfsExport, addressPool, addOns = [], a
         ]),
     ...(addressPool === undefined
       ? []
-      : [{ kind: 'metallb', addresses: entries(addressPool.replace(/\s*[-–—~～－]\s*/g, '-')) }]),
-    ...plainAddOns.flatMap(({ id }) => (addOns.includes(id) ? [{ kind: id }] : [])),
+      : [{ kind: 'metallb', addresses: splitEntries(addressPool.replace(/\s*[-–—~～－]\s*/g, '-')) }]),
+    ...addOnsWithoutSettings.flatMap(({ id }) => (addOns.includes(id) ? [{ kind: id }] : [])),
     ...names.map((name) => (isManifestName(name) ? { kind: 'manifest', file: name } : { kind: 'chart', chart: name })),
   ];
   return applications.length === 0 ? {} : { applications };
@@ -73,7 +73,7 @@ export function applicationFields(applications: ClusterSpec['applications']): Fi
   const volumes = applications.find((one) => one.kind === 'local-path')?.path;
   const addresses = applications.find((one) => one.kind === 'metallb')?.addresses;
   const nfsExport = applications.find((one) => one.kind === 'nfs')?.export;
-  const addOns = plainAddOns.flatMap(({ id }) => (applications.some(({ kind }) => kind === id) ? [id] : []));
+  const addOns = addOnsWithoutSettings.flatMap(({ id }) => (applications.some(({ kind }) => kind === id) ? [id] : []));
   const fields = {
     ...(addOns.length > 0 && { addOns }),
     ...(nfsExport !== undefined && { nfsExport }),
@@ -81,6 +81,6 @@ export function applicationFields(applications: ClusterSpec['applications']): Fi
     ...(volumes !== undefined && { volumes }),
     ...(addresses && { addressPool: addresses.join(', ') }),
   };
-  const roundTripped = (applicationsOf(fields).applications ?? []).map((one) => applicationSchema.parse(one));
+  const roundTripped = (buildApplications(fields).applications ?? []).map((one) => applicationSchema.parse(one));
   return JSON.stringify(roundTripped) === JSON.stringify(applications) ? fields : {};
 }

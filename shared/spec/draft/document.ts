@@ -1,32 +1,39 @@
-import { choiceOf, declaredHostsOf, endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
-import { fieldsOf, settingsTyped, typedApart } from '../../components/fields.ts';
+import { findChoice, findDeclaredHosts, endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
+import { fieldsOf, formToSettings, readPrefixedValues } from '../../components/fields.ts';
 import { load, YAMLException } from 'js-yaml';
 import { json, type Json } from '../../model/scalars.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { isObject, merge, type JsonObject } from '../../model/merge.ts';
 import { clusterSpec } from '../cluster-spec.ts';
-import { repairedYaml } from '../../model/text/pasted.ts';
-import { applicationsOf } from './applications.ts';
-import { usualRegistryPort, type AccessDraft, type BastionDraft, type Draft, type HopDraft, type NodeDraft } from './draft.ts';
+import { repairPastedYaml } from '../../model/text/pasted.ts';
+import { buildApplications } from './applications.ts';
+import { defaultRegistryPort, type AccessDraft, type BastionDraft, type Draft, type HopDraft, type NodeDraft } from './draft.ts';
 import { formSettings } from './form-values.ts';
-import { entries, plain, plainPath, readLabels, readTaints, wholeNumber } from './lists.ts';
-import type { Merged } from './place.ts';
-import { authOf, becomeOf, parentSecrets, registrySecrets, scopes } from './secret-names.ts';
+import {
+  splitEntries,
+  normalizeInput,
+  normalizePathInput,
+  parseLabelList,
+  parseTaintList,
+  parseIntegerInput,
+} from './normalize.ts';
+import type { ExtraDocuments } from './field-location.ts';
+import { buildAuthSpec, buildBecomeSpec, parentSecrets, registrySecrets, secretScopes } from './secret-names.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
 
 /** A draft converted to a spec document, valid or not. */
 export interface DraftDocument {
   readonly document: JsonObject;
-  readonly merged: Merged;
+  readonly merged: ExtraDocuments;
   /** Input that could not be converted. Paths are those of the spec; `''` is the draft's extra YAML (`more`). */
   readonly problems: readonly Problem[];
 }
 
 /** Converts a draft into a document with only the settings that differ from the spec's defaults. */
-export function documentOf(draft: Draft): DraftDocument {
+export function draftToDocument(draft: Draft): DraftDocument {
   const bastion = draft.bastion && buildBastion(draft.bastion);
   const rows = draft.nodes.map(convertRowCached);
-  const more = readMore(draft.more, '');
+  const more = parseExtraYaml(draft.more, '');
   const { merge: settings, ...rest } = isObject(more.value) ? more.value : {};
   const fromEditors: JsonObject = {
     apiVersion: 'barque/v1',
@@ -36,13 +43,13 @@ export function documentOf(draft: Draft): DraftDocument {
     endpoint: buildEndpoint(draft.endpoint),
     ...buildEndpointHosts(draft.endpoint),
     ...nested('network', buildCni(draft)),
-    access: { ...buildAccess(draft.access, scopes.common), ...(bastion && { bastion }) },
+    access: { ...buildAccess(draft.access, secretScopes.common), ...(bastion && { bastion }) },
     nodes: rows.map((row) => buildNode(row, bastion)),
     ...buildTime(draft.time),
     ...nested('registry', buildRegistry(draft)),
     ...nested('certificates', buildParentCa(draft)),
     ...nested('backup', buildBackup(draft.backup)),
-    ...applicationsOf(draft),
+    ...buildApplications(draft),
   };
   const typed = inSchemaOrder(merge(formSettings(draft), fromEditors));
   return {
@@ -64,7 +71,7 @@ const inSchemaOrder = (document: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(document).sort(([a], [b]) => specKeys.indexOf(a) - specKeys.indexOf(b)));
 
 const buildBackup = (backup: Draft['backup']): JsonObject =>
-  backup === undefined || plain(backup.interval) === ''
+  backup === undefined || normalizeInput(backup.interval) === ''
     ? {}
     : { ...text('interval', backup.interval), ...number('retention', backup.retention) };
 
@@ -92,9 +99,9 @@ function convertRowCached(node: NodeDraft): Row {
 }
 
 function convertRow(node: NodeDraft): Row {
-  const labels = readLabels(node.labels);
-  const taints = readTaints(node.taints);
-  const more = readMore(node.more ?? '', 'more');
+  const labels = parseLabelList(node.labels);
+  const taints = parseTaintList(node.taints);
+  const more = parseExtraYaml(node.more ?? '', 'more');
   const typed: JsonObject = {
     ...text('name', node.name),
     ...text('address', node.address),
@@ -105,8 +112,8 @@ function convertRow(node: NodeDraft): Row {
     roles: node.roles === 'both' ? ['master', 'worker'] : [node.roles],
     ...nested('labels', labels.value),
     ...(taints.value.length > 0 ? { taints: taints.value } : {}),
-    ...(node.access && { access: buildAccess(node.access, scopes.node(node.key)) }),
-    ...nested('storage', text('root', plainPath(node.storageRoot))),
+    ...(node.access && { access: buildAccess(node.access, secretScopes.node(node.key)) }),
+    ...nested('storage', text('root', normalizePathInput(node.storageRoot))),
   };
   return {
     typed,
@@ -119,46 +126,47 @@ function convertRow(node: NodeDraft): Row {
   };
 }
 
-const text = (key: string, typed: string): JsonObject => (plain(typed) === '' ? {} : { [key]: plain(typed) });
-const number = (key: string, typed: string): JsonObject => (plain(typed) === '' ? {} : { [key]: wholeNumber(typed) });
-const list = (key: string, typed: string): JsonObject => (entries(typed).length === 0 ? {} : { [key]: entries(typed) });
+const text = (key: string, typed: string): JsonObject => (normalizeInput(typed) === '' ? {} : { [key]: normalizeInput(typed) });
+const number = (key: string, typed: string): JsonObject =>
+  normalizeInput(typed) === '' ? {} : { [key]: parseIntegerInput(typed) };
+const list = (key: string, typed: string): JsonObject => (splitEntries(typed).length === 0 ? {} : { [key]: splitEntries(typed) });
 const nested = (key: string, inside: JsonObject): JsonObject => (Object.keys(inside).length === 0 ? {} : { [key]: inside });
 
 /** A user name is not normalised, because it may be in any script. */
 const userField = (typed: string): JsonObject => (typed.trim() === '' ? {} : { user: typed.trim() });
 
 function buildAccess(access: AccessDraft, scope: string): JsonObject {
-  const become = becomeOf(access, scope);
-  return { ...userField(access.user), auth: authOf(access, scope), ...(become && { become }) };
+  const become = buildBecomeSpec(access, scope);
+  return { ...userField(access.user), auth: buildAuthSpec(access, scope), ...(become && { become }) };
 }
 
 const buildHop = (hop: HopDraft, scope: string): JsonObject => ({
   ...text('address', hop.address),
   ...number('port', hop.port),
   ...userField(hop.user),
-  auth: authOf(hop, scope),
+  auth: buildAuthSpec(hop, scope),
 });
 
 const buildBastion = (bastion: BastionDraft): JsonObject => ({
-  ...buildHop(bastion, scopes.bastion),
+  ...buildHop(bastion, secretScopes.bastion),
   ...text('login', bastion.login ?? ''),
-  ...(bastion.via && { via: buildHop(bastion.via, scopes.via) }),
+  ...(bastion.via && { via: buildHop(bastion.via, secretScopes.via) }),
 });
 
 /** The endpoint's address as typed, or the default of its kind; empty if there is neither. */
 export const endpointAddress = ({ endpoint }: Pick<Draft, 'endpoint'>): string =>
-  plain(endpoint.address) || usualAddress(endpoint.kind);
+  normalizeInput(endpoint.address) || defaultEndpointAddress(endpoint.kind);
 
 /** The default address of a kind of endpoint; empty if an address is required. */
-export const usualAddress = (kind: Draft['endpoint']['kind']): string =>
-  fieldsOf(choiceOf(endpointChoices, kind)).find(({ key }) => key === 'address')?.usual ?? '';
+export const defaultEndpointAddress = (kind: Draft['endpoint']['kind']): string =>
+  fieldsOf(findChoice(endpointChoices, kind)).find(({ key }) => key === 'address')?.usual ?? '';
 
 const buildEndpoint = (endpoint: Draft['endpoint']): JsonObject =>
-  settingsTyped(choiceOf(endpointChoices, endpoint.kind), endpoint, { text, number });
+  formToSettings(findChoice(endpointChoices, endpoint.kind), endpoint, { text, number });
 
 /** The addresses that were typed for the endpoint's own hosts; none while an endpoint without hosts is chosen. */
 export const typedEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
-  declaredHostsOf(endpoint.kind) ? entries(endpoint[endpointHostsKey] ?? '') : [];
+  findDeclaredHosts(endpoint.kind) ? splitEntries(endpoint[endpointHostsKey] ?? '') : [];
 
 function buildEndpointHosts(endpoint: Draft['endpoint']): JsonObject {
   const addresses = typedEndpointHosts(endpoint);
@@ -166,8 +174,8 @@ function buildEndpointHosts(endpoint: Draft['endpoint']): JsonObject {
 }
 
 function buildCni({ network, podNetwork }: Draft): JsonObject {
-  const chosen = choiceOf(networkChoices, podNetwork);
-  const plugin = settingsTyped(chosen, network, { text, number });
+  const chosen = findChoice(networkChoices, podNetwork);
+  const plugin = formToSettings(chosen, network, { text, number });
   const isDefault = chosen === networkChoices[0] && Object.keys(plugin).length === 1;
   return isDefault ? {} : { plugin };
 }
@@ -183,15 +191,15 @@ function buildParentCa(draft: Draft): JsonObject {
 function buildRegistry({ registry }: Draft): JsonObject {
   if (registry === undefined || registry.kind === 'none') return {};
   const { kind } = registry;
-  const chosen = choiceOf(registryChoices, kind);
-  if (kind !== 'external') return settingsTyped(chosen, typedApart(chosen, registry), { text, number });
+  const chosen = findChoice(registryChoices, kind);
+  if (kind !== 'external') return formToSettings(chosen, readPrefixedValues(chosen, registry), { text, number });
   const [password] = registrySecrets({ registry });
   const ca = registry.ca.trim();
   const plainHttp = registry.trust === 'none';
   return {
     kind,
     ...text('address', registry.address),
-    ...number('port', registry.port === '' && plainHttp ? String(usualRegistryPort(registry)) : registry.port),
+    ...number('port', registry.port === '' && plainHttp ? String(defaultRegistryPort(registry)) : registry.port),
     ...text('project', registry.project),
     ...(registry.trust === 'ca' ? { ca: ca === '' ? '' : `${ca}\n` } : {}),
     ...(plainHttp ? { plainHttp } : {}),
@@ -206,10 +214,10 @@ function buildTime({ source, servers }: Draft['time']): JsonObject {
 }
 
 /** Parses the extra YAML that is merged over the fields; `value` is undefined if it is empty or invalid. */
-export function readMore(yaml: string, path: string): { value: Json | undefined; problems: Problem[] } {
+export function parseExtraYaml(yaml: string, path: string): { value: Json | undefined; problems: Problem[] } {
   if (yaml.trim() === '') return { value: undefined, problems: [] };
   try {
-    const parsed = json.safeParse(load(repairedYaml(yaml), { maxAliases: 0, maxDepth: 50 }) ?? {});
+    const parsed = json.safeParse(load(repairPastedYaml(yaml), { maxAliases: 0, maxDepth: 50 }) ?? {});
     if (parsed.success && isObject(parsed.data)) return { value: parsed.data, problems: [] };
     const found = JSON.stringify(parsed.success ? parsed.data : '?').slice(0, 80);
     return { value: undefined, problems: [problem('spec.value', { path, found, format: 'map' })] };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
-import { rules } from '../rules.ts';
+import { validateSpec } from '../rules.ts';
 import type { AccessDraft, BastionDraft, Draft, NodeDraft } from './draft.ts';
 
 const typed = fc.oneof(
@@ -305,5 +305,5 @@ export const anySpec: fc.Arbitrary<ClusterSpec> = fc
     { requiredKeys: ['endpoint', 'access', 'nodes'] },
   )
   .map((spec) => clusterSpec.safeParse({ apiVersion: 'barque/v1', kind: 'Cluster', kubernetes: { version: '1.34.4' }, ...spec }))
-  .filter((parsed) => parsed.success && rules(parsed.data).length === 0)
+  .filter((parsed) => parsed.success && validateSpec(parsed.data).length === 0)
   .map((parsed) => parsed.data ?? clusterSpec.parse(undefined));

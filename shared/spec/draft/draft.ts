@@ -1,5 +1,5 @@
 import { endpointChoices, endpointIds, networkChoices, networkIds, registryIds } from '../../components/chosen.ts';
-import { nothingTyped } from '../../components/fields.ts';
+import { emptyFormValues } from '../../components/fields.ts';
 import { z } from 'zod';
 import { limits } from '../../model/limits.ts';
 import { digest, secretName } from '../../model/scalars.ts';
@@ -200,7 +200,7 @@ export const noRegistry: RegistryDraft = {
 };
 
 /** The default port of an external registry. */
-export const usualRegistryPort = ({ trust }: Pick<RegistryDraft, 'trust'>): number => (trust === 'none' ? 80 : 443);
+export const defaultRegistryPort = ({ trust }: Pick<RegistryDraft, 'trust'>): number => (trust === 'none' ? 80 : 443);
 
 /** An empty row. */
 export const emptyNode = (key: string): NodeDraft => ({
@@ -227,8 +227,8 @@ export const emptyDraft = (name: string, purpose?: Draft['purpose']): Draft => (
   etcd: 'external',
   access: { user: 'root', auth: 'password', become: 'none', becomeSamePassword: true },
   nodes: [],
-  endpoint: { address: '', port: '', ...nothingTyped(endpointChoices), kind: endpointChoices[0].id },
-  network: { podSubnet: '', serviceSubnet: '', nodePorts: '', dnsDomain: '', ...nothingTyped(networkChoices) },
+  endpoint: { address: '', port: '', ...emptyFormValues(endpointChoices), kind: endpointChoices[0].id },
+  network: { podSubnet: '', serviceSubnet: '', nodePorts: '', dnsDomain: '', ...emptyFormValues(networkChoices) },
   storage: { root: '', etcd: '', containerd: '', kubelet: '', logs: '' },
   time: { source: 'host', servers: '' },
   extraSans: '',

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { differencesOf } from '../../cluster/spec-differences.ts';
+import { diffSpecs } from '../../cluster/spec-differences.ts';
 import type { ClusterSpec } from '../cluster-spec.ts';
 import { formField, formFields } from '../form-fields.ts';
 import { valueAt } from '../shape.ts';
-import { documentOf } from './document.ts';
-import { draftOf } from './draft-of.ts';
+import { draftToDocument } from './document.ts';
+import { specToDraft } from './from-spec.ts';
 import { type Draft, draft, emptyDraft, emptyNode } from './draft.ts';
-import { isChecked, textOf, withChecked, withValue } from './form-values.ts';
-import { placeOf } from './place.ts';
-import { specOf } from './spec.ts';
+import { isChecked, formFieldText, withChecked, withValue } from './form-values.ts';
+import { locateField } from './field-location.ts';
+import { draftToSpec } from './to-spec.ts';
 
 const minimalDraft: Draft = {
   ...emptyDraft('prod'),
@@ -17,7 +17,7 @@ const minimalDraft: Draft = {
   nodes: [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11', roles: 'master' }],
 };
 function specFrom(input: Draft): ClusterSpec {
-  const result = specOf(draft.parse(input));
+  const result = draftToSpec(draft.parse(input));
   return 'spec' in result ? result.spec : expect.unreachable(JSON.stringify(result.problems));
 }
 
@@ -31,20 +31,18 @@ test.each(formFields.filter(({ type }) => type === 'boolean' || type === 'choice
   (field) => {
     const other = field.choices.find((value) => value !== field.usual) ?? !isChecked(minimalDraft, field);
     const spec = specFrom(withValue(minimalDraft, field, other));
-    expect(differencesOf(specFrom(minimalDraft), spec, ['m1'])).toMatchObject([
-      { path: field.path, wanted: JSON.stringify(other) },
-    ]);
-    expect(textOf(draftOf(spec), field)).toBe(String(other));
-    expect(draftOf(spec).more).toBe('');
+    expect(diffSpecs(specFrom(minimalDraft), spec, ['m1'])).toMatchObject([{ path: field.path, wanted: JSON.stringify(other) }]);
+    expect(formFieldText(specToDraft(spec), field)).toBe(String(other));
+    expect(specToDraft(spec).more).toBe('');
   },
 );
 
 test.each(formFields.filter(({ type }) => type !== 'boolean' && type !== 'choice'))(
   'input for $path reaches the document, and its errors map to its field',
   (field) => {
-    const { document, merged } = documentOf(draft.parse(withValue(minimalDraft, field, ' ７ ')));
+    const { document, merged } = draftToDocument(draft.parse(withValue(minimalDraft, field, ' ７ ')));
     expect(valueAt(document, field.path.split('.'))).toEqual(field.type === 'list' ? ['7'] : field.type === 'number' ? 7 : '7');
-    expect(placeOf(field.path, merged)).toEqual({ field: field.draftField });
+    expect(locateField(field.path, merged)).toEqual({ field: field.draftField });
   },
 );
 
@@ -62,7 +60,9 @@ test.each([
     const toggled = withChecked(minimalDraft, field, !isCheckedByDefault);
     expect(toggled).toEqual({ ...minimalDraft, ...stored });
     expect(isChecked(toggled, field)).toBe(!isCheckedByDefault);
-    expect(documentOf(withChecked(toggled, field, isCheckedByDefault)).document).toEqual(documentOf(minimalDraft).document);
+    expect(draftToDocument(withChecked(toggled, field, isCheckedByDefault)).document).toEqual(
+      draftToDocument(minimalDraft).document,
+    );
   },
 );
 

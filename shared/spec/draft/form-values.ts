@@ -4,19 +4,26 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import { type FormField, formFields } from '../form-fields.ts';
 import { valueAt } from '../shape.ts';
 import type { Draft } from './draft.ts';
-import { entries, plain, plainNetwork, plainPath, plainRange, wholeNumber } from './lists.ts';
+import {
+  splitEntries,
+  normalizeInput,
+  normalizeCidr,
+  normalizePathInput,
+  normalizeRange,
+  parseIntegerInput,
+} from './normalize.ts';
 
 // Converts the settings that have a `form` between a draft and a spec.
 
 /** The value of a field as text; empty if it is not set. */
-export function textOf(draft: Draft, { draftField }: FormField): string {
+export function formFieldText(draft: Draft, { draftField }: FormField): string {
   const value = valueAt(draft, draftField.split('.'));
   return typeof value === 'string' || typeof value === 'boolean' ? String(value) : '';
 }
 
 /** Whether the checkbox of a field is checked. */
 export const isChecked = (draft: Draft, field: FormField): boolean =>
-  (textOf(draft, field) || field.usual) === (field.checked ?? 'true');
+  (formFieldText(draft, field) || field.usual) === (field.checked ?? 'true');
 
 /** Returns the draft with a field's checkbox set or cleared. */
 export function withChecked(draft: Draft, field: FormField, isOn: boolean): Draft {
@@ -40,14 +47,14 @@ export function withValue(draft: Draft, { draftField, type, usual }: FormField, 
 
 /** The input normaliser of each format. */
 const normalizers: Readonly<Record<string, (typed: string) => string>> = {
-  cidr: plainNetwork,
-  path: plainPath,
-  portRange: plainRange,
+  cidr: normalizeCidr,
+  path: normalizePathInput,
+  portRange: normalizeRange,
 };
 
 /** The value of a field for the spec; undefined if the spec can leave it out. */
 function specValue(draft: Draft, field: FormField): Json | undefined {
-  const text = (normalizers[field.format ?? ''] ?? plain)(textOf(draft, field));
+  const text = (normalizers[field.format ?? ''] ?? normalizeInput)(formFieldText(draft, field));
   if (text === '') return undefined;
   switch (field.type) {
     case 'boolean':
@@ -55,9 +62,9 @@ function specValue(draft: Draft, field: FormField): Json | undefined {
     case 'choice':
       return text === field.usual ? undefined : text;
     case 'list':
-      return entries(text).length === 0 ? undefined : entries(text);
+      return splitEntries(text).length === 0 ? undefined : splitEntries(text);
     case 'number':
-      return wholeNumber(text);
+      return parseIntegerInput(text);
     case 'text':
       return text;
   }

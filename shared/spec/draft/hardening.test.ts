@@ -1,7 +1,7 @@
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { emptyDraft } from './draft.ts';
-import { hardeningIn, withHardening } from './hardening.ts';
+import { readDraftHardening, withHardening } from './hardening.ts';
 
 const strict = (more: string) => withHardening({ ...emptyDraft('prod'), more }, 'strict');
 
@@ -13,7 +13,7 @@ test.each([
   '"hardening": none',
   'hardening:\n  none\na: 1',
 ])('sets the hardening in %j, and keeps the other settings', (more) => {
-  expect(hardeningIn(strict(more))).toBe('strict');
+  expect(readDraftHardening(strict(more))).toBe('strict');
   expect(load(strict(more).more)).toEqual({ ...(more === '' ? {} : (load(more) as object)), hardening: 'strict' });
 });
 

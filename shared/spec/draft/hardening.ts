@@ -14,7 +14,7 @@ function parseMap(text: string): object | undefined {
   }
 }
 
-export const hardeningIn = ({ more }: Pick<Draft, 'more'>): HardeningId | undefined =>
+export const readDraftHardening = ({ more }: Pick<Draft, 'more'>): HardeningId | undefined =>
   hardeningSchema.safeParse(Reflect.get(parseMap(more) ?? {}, 'hardening')).data;
 
 /** Sets the hardening. Comments are preserved, unless the YAML is in a style that a line cannot be prepended to. */
@@ -22,6 +22,6 @@ export function withHardening(draft: Draft, hardening: HardeningId): Draft {
   const rest = draft.more.replace(/^hardening:.*\n?/m, '');
   const more = `hardening: ${hardening}\n${rest}`;
   const before = parseMap(draft.more);
-  const canPrepend = before === undefined || hardeningIn({ more }) === hardening;
+  const canPrepend = before === undefined || readDraftHardening({ more }) === hardening;
   return { ...draft, more: canPrepend ? more : dump({ ...before, hardening }, { lineWidth: -1 }) };
 }

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { specOf as fixture } from '../../../test/fixtures/site.ts';
+import { buildTestSpec as fixture } from '../../../test/fixtures/site.ts';
 import type { ClusterSpec } from '../cluster-spec.ts';
 import { importText } from '../import/nodes.ts';
-import { withSettings } from '../import/with-settings.ts';
-import { draftOf } from './draft-of.ts';
+import { applyImportedSettings } from '../import/with-settings.ts';
+import { specToDraft } from './from-spec.ts';
 import type { Draft } from './draft.ts';
 import { newDraft, withoutImpossibleRenewal } from './new-draft.ts';
-import { specOf } from './spec.ts';
+import { draftToSpec } from './to-spec.ts';
 
-const existing = draftOf(fixture());
+const existing = specToDraft(fixture());
 const { nodes, endpoint } = existing;
 const filled: Draft = { ...newDraft('prod'), nodes, endpoint, kubernetes: '1.34.4' };
 
 function specFrom(draft: Draft): ClusterSpec {
-  const result = specOf(draft);
+  const result = draftToSpec(draft);
   return 'spec' in result ? result.spec : expect.unreachable(JSON.stringify(result.problems));
 }
 
@@ -50,5 +50,5 @@ spec:
   roleGroups: { control-plane: [m1] }
   ${line}
 `);
-  expect(specFrom(withSettings(filled, settings)).certificates.autoRenew).toBe(autoRenew);
+  expect(specFrom(applyImportedSettings(filled, settings)).certificates.autoRenew).toBe(autoRenew);
 });

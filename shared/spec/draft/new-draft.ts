@@ -3,8 +3,8 @@ import { formField } from '../form-fields.ts';
 import { renewalObstacles } from '../rules.ts';
 import { type Draft, emptyDraft } from './draft.ts';
 import { isChecked, withChecked } from './form-values.ts';
-import { hardeningIn } from './hardening.ts';
-import { plain } from './lists.ts';
+import { readDraftHardening } from './hardening.ts';
+import { normalizeInput } from './normalize.ts';
 
 const autoRenew = formField('certificates.autoRenew');
 
@@ -19,7 +19,7 @@ export const newDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
 
 /** Turns automatic renewal off where another choice rules it out, so that a preset is never the cause of an error. */
 export function withoutImpossibleRenewal(draft: Draft): Draft {
-  const leafValidityDays = Number.parseInt(plain(draft.certificates?.leaves ?? ''), 10);
-  const obstacles = renewalObstacles(plain(draft.kubernetes), hardeningIn(draft), leafValidityDays);
+  const leafValidityDays = Number.parseInt(normalizeInput(draft.certificates?.leaves ?? ''), 10);
+  const obstacles = renewalObstacles(normalizeInput(draft.kubernetes), readDraftHardening(draft), leafValidityDays);
   return obstacles.length > 0 && isChecked(draft, autoRenew) ? withChecked(draft, autoRenew, false) : draft;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDraft, emptyNode, noRegistry, type AccessDraft, type Draft, type RegistryDraft } from './draft.ts';
 import { registrySecrets, secretNames } from './secret-names.ts';
-import { specOf } from './spec.ts';
+import { draftToSpec } from './to-spec.ts';
 
 const access = (change: Partial<AccessDraft>): AccessDraft => ({ ...emptyDraft('x').access, ...change });
 const draftWith = (change: Partial<Draft>): Draft => ({
@@ -31,7 +31,7 @@ describe('the secrets that a draft needs', () => {
   ])('are named for %s', (_, change, expected) => {
     expect(names({ access: access(change) })).toEqual(expected);
     // the spec refers to the same names
-    const result = specOf(draftWith({ access: access(change) }));
+    const result = draftToSpec(draftWith({ access: access(change) }));
     const referenced = 'spec' in result ? JSON.stringify(result.spec.access).match(/(?<="(secret|passphrase)":")[^"]+/g) : null;
     expect(new Set(referenced)).toEqual(new Set(expected));
   });

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../model/merge.ts';
 import type { AccessDraft, BastionDraft, Draft } from './draft.ts';
-import type { Place } from './place.ts';
+import type { FieldLocation } from './field-location.ts';
 
 /** A secret that a draft needs. */
 export interface NeededSecret {
@@ -8,7 +8,7 @@ export interface NeededSecret {
   readonly name: string;
   readonly use: 'password' | 'key' | 'passphrase' | 'become';
   /** The field that it belongs to. */
-  readonly place: Place;
+  readonly place: FieldLocation;
 }
 
 type Login = Pick<AccessDraft, 'auth' | 'passphrase' | 'secrets'>;
@@ -17,7 +17,12 @@ type Login = Pick<AccessDraft, 'auth' | 'passphrase' | 'secrets'>;
 export const webhookSecret = 'notify.webhook';
 
 /** The first parts of secret names, by owner. */
-export const scopes = { common: 'ssh', bastion: 'bastion', via: 'jump-host', node: (key: string) => `node.${key}` } as const;
+export const secretScopes = {
+  common: 'ssh',
+  bastion: 'bastion',
+  via: 'jump-host',
+  node: (key: string) => `node.${key}`,
+} as const;
 
 const loginName = ({ auth, secrets }: Login, scope: string): string =>
   secrets?.login ?? `${scope}.${auth === 'key' ? 'key' : 'password'}`;
@@ -35,7 +40,7 @@ function becomeName(access: AccessDraft, scope: string): string | undefined {
 }
 
 /** The value of `auth` in the spec. */
-export function authOf(login: Login, scope: string): JsonObject {
+export function buildAuthSpec(login: Login, scope: string): JsonObject {
   const kind = login.auth;
   if (kind === 'agent') return { kind };
   const secret = loginName(login, scope);
@@ -43,13 +48,13 @@ export function authOf(login: Login, scope: string): JsonObject {
 }
 
 /** The value of `become` in the spec, if it is not the default. */
-export function becomeOf(access: AccessDraft, scope: string): JsonObject | undefined {
+export function buildBecomeSpec(access: AccessDraft, scope: string): JsonObject | undefined {
   if (access.become === 'none') return undefined;
   const secret = becomeName(access, scope);
   return { kind: access.become, ...(secret === undefined ? {} : { secret }) };
 }
 
-function loginSecrets(login: Login, scope: string, place: Place): NeededSecret[] {
+function loginSecrets(login: Login, scope: string, place: FieldLocation): NeededSecret[] {
   if (login.auth === 'agent') return [];
   const needed: NeededSecret[] = [{ name: loginName(login, scope), use: login.auth === 'key' ? 'key' : 'password', place }];
   if (login.auth === 'key' && login.passphrase) needed.push({ name: passphraseName(login, scope), use: 'passphrase', place });
@@ -57,7 +62,7 @@ function loginSecrets(login: Login, scope: string, place: Place): NeededSecret[]
 }
 
 function accessSecrets(access: AccessDraft, scope: string, node?: string): NeededSecret[] {
-  const locate = (field: string): Place => (node === undefined ? { field } : { field, node });
+  const locate = (field: string): FieldLocation => (node === undefined ? { field } : { field, node });
   const become = becomeName(access, scope);
   const login = loginSecrets(access, scope, locate('access.auth'));
   return become === undefined || login.some(({ name }) => name === become)
@@ -66,15 +71,15 @@ function accessSecrets(access: AccessDraft, scope: string, node?: string): Neede
 }
 
 const bastionSecrets = (bastion: BastionDraft | undefined): NeededSecret[] => [
-  ...(bastion ? loginSecrets(bastion, scopes.bastion, { field: 'bastion.auth' }) : []),
-  ...(bastion?.via ? loginSecrets(bastion.via, scopes.via, { field: 'bastion.via.auth' }) : []),
+  ...(bastion ? loginSecrets(bastion, secretScopes.bastion, { field: 'bastion.auth' }) : []),
+  ...(bastion?.via ? loginSecrets(bastion.via, secretScopes.via, { field: 'bastion.via.auth' }) : []),
 ];
 
 /** The secrets of the company's CA. They are needed once, when the cluster's CAs are created. */
 export function parentSecrets({ parent }: Pick<Draft, 'parent'>): readonly NeededSecret[] {
   if (parent === undefined) return [];
   const { passphrase, secrets } = parent;
-  const place: Place = { field: 'parent' };
+  const place: FieldLocation = { field: 'parent' };
   const key: NeededSecret = { name: secrets?.key ?? 'company-ca.key', use: 'key', place };
   return passphrase ? [key, { name: secrets?.passphrase ?? 'company-ca.passphrase', use: 'passphrase', place }] : [key];
 }
@@ -89,7 +94,7 @@ export function registrySecrets({ registry }: Pick<Draft, 'registry'>): readonly
  * Finds the secrets of the network screen that are missing in the vault: the registry's password and, until the cluster is
  * running, the secrets of the company's CA. Empty while the vault's content is unknown.
  */
-export function lackingForNetwork(
+export function findMissingNetworkSecrets(
   draft: Draft,
   storedNames: ReadonlySet<string> | undefined,
   isRunning: boolean,
@@ -100,9 +105,9 @@ export function lackingForNetwork(
 
 /** Every secret that the draft needs for logging in, without duplicates. */
 export function secretNames(draft: Draft): readonly NeededSecret[] {
-  const perNode = draft.nodes.flatMap(({ key, access }) => (access ? accessSecrets(access, scopes.node(key), key) : []));
+  const perNode = draft.nodes.flatMap(({ key, access }) => (access ? accessSecrets(access, secretScopes.node(key), key) : []));
   const common =
-    draft.nodes.length > 0 && draft.nodes.every(({ access }) => access) ? [] : accessSecrets(draft.access, scopes.common);
+    draft.nodes.length > 0 && draft.nodes.every(({ access }) => access) ? [] : accessSecrets(draft.access, secretScopes.common);
   const all = [...common, ...bastionSecrets(draft.bastion), ...perNode];
   return [...new Map(all.map((secret) => [secret.name, secret])).values()];
 }

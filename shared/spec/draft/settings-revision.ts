@@ -1,7 +1,7 @@
 import type { ClusterSpec } from '../cluster-spec.ts';
-import { revisionOf } from '../../model/text/revision.ts';
+import { hashRevision } from '../../model/text/revision.ts';
 import { acceptance, type Acceptance } from './draft.ts';
 
 /** A hash of a deployment's settings and accepted blockers. It does not depend on the spec's formatting or on their order. */
 export const settingsRevision = (spec: ClusterSpec, accepted: readonly Acceptance[]): string =>
-  revisionOf(JSON.stringify([spec, accepted.map((one) => JSON.stringify(acceptance.parse(one))).sort()]));
+  hashRevision(JSON.stringify([spec, accepted.map((one) => JSON.stringify(acceptance.parse(one))).sort()]));

@@ -1,7 +1,7 @@
 import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
 import type { Json } from '../../model/scalars.ts';
 import { isObject, type JsonObject } from '../../model/merge.ts';
-import { written } from '../shape.ts';
+import { formatSpecPath } from '../shape.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
 import { declaredHosts, placeholderEndpoint } from '../../components/chosen.ts';
 
@@ -9,7 +9,7 @@ import { declaredHosts, placeholderEndpoint } from '../../components/chosen.ts';
 export interface ValidPart {
   readonly spec: ClusterSpec;
   /** The paths of the placeholders; findings about them are meaningless. */
-  readonly unsound: ReadonlySet<string>;
+  readonly placeholderPaths: ReadonlySet<string>;
 }
 
 type Path = readonly PropertyKey[];
@@ -19,7 +19,7 @@ type Path = readonly PropertyKey[];
  * table is empty.
  * @param issues paths of invalid values, and unknown keys there
  */
-export function validPart(
+export function extractValidPart(
   document: JsonObject,
   issues: readonly { readonly path: Path; readonly keys?: readonly string[] }[],
 ): ValidPart | undefined {
@@ -29,13 +29,13 @@ export function validPart(
   const rest = invalidPaths.reduce<Json>(removePath, document);
   if (!isObject(rest) || !Array.isArray(rest['nodes'])) return undefined;
   const parsed = clusterSpec.safeParse(fillPlaceholders(rest, rest['nodes']));
-  return parsed.success ? { spec: parsed.data, unsound: new Set(invalidPaths.map(written)) } : undefined;
+  return parsed.success ? { spec: parsed.data, placeholderPaths: new Set(invalidPaths.map(formatSpecPath)) } : undefined;
 }
 
 /** The spec of a document, with placeholders for invalid parts; undefined if that is impossible. */
 export function validSpec(document: JsonObject): ClusterSpec | undefined {
   const parsed = clusterSpec.safeParse(document);
-  return parsed.success ? parsed.data : validPart(document, parsed.error.issues)?.spec;
+  return parsed.success ? parsed.data : extractValidPart(document, parsed.error.issues)?.spec;
 }
 
 /** Truncates a path to its field, so that the whole field is removed. */

@@ -2,7 +2,7 @@ import type { FileKind } from '../../problems/file-kinds.ts';
 import type { ImportResult } from './found.ts';
 
 /** The result of reading a file. `kind` is set if the content identifies the format more precisely. */
-export type Read = ImportResult & { readonly kind?: FileKind };
+export type FormatResult = ImportResult & { readonly kind?: FileKind };
 
 /**
  * A kind of YAML or JSON document. If it has no `read`, it contains no nodes, and the file is refused by the name of its kind.
@@ -10,12 +10,12 @@ export type Read = ImportResult & { readonly kind?: FileKind };
 export interface DocumentFormat {
   readonly kind: FileKind;
   readonly recognises: (document: unknown) => boolean;
-  readonly read?: (document: unknown) => Read;
+  readonly read?: (document: unknown) => FormatResult;
 }
 
 /** A kind of text that is neither YAML nor JSON. */
 export interface TextFormat {
   readonly kind: FileKind;
   readonly recognises: (text: string) => boolean;
-  readonly read?: (text: string) => Read;
+  readonly read?: (text: string) => FormatResult;
 }

@@ -12,7 +12,7 @@ import { rke } from './installers/rke.ts';
 import { sealos } from './installers/sealos.ts';
 import { sshConfig } from './ssh-config.ts';
 import { table } from './table/text.ts';
-import { barque, kubeconfig, kubernetes, otherDocument, playbook, privateKey, template, vault } from './unusable.ts';
+import { barque, kubeconfig, kubernetes, otherDocument, playbook, privateKey, template, vault } from './rejected-formats.ts';
 
 /** The kinds of YAML and JSON documents, one line each. The first that recognises a document reads it. */
 export const documentFormats: readonly DocumentFormat[] = [

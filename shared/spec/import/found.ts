@@ -1,8 +1,8 @@
 import type { AccessDraft, NodeDraft } from '../draft/draft.ts';
-import type { Words } from '../../model/language.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import type { Problem } from '../../problems/problem.ts';
-import type { Assumption } from './assumed.ts';
-import type { SkippedItem } from './left.ts';
+import type { Assumption } from './assumptions.ts';
+import type { SkippedItem } from './skipped.ts';
 
 export type Roles = NodeDraft['roles'];
 
@@ -21,7 +21,7 @@ export interface FoundLogin {
 }
 
 /** Wraps a login as `{ login }` for spreading; empty if none of its fields is set. */
-export const loginOf = (login: FoundLogin): { readonly login?: FoundLogin } =>
+export const optionalLogin = (login: FoundLogin): { readonly login?: FoundLogin } =>
   Object.values(login).some((value) => value !== undefined && value !== false) ? { login } : {};
 
 /** The columns of the node table that a list can fill, as text. */
@@ -82,7 +82,7 @@ export const clusterFields = {
   nfsPath: { en: 'NFS directory', zh: 'NFS 共享目录' },
   addressPool: { en: 'MetalLB addresses', zh: 'MetalLB 地址池' },
   metricsServer: { en: 'Metrics Server', zh: 'Metrics Server' },
-} as const satisfies Record<string, Words>;
+} as const satisfies Record<string, LocalizedText>;
 export type ClusterField = keyof typeof clusterFields;
 
 export interface FoundSetting {
@@ -98,12 +98,12 @@ export interface ImportResult {
   /** The first one is used. */
   readonly bastions?: readonly FoundBastion[];
   readonly settings?: readonly FoundSetting[];
-  readonly left: readonly SkippedItem[];
+  readonly skipped: readonly SkippedItem[];
   readonly problems: readonly Problem[];
 }
 
 /** Converts a VIP's row to the endpoint setting. Port 22 is ignored, since it only fills the SSH port column. */
-export const endpointOf = ({ name = 'VIP', address = '', port = '22' }: FoundHost): FoundSetting => ({
+export const vipRowToSetting = ({ name = 'VIP', address = '', port = '22' }: FoundHost): FoundSetting => ({
   field: 'endpointAddress',
   value: port === '22' || port === '' ? address : `${address}:${port}`,
   from: name,

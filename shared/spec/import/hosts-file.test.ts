@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from './told.fixture.ts';
+import { summarizeImport } from './summary.fixture.ts';
 
 test('reads hosts by their short names, and skips loopback entries', () => {
   const text = `127.0.0.1   localhost localhost.localdomain localhost4
@@ -8,7 +8,7 @@ test('reads hosts by their short names, and skips loopback entries', () => {
 192.0.2.21  w1
 fd00::2     w2
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'hosts-file',
     'k8s-master1 master address=192.0.2.11',
     'w1 worker address=192.0.2.21',
@@ -20,7 +20,7 @@ fd00::2     w2
 });
 
 test('treats a list with roles as a table', () => {
-  expect(told('192.0.2.11 m1 master\n192.0.2.21 w1 worker')).toEqual([
+  expect(summarizeImport('192.0.2.11 m1 master\n192.0.2.21 w1 worker')).toEqual([
     'table',
     'm1 master address=192.0.2.11',
     'w1 worker address=192.0.2.21',
@@ -28,7 +28,7 @@ test('treats a list with roles as a table', () => {
 });
 
 test('the short name may come first', () => {
-  expect(told('192.0.2.11 k8s-master1 k8s-master1.example.com\n192.0.2.21 w1')).toEqual([
+  expect(summarizeImport('192.0.2.11 k8s-master1 k8s-master1.example.com\n192.0.2.21 w1')).toEqual([
     'hosts-file',
     'k8s-master1 master address=192.0.2.11',
     'w1 worker address=192.0.2.21',

@@ -1,7 +1,7 @@
 import type { TextFormat } from './format.ts';
 import { limits } from '../../model/limits.ts';
 import type { FoundHost } from './found.ts';
-import { left, type SkippedItem } from './left.ts';
+import { skippedItem, type SkippedItem } from './skipped.ts';
 
 const ipv4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 const ipv6 = /^[\da-f]*:[\da-f:.%\w]*$/i;
@@ -52,18 +52,18 @@ export const hostsFile: TextFormat = {
   },
   read: (text) => {
     const lines = parseLines(text);
-    const skipped: SkippedItem[] = (lines?.others ?? []).map(({ at }) => left('line', at, 'not-understood'));
+    const skipped: SkippedItem[] = (lines?.others ?? []).map(({ at }) => skippedItem('line', at, 'not-understood'));
     const hosts = (lines?.hosts ?? []).flatMap((line): FoundHost[] => {
       const { address, names } = line;
       const nodeName = findShortName(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';
       const why = isLoopback(line) ? 'loopback' : ipv6.test(address) ? 'ipv6' : undefined;
       if (why === undefined) {
-        skipped.push(...names.filter((one) => one !== nodeName).map((one) => left('host', one, 'alias')));
+        skipped.push(...names.filter((one) => one !== nodeName).map((one) => skippedItem('host', one, 'alias')));
         return [{ name: nodeName, address }];
       }
-      skipped.push(left('host', `${names[0] ?? ''} (${address})`, why));
+      skipped.push(skippedItem('host', `${names[0] ?? ''} (${address})`, why));
       return [];
     });
-    return { hosts: hosts.slice(0, limits.nodes + 1), left: skipped, problems: [] };
+    return { hosts: hosts.slice(0, limits.nodes + 1), skipped, problems: [] };
   },
 };

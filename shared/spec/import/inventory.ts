@@ -1,8 +1,16 @@
-import type { Assumption } from './assumed.ts';
+import type { Assumption } from './assumptions.ts';
 import { limits } from '../../model/limits.ts';
 import type { Roles } from './found.ts';
-import { left, type SkippedItem, type Reason } from './left.ts';
-import { nodeRolesOf, isControlNode, isMasterByName, isVague, rolesIn, saysMaster, type NodeRole } from './roles.ts';
+import { skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
+import {
+  parseHostRoles,
+  isControlNode,
+  isMasterByName,
+  isGenericGroup,
+  toNodeRoles,
+  isExplicitMaster,
+  type HostRole,
+} from './roles.ts';
 
 /** A group of hosts and of other groups. */
 export interface Group {
@@ -39,12 +47,12 @@ export class Inventory {
   }
 
   /** Whether the node limit is exceeded, so that no more hosts may be added. */
-  get full(): boolean {
+  get isFull(): boolean {
     return this.hosts.size > limits.nodes;
   }
 
   /** A group and its descendants. Groups in a cycle are visited once. */
-  private withBelow(name: string): Set<string> {
+  private withDescendants(name: string): Set<string> {
     // a set grows while it is walked, and has each group once
     const all = new Set([name]);
     for (const next of all) this.groups.get(next)?.children.forEach((child) => all.add(child));
@@ -53,25 +61,25 @@ export class Inventory {
 
   /** The hosts of a group and of all groups below it. */
   membersOf(name: string): Set<string> {
-    return new Set([...this.withBelow(name)].flatMap((group) => [...(this.groups.get(group)?.hosts ?? [])]));
+    return new Set([...this.withDescendants(name)].flatMap((group) => [...(this.groups.get(group)?.hosts ?? [])]));
   }
 
   /** The roles that a group's name stands for; empty if it names none. `server` means a master only if there are agents too. */
-  dutiesOfGroup(name: string): ReadonlySet<NodeRole> {
+  groupRoles(name: string): ReadonlySet<HostRole> {
     if (catchAllGroups.has(name) || (/^servers?$/i.test(name) && !this.hasAgents)) return new Set();
-    return nodeRolesOf(name) ?? new Set();
+    return parseHostRoles(name) ?? new Set();
   }
 
   /** Whether a group or one below it names a role in the cluster. */
   isOfCluster(name: string): boolean {
-    return [...this.withBelow(name)].some((group) => catchAllGroups.has(group) || nodeRolesOf(group) !== undefined);
+    return [...this.withDescendants(name)].some((group) => catchAllGroups.has(group) || parseHostRoles(group) !== undefined);
   }
 
   /** Whether a generic group such as `nodes` contains both masters and workers, so that it assigns no role. */
-  private isEveryNode(name: string, rolesByGroup: ReadonlyMap<string, ReadonlySet<NodeRole>>): boolean {
-    if (!isVague(name)) return false;
-    const below = [...this.withBelow(name)].filter((group) => group !== name);
-    return rolesIn(new Set(below.flatMap((group) => [...(rolesByGroup.get(group) ?? [])]))) === 'both';
+  private isEveryNode(name: string, rolesByGroup: ReadonlyMap<string, ReadonlySet<HostRole>>): boolean {
+    if (!isGenericGroup(name)) return false;
+    const below = [...this.withDescendants(name)].filter((group) => group !== name);
+    return toNodeRoles(new Set(below.flatMap((group) => [...(rolesByGroup.get(group) ?? [])]))) === 'both';
   }
 
   private get hasAgents(): boolean {
@@ -79,72 +87,72 @@ export class Inventory {
   }
 
   /** Classifies the hosts as nodes and bastions, and lists why the others are neither. */
-  sorted(): Sorted & { readonly assumed: ReadonlyMap<string, Assumption> } {
-    const rolesByHost = new Map<string, Set<NodeRole>>([...this.hosts.keys()].map((name) => [name, new Set()]));
+  classify(): ClassifiedHosts & { readonly assumed: ReadonlyMap<string, Assumption> } {
+    const rolesByHost = new Map<string, Set<HostRole>>([...this.hosts.keys()].map((name) => [name, new Set()]));
     const unknownGroups: string[] = [];
-    const rolesByGroup = new Map([...this.groups.keys()].map((name) => [name, this.dutiesOfGroup(name)] as const));
-    const hasMasterGroup = [...rolesByGroup].some(([name, assigned]) => assigned.has('master') && !isVague(name));
+    const rolesByGroup = new Map([...this.groups.keys()].map((name) => [name, this.groupRoles(name)] as const));
+    const hasMasterGroup = [...rolesByGroup].some(([name, assigned]) => assigned.has('master') && !isGenericGroup(name));
     const hasMasterHostName = !hasMasterGroup && [...this.hosts.keys()].some(isMasterByName);
     const assumed = new Map<string, Assumption>();
     const masters = new Set(
       [...rolesByGroup].flatMap(([name, assigned]) =>
-        assigned.has('master') && saysMaster(name) ? [...this.membersOf(name)] : [],
+        assigned.has('master') && isExplicitMaster(name) ? [...this.membersOf(name)] : [],
       ),
     );
     for (const [name, groupRoles] of rolesByGroup) {
-      const assigned = this.isEveryNode(name, rolesByGroup) ? new Set<NodeRole>() : groupRoles;
+      const assigned = this.isEveryNode(name, rolesByGroup) ? new Set<HostRole>() : groupRoles;
       // if the only group is a generic one such as `nodes`, host names decide which hosts are masters
-      const isByName = hasMasterHostName && isVague(name) && rolesIn(assigned) !== undefined;
+      const isByName = hasMasterHostName && isGenericGroup(name) && toNodeRoles(assigned) !== undefined;
       const members = this.membersOf(name);
       for (const host of members) {
-        const hostRoles = isByName ? new Set<NodeRole>([isMasterByName(host) ? 'master' : 'worker']) : assigned;
+        const hostRoles = isByName ? new Set<HostRole>([isMasterByName(host) ? 'master' : 'worker']) : assigned;
         if (isByName) assumed.set(host, 'role-from-name');
         else if (masters.size > 0 && !masters.has(host) && isControlNode(name)) assumed.set(host, 'control-node');
         hostRoles.forEach((role) => rolesByHost.get(host)?.add(role));
       }
       if (assigned.size === 0 && members.size > 0 && !catchAllGroups.has(name)) unknownGroups.push(name);
     }
-    const classified = sortedBy(rolesByHost);
+    const classified = classifyHosts(rolesByHost);
     const missing = [...this.groups.values()].flatMap(({ hosts }) => [...hosts]).filter((host) => !this.hosts.has(host));
     return {
       ...classified,
       assumed,
-      left: [
-        ...classified.left,
-        ...(classified.areRolesKnown ? [] : unknownGroups.map((name) => left('group', name, 'no-roles'))),
-        ...missing.map((host) => left('host', host, 'not-listed')),
+      skipped: [
+        ...classified.skipped,
+        ...(classified.areRolesKnown ? [] : unknownGroups.map((name) => skippedItem('group', name, 'no-roles'))),
+        ...missing.map((host) => skippedItem('host', host, 'not-listed')),
       ],
     };
   }
 }
 
-export interface Sorted {
+export interface ClassifiedHosts {
   /** The nodes, with their roles if known. */
   readonly nodes: ReadonlyMap<string, Roles | undefined>;
   readonly bastions: readonly string[];
   readonly areRolesKnown: boolean;
-  readonly left: readonly SkippedItem[];
+  readonly skipped: readonly SkippedItem[];
 }
 
-const nonNodeRoles = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (NodeRole &
-  Reason)[];
+const nonNodeRoles = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (HostRole &
+  SkipReason)[];
 
 /** Classifies hosts by their roles. If no host is a master or a worker, all hosts without another role are nodes. */
-export function sortedBy(rolesByHost: ReadonlyMap<string, ReadonlySet<NodeRole>>): Sorted {
-  const areRolesKnown = [...rolesByHost.values()].some((assigned) => rolesIn(assigned) !== undefined);
+export function classifyHosts(rolesByHost: ReadonlyMap<string, ReadonlySet<HostRole>>): ClassifiedHosts {
+  const areRolesKnown = [...rolesByHost.values()].some((assigned) => toNodeRoles(assigned) !== undefined);
   const nodes = new Map<string, Roles | undefined>();
   const bastions: string[] = [];
   const skipped: SkippedItem[] = [];
   for (const [name, assigned] of rolesByHost) {
-    const roles = rolesIn(assigned);
+    const roles = toNodeRoles(assigned);
     const other = nonNodeRoles.find((role) => assigned.has(role));
     if (roles !== undefined) {
       nodes.set(name, roles);
-      if (assigned.has('etcd') && !assigned.has('master')) skipped.push(left('host', name, 'etcd'));
+      if (assigned.has('etcd') && !assigned.has('master')) skipped.push(skippedItem('host', name, 'etcd'));
     } else if (assigned.has('bastion')) bastions.push(name);
-    else if (other !== undefined) skipped.push(left('host', name, other));
-    else if (areRolesKnown) skipped.push(left('host', name, 'no-role'));
+    else if (other !== undefined) skipped.push(skippedItem('host', name, other));
+    else if (areRolesKnown) skipped.push(skippedItem('host', name, 'no-role'));
     else nodes.set(name, undefined);
   }
-  return { nodes, bastions, areRolesKnown, left: skipped };
+  return { nodes, bastions, areRolesKnown, skipped };
 }

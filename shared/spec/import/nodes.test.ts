@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { draft, emptyDraft, emptyNode, nodeDraft } from '../draft/draft.ts';
 import { secretNames } from '../draft/secret-names.ts';
 import { explain } from '../../problems/problem.ts';
-import { foreignKind, importText } from './nodes.ts';
+import { detectForeignFormat, importText } from './nodes.ts';
 import { isMap } from './yaml.ts';
 
 test('generates unused names for rows without a name', () => {
@@ -28,7 +28,7 @@ test.each([
   ['network:\n', undefined],
   ['# nothing', undefined],
 ])('detects the format of %j when it is given as a spec', (text, kind) => {
-  expect(foreignKind(text)).toBe(kind);
+  expect(detectForeignFormat(text)).toBe(kind);
 });
 
 /** One file of every kind that has maps, with `hunter2` wherever a secret may be. */
@@ -117,13 +117,13 @@ describe('any imported text', () => {
   test('gives valid rows, the secrets that they need, and problems that are explained in both languages', () => {
     fc.assert(
       fc.property(text, (input) => {
-        const { nodes, access, bastion, secrets, settings, left, problems } = importText(input);
+        const { nodes, access, bastion, secrets, settings, skipped, problems } = importText(input);
         const importedDraft = { ...emptyDraft('x'), ...(access && { access }), ...(bastion && { bastion }), nodes: [...nodes] };
         expect(draft.safeParse(importedDraft).success).toBe(true);
         expect(new Set(nodes.map(({ key }) => key)).size).toBe(nodes.length);
         const needed = new Set(secretNames(importedDraft).map(({ name }) => name));
         if (nodes.some((n) => !n.access)) for (const { name } of secrets) expect(needed).toContain(name);
-        expect(nodes.length + settings.length + left.length + problems.length).toBeGreaterThan(0);
+        expect(nodes.length + settings.length + skipped.length + problems.length).toBeGreaterThan(0);
         for (const p of problems) for (const language of ['en', 'zh'] as const) expect(explain(p, language).what).not.toBe('');
       }),
       { numRuns: 1000 },
@@ -139,10 +139,10 @@ describe('any imported text', () => {
       const importedText = JSON.stringify([imported.nodes, imported.settings]);
       const location = mapPath(document, index);
       // alone, with its map, or among names chosen by users; labels may have any name
-      const isListed = imported.left.some(
+      const isListed = imported.skipped.some(
         ({ name }) => /something|left-over/.test(name) || location.startsWith(name) || name === `${location}.*`,
       );
-      expect(isListed || importedText.includes('something'), `${location}: ${JSON.stringify(imported.left)}`).toBe(true);
+      expect(isListed || importedText.includes('something'), `${location}: ${JSON.stringify(imported.skipped)}`).toBe(true);
     }
   });
 

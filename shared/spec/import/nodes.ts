@@ -3,15 +3,15 @@ import { limits } from '../../model/limits.ts';
 import type { FileKind } from '../../problems/file-kinds.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { withPlainSpaces } from '../../model/text/pasted.ts';
-import type { Read } from './format.ts';
+import type { FormatResult } from './format.ts';
 import { documentFormats, textFormats } from './formats.ts';
 import type { ImportResult } from './found.ts';
-import { left } from './left.ts';
-import { importedFrom, type FoundSecret, type Imported } from './rows.ts';
+import { skippedItem } from './skipped.ts';
+import { buildImport, type FoundSecret, type Imported } from './rows.ts';
 import type { Row } from './table/row.ts';
-import { hostsOfTable } from './table/table.ts';
-import { isNested, isStructured, isTemplate } from './unusable.ts';
-import { isMap, readDocuments, textOf, under } from './yaml.ts';
+import { readTable } from './table/table.ts';
+import { isNested, isStructured, isTemplate } from './rejected-formats.ts';
+import { isMap, readDocuments, asString, getIn } from './yaml.ts';
 
 /**
  * Reads a list of nodes in any format of `formats.ts`. Never throws: what cannot be read is reported.
@@ -19,13 +19,16 @@ import { isMap, readDocuments, textOf, under } from './yaml.ts';
  */
 export function importText(text: string, existingRows: readonly NodeDraft[] = []): Imported {
   if (text.length > limits.listCharacters)
-    return refused(undefined, problem('import.too-large', { size: text.length, limit: limits.listCharacters, what: 'text' }));
+    return rejectedImport(
+      undefined,
+      problem('import.too-large', { size: text.length, limit: limits.listCharacters, what: 'text' }),
+    );
   const cleaned = stripPasteArtifacts(text);
   const documents = parseDocuments(cleaned);
-  if ('problem' in documents) return refused(undefined, documents.problem);
+  if ('problem' in documents) return rejectedImport(undefined, documents.problem);
   const { kind, read } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
-  if (read === undefined) return refused(kind);
-  const imported = importedFrom(read.kind ?? kind, read, existingRows);
+  if (read === undefined) return rejectedImport(kind);
+  const imported = buildImport(read.kind ?? kind, read, existingRows);
   // characters that were replaced while decoding cannot be recovered
   const encodingProblems = cleaned.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
   return { ...withoutPastedSecrets(imported, text), problems: [...encodingProblems, ...imported.problems] };
@@ -46,7 +49,7 @@ function withoutPastedSecrets(imported: Imported, text: string): Imported {
   return {
     ...imported,
     secrets: imported.secrets.filter((one) => !changed.includes(one)),
-    left: [...imported.left, ...changed.map(({ name }) => left('setting', name, 'pasted-secret'))],
+    skipped: [...imported.skipped, ...changed.map(({ name }) => skippedItem('setting', name, 'pasted-secret'))],
   };
 }
 
@@ -61,25 +64,25 @@ export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: r
   const read = sheets.map(({ name, rows }) => ({
     name,
     isBlank: rows.length === 0,
-    found: hostsOfTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${columnLetters(column)}${row + 1}` }))),
+    found: readTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${columnLetters(column)}${row + 1}` }))),
   }));
   const countAddresses = ({ found }: (typeof read)[number]) => found.hosts.filter(({ address }) => address).length;
   const [chosen] = read.toSorted((a, b) => countAddresses(b) - countAddresses(a) || b.found.hosts.length - a.found.hosts.length);
-  const others = read.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => left('sheet', name, 'sheet'));
-  const found: ImportResult = chosen?.found ?? { hosts: [], left: [], problems: [] };
-  return importedFrom('workbook', { ...found, left: [...found.left, ...others] }, existingRows);
+  const others = read.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => skippedItem('sheet', name, 'sheet'));
+  const found: ImportResult = chosen?.found ?? { hosts: [], skipped: [], problems: [] };
+  return buildImport('workbook', { ...found, skipped: [...found.skipped, ...others] }, existingRows);
 }
 
 /** The result for a file of a known kind that contains no nodes. */
-export function refused(
+export function rejectedImport(
   kind: FileKind | undefined,
   why: Problem = problem('import.refused', { kind: kind ?? 'document' }),
 ): Imported {
-  return { kind, nodes: [], secrets: [], settings: [], assumed: [], left: [], problems: [why] };
+  return { kind, nodes: [], secrets: [], settings: [], assumed: [], skipped: [], problems: [why] };
 }
 
 /** Detects the format of a text that is not a Barque spec; undefined if unknown. */
-export function foreignKind(text: string): FileKind | undefined {
+export function detectForeignFormat(text: string): FileKind | undefined {
   const cleaned = stripPasteArtifacts(text);
   const documents = parseDocuments(cleaned);
   if ('problem' in documents) return undefined;
@@ -117,12 +120,12 @@ function parseDocuments(text: string): { readonly all: readonly unknown[] } | { 
 
 const isListOfHosts = (document: unknown): boolean => {
   const values = isMap(document) ? Object.values(document) : [];
-  return values.length > 1 && values.every((value) => /^\d{1,3}(\.\d{1,3}){3}(\s|$)/.test(textOf(value) ?? ''));
+  return values.length > 1 && values.every((value) => /^\d{1,3}(\.\d{1,3}){3}(\s|$)/.test(asString(value) ?? ''));
 };
 
 interface Recognised {
   readonly kind: FileKind;
-  readonly read?: Read | undefined;
+  readonly read?: FormatResult | undefined;
 }
 
 function readText(text: string): Recognised {
@@ -146,9 +149,9 @@ function readEachDocument(documents: readonly unknown[]): Recognised {
       hosts: usable.flatMap(({ hosts }) => hosts),
       bastions: usable.flatMap(({ bastions = [] }) => bastions),
       settings: usable.flatMap(({ settings = [] }) => settings),
-      left: [
-        ...usable.flatMap((one) => one.left),
-        ...others.map(({ document }) => left('document', documentName(document), 'document')),
+      skipped: [
+        ...usable.flatMap((one) => one.skipped),
+        ...others.map(({ document }) => skippedItem('document', documentName(document), 'document')),
       ],
       problems: usable.flatMap(({ problems }) => problems),
     },
@@ -156,7 +159,7 @@ function readEachDocument(documents: readonly unknown[]): Recognised {
 }
 
 const documentName = (document: unknown): string =>
-  [textOf(under(document, 'kind')), textOf(under(document, 'metadata', 'name'))].filter(Boolean).join(' ') || '---';
+  [asString(getIn(document, 'kind')), asString(getIn(document, 'metadata', 'name'))].filter(Boolean).join(' ') || '---';
 
 /** The name of a column in a spreadsheet: A, B, ... Z, AA. */
 function columnLetters(column: number): string {

@@ -1,6 +1,6 @@
 import type { Format } from '../../model/format.ts';
 import { kind, list } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 import { fileKinds, type FileKind } from '../../problems/file-kinds.ts';
 import { formatsEn, formatsZh } from '../../problems/formats.ts';
 
@@ -32,13 +32,13 @@ export const importProblems = {
     retry: false,
     en: (p) => ({
       what: 'The list cannot be read',
-      found: p.at === '' ? because(p.reason, 'en') : `${at(p.at)}: ${because(p.reason, 'en')}`,
+      found: p.at === '' ? describeReason(p.reason, 'en') : `${at(p.at)}: ${describeReason(p.reason, 'en')}`,
       expected: 'a table, a workbook (.xlsx), an Ansible inventory, or the configuration of another installer',
       remedies: ['Check the file, or paste the nodes as a table: name, address, role'],
     }),
     zh: (p) => ({
       what: '无法读取节点列表',
-      found: p.at === '' ? because(p.reason, 'zh') : `${atZh(p.at)}：${because(p.reason, 'zh')}`,
+      found: p.at === '' ? describeReason(p.reason, 'zh') : `${atZh(p.at)}：${describeReason(p.reason, 'zh')}`,
       expected: '表格、工作簿（.xlsx）、Ansible 清单或其他安装工具的配置',
       remedies: ['检查文件，或以表格形式粘贴节点：名称、地址、角色'],
     }),

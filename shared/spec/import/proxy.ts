@@ -1,15 +1,15 @@
 import type { FoundBastion } from './found.ts';
-import { loginOf } from './found.ts';
+import { optionalLogin } from './found.ts';
 
 /** Parses `user@host:port` as in ssh's -J and ProxyJump. Of several hops, the last one reaches the hosts. */
-export function hopOf(text: string): FoundBastion | undefined {
+export function parseProxyJump(text: string): FoundBastion | undefined {
   const last = text.split(',').at(-1)?.trim() ?? '';
   const [, user, address, port] = /^(?:ssh:\/\/)?(?:(?:%r|([^@\s]+))@)?([^\s:@%]+)(?::(\d+))?$/.exec(last) ?? [];
-  return address === undefined || address.toLowerCase() === 'none' ? undefined : { address, port, ...loginOf({ user }) };
+  return address === undefined || address.toLowerCase() === 'none' ? undefined : { address, port, ...optionalLogin({ user }) };
 }
 
 /** Parses the jump host from a ProxyCommand that uses `ssh -W`. */
-export function hopOfCommand(text: string): FoundBastion | undefined {
+export function parseProxyCommand(text: string): FoundBastion | undefined {
   // the options before ssh are those of `sshpass -p secret`
   const command = /(?:^|[\s/])(ssh\s.*)$/s.exec(text)?.[1] ?? '';
   const password = /\bsshpass\s+-p\s*(["']?)(.+?)\1\s/.exec(text)?.[2];
@@ -21,16 +21,16 @@ export function hopOfCommand(text: string): FoundBastion | undefined {
     .replace(/\s-\w+/g, '')
     .trim()
     .split(/\s+/);
-  const hop = hopOf((words[0] ?? '').replace(/["']/g, ''));
+  const hop = parseProxyJump((words[0] ?? '').replace(/["']/g, ''));
   const user = option('l') ?? hop?.login?.user;
-  return hop && { ...hop, port: option('p') ?? hop.port, ...loginOf({ user, password, keyFile: option('i') }) };
+  return hop && { ...hop, port: option('p') ?? hop.port, ...optionalLogin({ user, password, keyFile: option('i') }) };
 }
 
 /** Parses the jump host from ssh arguments, such as Ansible's `ansible_ssh_common_args`. */
-export function hopOfArguments(args: string): FoundBastion | undefined {
+export function parseSshArguments(args: string): FoundBastion | undefined {
   const [, , quoted, bare] = /ProxyCommand[= ]\s*(?:\\?(["'])(.+?)\\?\1(?:\s|$)|(\S.*)$)/s.exec(args) ?? [];
   const command = quoted ?? bare;
-  if (command !== undefined) return hopOfCommand(command);
+  if (command !== undefined) return parseProxyCommand(command);
   const [, jump] = /(?:^|\s|["'])(?:-J\s*|(?:-o\s*["']?)?ProxyJump[= ])["']?([^\s"']+)/.exec(args) ?? [];
-  return jump === undefined ? undefined : hopOf(jump);
+  return jump === undefined ? undefined : parseProxyJump(jump);
 }

@@ -1,7 +1,7 @@
-import { plain } from '../draft/lists.ts';
+import { normalizeInput } from '../draft/normalize.ts';
 import { toAddress } from '../../model/cidr.ts';
 
-export type Expanded = { readonly all: readonly string[] } | { readonly wrong: 'form' | 'many' };
+export type ExpandedRange = { readonly all: readonly string[] } | { readonly wrong: 'form' | 'many' };
 
 const dotted = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/;
 const toNumber = (address: string): number | undefined => {
@@ -13,9 +13,9 @@ const toNumber = (address: string): number | undefined => {
  * Expands a range: `10.0.0.11-13`, `10.0.0.11-10.0.1.4`, `node[01-20]`, `node01~20`, `r[1-2]n[1:3]`, or several of them separated by commas.
  * Text without a range stays as it is. Leading zeros are kept. `limit` is the largest number of results.
  */
-export function expand(input: string, limit: number): Expanded {
+export function expandRange(input: string, limit: number): ExpandedRange {
   const all: string[] = [];
-  for (const piece of plain(input).split(/[,;]/)) {
+  for (const piece of normalizeInput(input).split(/[,;]/)) {
     const text = piece.trim().replace(/(?<=^[a-z][\w.-]{0,62}?)(\d{1,4}) ?~ ?(\d{1,4})$/i, '[$1-$2]');
     if (text === '') continue;
     const expanded = expandAddresses(text, limit) ?? expandBrackets(text, limit);
@@ -27,7 +27,7 @@ export function expand(input: string, limit: number): Expanded {
 }
 
 /** `a.b.c.d-e` and `a.b.c.d-e.f.g.h`; undefined for anything else. */
-function expandAddresses(text: string, limit: number): Expanded | undefined {
+function expandAddresses(text: string, limit: number): ExpandedRange | undefined {
   const [, from = '', to = ''] = /^([\d.]+)\s*[-~～]\s*([\d.]+)$/.exec(text) ?? [];
   const first = toNumber(from);
   if (first === undefined) return undefined;
@@ -38,7 +38,7 @@ function expandAddresses(text: string, limit: number): Expanded | undefined {
 }
 
 /** Expands `[01-20]`, `[01:20]` and `[a:c]`, also with a step as in Ansible (`[1:9:2]`), one after the other. */
-function expandBrackets(text: string, limit: number): Expanded {
+function expandBrackets(text: string, limit: number): ExpandedRange {
   const pattern = /^([^[\]]*)\[(\d{1,9}|[a-z]|[A-Z])\s*[-:]\s*(\d{1,9}|[a-z]|[A-Z])(?::(\d{1,3}))?\](.*)$/;
   const [match, before = '', from = '', to = '', stepText = '1', after = ''] = pattern.exec(text) ?? [];
   if (match === undefined) return /[[\]]/.test(text) ? { wrong: 'form' } : { all: [text] };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isMasterByName, nodeRolesOf, rolesOf } from './roles.ts';
+import { isMasterByName, parseHostRoles, parseNodeRoles } from './roles.ts';
 
 test.each([
   [
@@ -10,7 +10,7 @@ test.each([
   ['both', 'master,worker;master worker;管理+计算;controller+worker;control-plane & node;混合节点;single;all'],
   [undefined, 'boss;oracle;etcd;harbor;'],
 ])('parses table cells as the role %s', (roles, cells) => {
-  expect(cells.split(';').map((cell) => [cell, rolesOf(cell)])).toEqual(cells.split(';').map((cell) => [cell, roles]));
+  expect(cells.split(';').map((cell) => [cell, parseNodeRoles(cell)])).toEqual(cells.split(';').map((cell) => [cell, roles]));
 });
 
 test.each([
@@ -27,7 +27,7 @@ test.each([
   ['', 'k8s_cluster'],
   [undefined, 'rabbitmq_cluster db_master postgres_servers calico_rr chrony'],
 ])('parses group names as the role %s', (role, groups) => {
-  const read = (group: string) => nodeRolesOf(group) && [...(nodeRolesOf(group) ?? [])].join();
+  const read = (group: string) => parseHostRoles(group) && [...(parseHostRoles(group) ?? [])].join();
   expect(groups.split(' ').map((group) => [group, read(group)])).toEqual(groups.split(' ').map((group) => [group, role]));
 });
 

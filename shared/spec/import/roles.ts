@@ -1,12 +1,12 @@
-import { plain } from '../draft/lists.ts';
+import { normalizeInput } from '../draft/normalize.ts';
 import type { Roles } from './found.ts';
 
 /** The roles that a host in a list may have. Only masters and workers become nodes. */
 const allRoles = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'vip', 'deployer', 'storage'] as const;
-export type NodeRole = (typeof allRoles)[number];
+export type HostRole = (typeof allRoles)[number];
 
 /** The keywords for each role in cells and group names, in lower case and without spaces. */
-const keywords: Readonly<Record<NodeRole, readonly string[]>> = {
+const keywords: Readonly<Record<HostRole, readonly string[]>> = {
   master: [
     'master',
     'controlplane',
@@ -34,7 +34,7 @@ const keywords: Readonly<Record<NodeRole, readonly string[]>> = {
 };
 const roleByKeyword = new Map(allRoles.flatMap((role) => keywords[role].map((word) => [word, role] as const)));
 /** Keywords that only count if no other word names a role: `nodes` are workers, but `master nodes` are not. */
-const weakKeywords: ReadonlyMap<string, NodeRole> = new Map([
+const weakKeywords: ReadonlyMap<string, HostRole> = new Map([
   ['node', 'worker'],
   ['节点', 'worker'],
   ['server', 'master'],
@@ -80,9 +80,9 @@ const tokenize = (phrase: string): string[] =>
  * Parses the roles in a cell or a group name: `kube_control_plane`, `Master Node`, `管理+计算`. Empty if it names none; undefined if
  * it contains an unknown word.
  */
-export function nodeRolesOf(input: string): ReadonlySet<NodeRole> | undefined {
+export function parseHostRoles(input: string): ReadonlySet<HostRole> | undefined {
   // `master节点 * 3` accompanies a range of addresses
-  const text = plain(input)
+  const text = normalizeInput(input)
     .toLowerCase()
     .replace(/ ?[*×] ?\d+$/, '');
   const withoutRemarks = text.replace(/\([^()]*\)/g, '');
@@ -90,8 +90,8 @@ export function nodeRolesOf(input: string): ReadonlySet<NodeRole> | undefined {
   return parseRoleWords(text.replace(/[()]/g, ' ')) ?? (withoutRemarks === text ? undefined : parseRoleWords(withoutRemarks));
 }
 
-function parseRoleWords(text: string): ReadonlySet<NodeRole> | undefined {
-  const found = new Set<NodeRole>();
+function parseRoleWords(text: string): ReadonlySet<HostRole> | undefined {
+  const found = new Set<HostRole>();
   const phrases = text.split(/[,;+/&|\n和与及]+/);
   for (const phrase of phrases) {
     const all = tokenize(phrase);
@@ -111,18 +111,18 @@ function parseRoleWords(text: string): ReadonlySet<NodeRole> | undefined {
 }
 
 /** Whether the name of a group says no more than `nodes` or `all`, so it may contain every host. */
-export const isVague = (group: string): boolean => !tokenize(group.toLowerCase()).some((word) => roleByKeyword.has(word));
+export const isGenericGroup = (group: string): boolean => !tokenize(group.toLowerCase()).some((word) => roleByKeyword.has(word));
 
 /** Converts a host's roles to those of the node table; undefined if the host is not a node. */
-export const rolesIn = (roles: ReadonlySet<NodeRole>): Roles | undefined =>
+export const toNodeRoles = (roles: ReadonlySet<HostRole>): Roles | undefined =>
   roles.has('master') ? (roles.has('worker') ? 'both' : 'master') : roles.has('worker') ? 'worker' : undefined;
 
 /** Parses a cell as the roles of a node, also from their initials; undefined if it contains an unknown word. */
-export function rolesOf(input: string): Roles | undefined {
+export function parseNodeRoles(input: string): Roles | undefined {
   const letter = { m: 'master', w: 'worker', b: 'both' } as const;
-  const initial = Object.entries(letter).find(([short]) => short === plain(input).toLowerCase())?.[1];
-  const roles = nodeRolesOf(input);
-  return initial ?? (roles && rolesIn(roles));
+  const initial = Object.entries(letter).find(([short]) => short === normalizeInput(input).toLowerCase())?.[1];
+  const roles = parseHostRoles(input);
+  return initial ?? (roles && toNodeRoles(roles));
 }
 
 /** Whether a host's own name says that it is a master, such as k8s-master-01. */
@@ -134,21 +134,23 @@ export const isMasterByName = (name: string): boolean => {
     // hosts are also counted by letters: master-a, cp-b1
     .replace(/[-_][a-z]\d*$/, '-1')
     .replace(/^(?:(?!master|control).)*?(?=k8s|k3s|kube)/, '');
-  return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(first) && (nodeRolesOf(first)?.has('master') ?? false);
+  return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(first) && (parseHostRoles(first)?.has('master') ?? false);
 };
 
 /** Whether a role only says "control node", as guides call both a master and the machine that runs Ansible. */
 export const isControlNode = (role: string): boolean =>
-  /^(?:(?:control(?:ler)?|manager)(?:[\s_-]?(?:node|host|machine))?|(?:控制|主控|管理)(?:节点|机|主机)?)$/i.test(plain(role));
+  /^(?:(?:control(?:ler)?|manager)(?:[\s_-]?(?:node|host|machine))?|(?:控制|主控|管理)(?:节点|机|主机)?)$/i.test(
+    normalizeInput(role),
+  );
 
 /** Whether a role explicitly says "master". */
-export const saysMaster = (role: string): boolean => /master|control[\s_-]*plane|主节点/i.test(role);
+export const isExplicitMaster = (role: string): boolean => /master|control[\s_-]*plane|主节点/i.test(role);
 
 /** Infers from a host's name that it is not a node, and returns its role: `harbor`, `k8s-vip`. */
-export function dutyByName(name: string): Exclude<NodeRole, 'master' | 'worker'> | undefined {
+export function nonNodeRoleByName(name: string): Exclude<HostRole, 'master' | 'worker'> | undefined {
   // `apiserver.cluster.local` and `k8s-api` name the API endpoint, which may be one of the masters
   const first = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
-  const roles = nodeRolesOf(first);
-  if (roles === undefined || rolesIn(roles) !== undefined) return undefined;
+  const roles = parseHostRoles(first);
+  if (roles === undefined || toNodeRoles(roles) !== undefined) return undefined;
   return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((role) => roles.has(role));
 }

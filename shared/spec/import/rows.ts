@@ -1,14 +1,14 @@
 import type { AccessDraft, BastionDraft, NodeDraft } from '../draft/draft.ts';
 import { emptyNode } from '../draft/draft.ts';
-import { scopes } from '../draft/secret-names.ts';
+import { secretScopes } from '../draft/secret-names.ts';
 import type { FileKind } from '../../problems/file-kinds.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
-import type { Assumed, Assumption } from './assumed.ts';
+import type { Assumed, Assumption } from './assumptions.ts';
 import { isIpv6 } from './table/address.ts';
-import { wrongCell } from './table/cell.ts';
+import { validateCell } from './table/cell.ts';
 import { limits } from '../../model/limits.ts';
 import {
-  endpointOf,
+  vipRowToSetting,
   type ImportResult,
   type FoundBastion,
   type FoundColumns,
@@ -16,9 +16,9 @@ import {
   type FoundLogin,
   type FoundSetting,
 } from './found.ts';
-import { eachOnce, left, type SkippedItem, type Reason } from './left.ts';
-import { dutyByName, isMasterByName } from './roles.ts';
-import { settled } from './settings.ts';
+import { uniqueSkipped, skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
+import { nonNodeRoleByName, isMasterByName } from './roles.ts';
+import { resolveImportedSettings } from './settings.ts';
 
 /** A secret from a list. It goes into the vault under this name, which the draft refers to. */
 export interface FoundSecret {
@@ -41,27 +41,27 @@ export interface Imported {
   /** The roles and names that the list does not state. */
   readonly assumed: readonly Assumed[];
   /** What was not imported, with the reasons. */
-  readonly left: readonly SkippedItem[];
+  readonly skipped: readonly SkippedItem[];
   /** What is wrong with the list or should be reviewed. The nodes can be used anyway. */
   readonly problems: readonly Problem[];
 }
 
 /** Whether a list contains nothing that a draft can use. */
-export const isEmpty = ({ nodes, settings, bastion }: Imported): boolean =>
+export const isEmptyImport = ({ nodes, settings, bastion }: Imported): boolean =>
   nodes.length === 0 && settings.length === 0 && bastion === undefined;
 
 /**
  * Builds rows and secrets from the hosts of a list.
  * @param existingRows rows that are in the table already; their keys and names are not used again
  */
-export function importedFrom(kind: FileKind | undefined, found: ImportResult, existingRows: readonly NodeDraft[]): Imported {
+export function buildImport(kind: FileKind | undefined, found: ImportResult, existingRows: readonly NodeDraft[]): Imported {
   const others = found.hosts.filter((host) => nonNodeReason(host) !== undefined);
   const nodeHosts = others.length < found.hosts.length ? found.hosts.filter((host) => !others.includes(host)) : found.hosts;
   const otherHosts = nodeHosts === found.hosts ? [] : others;
   const vips = otherHosts.filter((host) => nonNodeReason(host) === 'vip' && host.address);
   const capacity = Math.max(0, limits.nodes - existingRows.length);
   const hosts = inferRolesFromNames(nodeHosts.slice(0, capacity)).map(withoutIpv6);
-  const keys = freeKeys(existingRows, hosts.length);
+  const keys = allocateRowKeys(existingRows, hosts.length);
   const common = findCommonLogin(hosts);
   const rows = hosts.map((host, i) => ({ host, key: keys[i] ?? `n${i}` }));
   const rowsWithOwnLogin = rows.filter(({ host }) => host.login && signature(host.login) !== common?.signature);
@@ -70,8 +70,11 @@ export function importedFrom(kind: FileKind | undefined, found: ImportResult, ex
     const access = loginByRow.get(key);
     return { ...emptyNode(key), ...rowFields(host), ...(access && { access: toAccessDraft(access) }) };
   });
-  const { settings, left: skippedSettings } = settled([...(found.settings ?? []), ...vips.map(endpointOf)], hosts);
-  const table = named(nodes, existingRows);
+  const { settings, skipped: skippedSettings } = resolveImportedSettings(
+    [...(found.settings ?? []), ...vips.map(vipRowToSetting)],
+    hosts,
+  );
+  const table = withGeneratedNames(nodes, existingRows);
   const [bastion, ...otherBastions] = found.bastions ?? [];
   const logins = [...(bastion?.login ? [bastion.login] : []), ...hosts.flatMap(({ login }) => login ?? [])];
   const imported: Omit<Imported, 'problems'> = {
@@ -80,22 +83,24 @@ export function importedFrom(kind: FileKind | undefined, found: ImportResult, ex
     ...(common && { access: toAccessDraft(common.login) }),
     ...(bastion && { bastion: toBastionDraft(bastion, common?.login) }),
     secrets: [
-      ...(common ? collectSecrets(common.login, scopes.common) : []),
-      ...(bastion?.login ? collectSecrets({ ...bastion.login, becomePassword: undefined }, scopes.bastion) : []),
-      ...[...loginByRow].flatMap(([key, login]) => collectSecrets(login, scopes.node(key))),
+      ...(common ? collectSecrets(common.login, secretScopes.common) : []),
+      ...(bastion?.login ? collectSecrets({ ...bastion.login, becomePassword: undefined }, secretScopes.bastion) : []),
+      ...[...loginByRow].flatMap(([key, login]) => collectSecrets(login, secretScopes.node(key))),
     ],
     settings,
-    assumed: collectAssumptions(hosts, table, found.left),
-    left: eachOnce([
-      ...found.left,
+    assumed: collectAssumptions(hosts, table, found.skipped),
+    skipped: uniqueSkipped([
+      ...found.skipped,
       ...otherHosts
         .filter((host) => !vips.includes(host))
-        .map((host) => left('host', host.name ?? '', nonNodeReason(host) ?? 'no-role')),
+        .map((host) => skippedItem('host', host.name ?? '', nonNodeReason(host) ?? 'no-role')),
       ...nodeHosts
         .slice(0, capacity)
-        .flatMap((host, i) => ipv6Addresses(host).map((address) => left('host', `${table[i]?.name ?? ''} (${address})`, 'ipv6'))),
+        .flatMap((host, i) =>
+          ipv6Addresses(host).map((address) => skippedItem('host', `${table[i]?.name ?? ''} (${address})`, 'ipv6')),
+        ),
       ...skippedSettings,
-      ...otherBastions.map(({ address }) => left('host', address, 'bastion')),
+      ...otherBastions.map(({ address }) => skippedItem('host', address, 'bastion')),
       ...logins.flatMap(findUnusedCredentials),
     ]),
   };
@@ -112,7 +117,7 @@ export function importedFrom(kind: FileKind | undefined, found: ImportResult, ex
       ...(withoutAddress.length > 0 ? [problem('import.no-address', { nodes: withoutAddress.slice(0, 20) })] : []),
       ...(hosts.length < nodeHosts.length
         ? [problem('import.too-large', { size: existingRows.length + found.hosts.length, limit: limits.nodes, what: 'nodes' })]
-        : invalid.length === 0 && isEmpty({ ...imported, problems: [] })
+        : invalid.length === 0 && isEmptyImport({ ...imported, problems: [] })
           ? [problem('import.no-nodes', { rows: 0 })]
           : []),
     ],
@@ -120,8 +125,8 @@ export function importedFrom(kind: FileKind | undefined, found: ImportResult, ex
 }
 
 /** The reason to skip a host without roles whose name says that it is not a node: `harbor`, `k8s-vip`. */
-function nonNodeReason({ roles, name = '' }: FoundHost): Reason | undefined {
-  const role = roles === undefined ? dutyByName(name) : undefined;
+function nonNodeReason({ roles, name = '' }: FoundHost): SkipReason | undefined {
+  const role = roles === undefined ? nonNodeRoleByName(name) : undefined;
   return role === 'bastion' ? 'jump-host' : role;
 }
 
@@ -164,14 +169,14 @@ const inferRolesFromNames = (hosts: readonly FoundHost[]): readonly FoundHost[] 
         isMasterByName(host.name ?? host.hostname ?? '') ? { ...host, roles: 'master', assumed: 'role-from-name' } : host,
       );
 
-const validateAddress = (address: string, at: string): Problem[] => (address === '' ? [] : wrongCell('address', address, at));
+const validateAddress = (address: string, at: string): Problem[] => (address === '' ? [] : validateCell('address', address, at));
 
 function validateHost({ at, ...host }: FoundHost): Problem[] {
   if (at === undefined) return [];
   const columns = ['address', 'port', 'nodeAddress', 'interface', 'hostname', 'labels', 'taints', 'storageRoot'] as const;
   return columns.flatMap((column) => {
     const value = column === 'hostname' ? host.hostname?.toLowerCase() : host[column];
-    return value === undefined || value === '' ? [] : wrongCell(column, value, at);
+    return value === undefined || value === '' ? [] : validateCell(column, value, at);
   });
 }
 
@@ -196,13 +201,13 @@ function rowFields(host: FoundHost): Partial<NodeDraft> {
 const normalizeName = (name: string): string => (/^[\d.]+$/.test(name) ? '' : name.trim().toLowerCase().replaceAll('_', '-'));
 
 /** Keys for new rows that no row has had before. */
-export function freeKeys(existingRows: readonly NodeDraft[], count: number): string[] {
+export function allocateRowKeys(existingRows: readonly NodeDraft[], count: number): string[] {
   const last = Math.max(0, ...existingRows.map(({ key }) => Number(/^n(\d{1,9})$/.exec(key)?.[1] ?? 0)));
   return Array.from({ length: count }, (_, i) => `n${last + i + 1}`);
 }
 
 /** Names the rows without a name: master01, worker01 and so on, without duplicates. */
-export function named(nodes: readonly NodeDraft[], existingRows: readonly NodeDraft[] = []): NodeDraft[] {
+export function withGeneratedNames(nodes: readonly NodeDraft[], existingRows: readonly NodeDraft[] = []): NodeDraft[] {
   const names = new Set([...existingRows, ...nodes].map(({ name }) => name));
   const next = new Map<string, number>();
   return nodes.map((node) => {
@@ -280,8 +285,10 @@ function findUnusedCredentials(login: FoundLogin): SkippedItem[] {
   const { key, keyFile, password, becomePassword } = login;
   const isRoot = toAccessDraft(login).become === 'none';
   return [
-    ...(isRoot && becomePassword !== undefined && becomePassword !== password ? [left('setting', 'sudo password', 'root')] : []),
-    ...(keyFile !== undefined && key === undefined ? [left('setting', keyFile, 'key-file')] : []),
-    ...(key !== undefined && password !== undefined ? [left('setting', 'password', 'other-login')] : []),
+    ...(isRoot && becomePassword !== undefined && becomePassword !== password
+      ? [skippedItem('setting', 'sudo password', 'root')]
+      : []),
+    ...(keyFile !== undefined && key === undefined ? [skippedItem('setting', keyFile, 'key-file')] : []),
+    ...(key !== undefined && password !== undefined ? [skippedItem('setting', 'password', 'other-login')] : []),
   ];
 }

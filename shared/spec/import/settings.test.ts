@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyDraft } from '../draft/draft.ts';
 import { importText } from './nodes.ts';
-import { withSettings } from './with-settings.ts';
+import { applyImportedSettings } from './with-settings.ts';
 
 const kubekey = (endpoint: string) => `apiVersion: kubekey.kubesphere.io/v1alpha2
 kind: Cluster
@@ -10,7 +10,7 @@ spec:
   roleGroups: { etcd: [node1], control-plane: [node1], worker: [node1] }
   controlPlaneEndpoint: ${endpoint}
 `;
-const endpointFrom = (text: string) => withSettings(emptyDraft('harbour'), importText(text).settings).endpoint;
+const endpointFrom = (text: string) => applyImportedSettings(emptyDraft('harbour'), importText(text).settings).endpoint;
 
 test('a load balancer on every node becomes a node-local endpoint with its name', () => {
   const text = kubekey('{ internalLoadbalancer: haproxy, domain: lb.example.com, address: "", port: 6443 }');

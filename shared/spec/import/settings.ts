@@ -1,20 +1,20 @@
 import { backup, keyAlgorithm } from '../cluster-spec.ts';
 import type { ClusterField, FoundHost, FoundSetting } from './found.ts';
-import { left, type SkippedItem, type Reason } from './left.ts';
+import { skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
 
 /** The settings of a list in the form of the draft's fields, at most one for each field. */
-export interface Settled {
+export interface ResolvedSettings {
   readonly settings: readonly FoundSetting[];
-  readonly left: readonly SkippedItem[];
+  readonly skipped: readonly SkippedItem[];
 }
 
 /** Settings that may occur several times; all values are used. */
 const listFields: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 'timeServers', 'addressPool']);
 
 /** The CNIs that are built in. */
-export const cnis = ['flannel', 'calico', 'canal'] as const;
+export const builtInCnis = ['flannel', 'calico', 'canal'] as const;
 
-export function settled(found: readonly FoundSetting[], hosts: readonly FoundHost[]): Settled {
+export function resolveImportedSettings(found: readonly FoundSetting[], hosts: readonly FoundHost[]): ResolvedSettings {
   const nodes = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
   const accepted = new Map<ClusterField, FoundSetting>();
   const skipped: SkippedItem[] = [];
@@ -22,21 +22,23 @@ export function settled(found: readonly FoundSetting[], hosts: readonly FoundHos
     const { settings, why } = convertSetting(setting, nodes);
     // the name of a CNI is not secret, and is more useful than the name of its setting
     const isNamed = why.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
-    skipped.push(...why.map((reason) => left('setting', isNamed ? `${setting.from} (${setting.value})` : setting.from, reason)));
+    skipped.push(
+      ...why.map((reason) => skippedItem('setting', isNamed ? `${setting.from} (${setting.value})` : setting.from, reason)),
+    );
     for (const one of settings) {
       const previous = accepted.get(one.field);
       if (previous === undefined) accepted.set(one.field, one);
       else if (listFields.has(one.field)) accepted.set(one.field, { ...previous, value: joinUnique(previous.value, one.value) });
-      else if (previous.value !== one.value) skipped.push(left('setting', one.from, 'other-value'));
+      else if (previous.value !== one.value) skipped.push(skippedItem('setting', one.from, 'other-value'));
     }
   }
   const cni = accepted.get('cni')?.value ?? (skipped.some(({ why }) => why === 'other-cni') ? 'other' : undefined);
   const settings = [...accepted.values()].filter(({ field, from }) => {
     const why = checkDependency(field, accepted, cni);
-    if (why !== undefined) skipped.push(left('setting', from, why));
+    if (why !== undefined) skipped.push(skippedItem('setting', from, why));
     return why === undefined;
   });
-  return { settings, left: skipped };
+  return { settings, skipped };
 }
 
 /** The reason to skip a setting that depends on another one that is missing. */
@@ -44,8 +46,8 @@ function checkDependency(
   field: ClusterField,
   accepted: ReadonlyMap<ClusterField, unknown>,
   cni: string | undefined,
-): Reason | undefined {
-  const unless = (isPresent: boolean, why: Reason = 'inactive'): Reason | undefined => (isPresent ? undefined : why);
+): SkipReason | undefined {
+  const unless = (isPresent: boolean, why: SkipReason = 'inactive'): SkipReason | undefined => (isPresent ? undefined : why);
   switch (field) {
     case 'flannelBackend':
       return unless((cni ?? 'flannel') === 'flannel');
@@ -78,7 +80,7 @@ const joinUnique = (...texts: readonly string[]): string => [...new Set(texts.fl
 
 interface Converted {
   readonly settings: readonly FoundSetting[];
-  readonly why: readonly Reason[];
+  readonly why: readonly SkipReason[];
 }
 
 /** Converts a setting to the format of its field, with the reasons for any skipped parts. */
@@ -90,14 +92,14 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
     ),
     why: [],
   });
-  const skip = (why: Reason): Converted => ({ settings: [], why: [why] });
+  const skip = (why: SkipReason): Converted => ({ settings: [], why: [why] });
   const word = value.toLowerCase();
   const acceptOneOf = (choices: readonly string[], choice: string | undefined = word): Converted =>
     choices.includes(choice) ? accept([setting.field, choice]) : skip('unsupported');
   switch (setting.field) {
     case 'cni': {
       // RKE2 lists Multus before the CNI
-      const cni = cnis.find((one) => word.split(/[\s,]+/).includes(one));
+      const cni = builtInCnis.find((one) => word.split(/[\s,]+/).includes(one));
       return cni === undefined ? skip('other-cni') : accept(['cni', cni]);
     }
     case 'flannelBackend':

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from './told.fixture.ts';
+import { summarizeImport } from './summary.fixture.ts';
 
 test('applies the options of matching patterns, and resolves a jump host in the same file', () => {
   const text = `
@@ -18,7 +18,7 @@ Host * !jump
   IdentityFile ~/.ssh/id_rsa
   ProxyJump jump
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'ssh-config',
     'k8s-master1 master address=192.0.2.11 port=2222',
     'w1 worker address=192.0.2.21 as root',
@@ -32,7 +32,7 @@ Host * !jump
 
 test('reports a jump host without an address, and lists the hosts that bypass it', () => {
   expect(
-    told('Host m1\n  HostName 192.0.2.11\n  ProxyCommand ssh -W %h:%p ops@jump\nHost w1\n  HostName w1.example.com'),
+    summarizeImport('Host m1\n  HostName 192.0.2.11\n  ProxyCommand ssh -W %h:%p ops@jump\nHost w1\n  HostName w1.example.com'),
   ).toEqual([
     'ssh-config',
     'm1 worker address=192.0.2.11',
@@ -49,7 +49,7 @@ test.each([
   ['Host web-?\n  ProxyCommand ssh -W %h:%p bastion', ['left host web-?: pattern']],
   ['Host * !bastion\n  ProxyJump bastion', []],
 ])('a jump host is no node, even if the hosts behind it are not listed: %j', (pattern, skippedLines) => {
-  expect(told(`Host bastion\n  HostName 1.2.3.4\n  User jump\n${pattern}`)).toEqual([
+  expect(summarizeImport(`Host bastion\n  HostName 1.2.3.4\n  User jump\n${pattern}`)).toEqual([
     'ssh-config',
     'bastion 1.2.3.4 jump by password',
     ...skippedLines,
@@ -58,7 +58,7 @@ test.each([
 
 test('a pattern that only sets options is not listed, and the jump host of other hosts is not used', () => {
   const text = 'Host *.example.com\n  ProxyJump gate.example.com\nHost k8s-*\n  User ops\nHost k8s-m1\n  HostName 192.0.2.11';
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'ssh-config',
     'k8s-m1 worker address=192.0.2.11',
     'login ops by password, sudo',
@@ -68,7 +68,7 @@ test('a pattern that only sets options is not listed, and the jump host of other
 
 test('a jump host of unlisted hosts is no node, and no bastion for the listed ones', () => {
   const text = 'Host gate\n  HostName 1.2.3.4\nHost *.corp\n  ProxyJump gate\nHost m1\n  HostName 192.0.2.11';
-  expect(told(text)).toEqual(['ssh-config', 'm1 worker address=192.0.2.11', 'left host *.corp: pattern']);
+  expect(summarizeImport(text)).toEqual(['ssh-config', 'm1 worker address=192.0.2.11', 'left host *.corp: pattern']);
 });
 
 test.each([
@@ -76,12 +76,14 @@ test.each([
   ['comments at the end of lines', 'Host w1 # the first "worker"\n  HostName "192.0.2.21" # rack 2\n  Port 2222\t#ssh'],
   ['quoted names', 'Host "w1" "!gate"\n  HostName 192.0.2.21\n  Port 2222'],
 ])('reads %s', (_, text) => {
-  expect(told(text)).toEqual(['ssh-config', 'w1 worker address=192.0.2.21 port=2222']);
+  expect(summarizeImport(text)).toEqual(['ssh-config', 'w1 worker address=192.0.2.21 port=2222']);
 });
 
 test.each([
   ['"~/keys #2/id"', '~/keys #2/id'],
   ['~/id#2', '~/id#2'],
 ])('a # in quotes or inside a word begins no comment: %s', (typed, path) => {
-  expect(told(`Host w1\n  HostName 192.0.2.21\n  User ops\n  IdentityFile ${typed}`)).toContain(`left setting ${path}: key-file`);
+  expect(summarizeImport(`Host w1\n  HostName 192.0.2.21\n  User ops\n  IdentityFile ${typed}`)).toContain(
+    `left setting ${path}: key-file`,
+  );
 });

@@ -1,8 +1,8 @@
 import type { TextFormat } from './format.ts';
 import { limits } from '../../model/limits.ts';
-import { loginOf, type FoundBastion, type FoundHost } from './found.ts';
-import { left, type SkippedItem } from './left.ts';
-import { hopOf, hopOfCommand } from './proxy.ts';
+import { optionalLogin, type FoundBastion, type FoundHost } from './found.ts';
+import { skippedItem, type SkippedItem } from './skipped.ts';
+import { parseProxyJump, parseProxyCommand } from './proxy.ts';
 
 interface Block {
   readonly at: string;
@@ -50,10 +50,10 @@ export const sshConfig: TextFormat = {
     return {
       hosts: nodes.map(([, { host }]) => host),
       bastions: [...new Map(bastions.map((one) => [one.address, one])).values()],
-      left: [
+      skipped: [
         ...skipped,
-        ...direct.map(([name]) => left('host', name, 'direct')),
-        ...unlisted.map((pattern) => left('host', pattern, 'pattern')),
+        ...direct.map(([name]) => skippedItem('host', name, 'direct')),
+        ...unlisted.map((pattern) => skippedItem('host', pattern, 'pattern')),
       ],
       problems: [],
     };
@@ -65,7 +65,7 @@ function hostNames({ patterns, options }: Block, skipped: SkippedItem[]): string
   const names = patterns.filter((name) => !isPattern(name));
   const address = options.get('hostname');
   if (address === undefined || address.includes('%h')) return names;
-  skipped.push(...names.slice(1).map((name) => left('host', name, 'alias')));
+  skipped.push(...names.slice(1).map((name) => skippedItem('host', name, 'alias')));
   return names.slice(0, 1);
 }
 
@@ -85,8 +85,8 @@ function parseBlocks(text: string, skipped: SkippedItem[]): Block[] {
     isInMatchBlock = name === 'match' || (isInMatchBlock && name !== 'host');
     if (name === 'host')
       blocks.push({ at: String(i + 1), patterns: value.replaceAll('"', '').split(/[\s,]+/), options: new Map() });
-    else if (keyword === '') skipped.push(left('line', String(i + 1), 'not-understood'));
-    else if (isInMatchBlock || !supportedOptions.has(name)) skipped.push(left('setting', keyword, 'unused'));
+    else if (keyword === '') skipped.push(skippedItem('line', String(i + 1), 'not-understood'));
+    else if (isInMatchBlock || !supportedOptions.has(name)) skipped.push(skippedItem('setting', keyword, 'unused'));
     else if (block && !block.options.has(name)) block.options.set(name, value.replace(/^"(.*)"$/, '$1'));
   }
   return blocks;
@@ -103,7 +103,7 @@ function resolveHost(name: string, blocks: readonly Block[]): { host: FoundHost;
       address: (option('hostname') ?? name).replaceAll('%h', name),
       port: option('port') ?? '',
       at,
-      ...loginOf({ user: option('user'), keyFile: option('identityfile') }),
+      ...optionalLogin({ user: option('user'), keyFile: option('identityfile') }),
     },
     jump: parseJumpHost(option),
   };
@@ -125,7 +125,7 @@ function indexBlocks(blocks: readonly Block[]): (name: string) => Block[] {
 /** The jump host that these options name. */
 function parseJumpHost(option: (key: string) => string | undefined): FoundBastion | undefined {
   const jump = option('proxyjump');
-  return jump === undefined ? hopOfCommand(option('proxycommand') ?? '') : hopOf(jump);
+  return jump === undefined ? parseProxyCommand(option('proxycommand') ?? '') : parseProxyJump(jump);
 }
 
 /** The block of a host with that name. */

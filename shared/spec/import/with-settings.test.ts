@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { emptyDraft, emptyNode } from '../draft/draft.ts';
-import { specOf } from '../draft/spec.ts';
+import { draftToSpec } from '../draft/to-spec.ts';
 import type { ClusterSpec } from '../cluster-spec.ts';
 import { parseSpec } from '../parse.ts';
-import { reasons } from './left.ts';
+import { reasons } from './skipped.ts';
 import { importText } from './nodes.ts';
-import { told } from './told.fixture.ts';
-import { withSettings } from './with-settings.ts';
+import { summarizeImport } from './summary.fixture.ts';
+import { applyImportedSettings } from './with-settings.ts';
 
 /** The spec of a one-node cluster with the settings of a file. */
 function specFrom(text: string): ClusterSpec {
@@ -17,7 +17,7 @@ function specFrom(text: string): ClusterSpec {
     endpoint: { ...empty.endpoint, address: '192.0.2.5' },
     nodes: [{ ...emptyNode('n1'), name: 'm1', address: '192.0.2.11', roles: 'both' as const }],
   };
-  const result = specOf(withSettings(draft, importText(text).settings));
+  const result = draftToSpec(applyImportedSettings(draft, importText(text).settings));
   const parsed = 'problems' in result ? result : parseSpec(result.text);
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
   return parsed.spec;
@@ -65,8 +65,8 @@ test.each([
   ['kube_vip_enabled: false\nkube_vip_address: 192.0.2.30', 'left variable kube_vip_address: unused'],
   [inventory('extra_server_args="--token hunter2"'), 'left variable extra_server_args: token: unused'],
 ])('lists an unusable setting with its reason, and leaves the spec unchanged: %j', (text, line) => {
-  expect(told(text)).toContain(line);
-  expect(told(text).join()).not.toContain('hunter2');
+  expect(summarizeImport(text)).toContain(line);
+  expect(summarizeImport(text).join()).not.toContain('hunter2');
   expect(specFrom(text)).toMatchObject({ endpoint: { address: '192.0.2.5' }, etcd: { topology: 'external' } });
 });
 

@@ -1,16 +1,16 @@
 import { noRegistry, type Draft } from '../draft/draft.ts';
 import { withoutImpossibleRenewal } from '../draft/new-draft.ts';
 import type { ClusterField, FoundSetting } from './found.ts';
-import { cnis } from './settings.ts';
+import { builtInCnis } from './settings.ts';
 
 /** Applies imported settings to a draft. Other fields are unchanged; a selected bundle's Kubernetes version takes precedence. */
-export function withSettings(draft: Draft, settings: readonly FoundSetting[]): Draft {
+export function applyImportedSettings(draft: Draft, settings: readonly FoundSetting[]): Draft {
   const imported = new Map(settings.map(({ field, value }) => [field, value]));
   const valueOr = (field: ClusterField, fallback: string): string => imported.get(field) ?? fallback;
   const { network, storage, time } = draft;
   const routerId = imported.get('virtualRouterId');
   const [backend, vxlan] = [imported.get('flannelBackend'), imported.get('calicoVxlan')];
-  const podNetwork = cnis.find((one) => one === imported.get('cni'));
+  const podNetwork = builtInCnis.find((one) => one === imported.get('cni'));
   const name = imported.get('endpointName');
   // other installers use a node-local load balancer only if there is no VIP
   const isNodeLocal = imported.has('nodeLocalBalancer') && !imported.has('endpointAddress');

@@ -22,13 +22,13 @@ export const isMap = (value: unknown): value is Readonly<Record<string, unknown>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The entries of a map; none for other values. */
-export const entriesOf = (value: unknown): [string, unknown][] => (isMap(value) ? Object.entries(value) : []);
+export const mapEntries = (value: unknown): [string, unknown][] => (isMap(value) ? Object.entries(value) : []);
 
 /** The value at a path of keys in nested maps. */
-export const under = (value: unknown, ...path: readonly string[]): unknown =>
+export const getIn = (value: unknown, ...path: readonly string[]): unknown =>
   path.reduce<unknown>((current, key) => (isMap(current) && Object.hasOwn(current, key) ? current[key] : undefined), value);
 
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+export const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 /** The text of a scalar; undefined if it is missing or empty. */
-export const textOf = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined);
+export const asString = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined);

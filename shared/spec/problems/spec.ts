@@ -1,8 +1,8 @@
 import type { ArtifactKind } from '../../model/text/pasted.ts';
-import { artifactNames } from '../../problems/artifacts.ts';
+import { describePasteArtifacts } from '../../problems/paste-artifacts.ts';
 import type { Format } from '../../model/format.ts';
 import { kind } from '../../problems/define.ts';
-import { because } from '../../problems/file-faults.ts';
+import { describeReason } from '../../problems/failure-reasons.ts';
 import { formatsEn, formatsZh } from '../../problems/formats.ts';
 
 const inPath = (path: string) => (path === '' ? 'the spec' : path);
@@ -14,13 +14,13 @@ export const specProblems = {
     retry: false,
     en: (p) => ({
       what: 'The spec cannot be read',
-      found: `${p.path}: ${because(p.reason, 'en')}`,
+      found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a file that can be read',
       remedies: ['Check the path', { cli: 'Create one: barque spec new' }],
     }),
     zh: (p) => ({
       what: '无法读取配置文件',
-      found: `${p.path}：${because(p.reason, 'zh')}`,
+      found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '可读取的文件',
       remedies: ['检查路径', { cli: '生成一个：barque spec new' }],
     }),
@@ -59,13 +59,13 @@ export const specProblems = {
     retry: false,
     en: (p) => ({
       what: 'The spec is not valid YAML',
-      found: `line ${p.line}, column ${p.column}: ${because(p.reason, 'en')}`,
+      found: `line ${p.line}, column ${p.column}: ${describeReason(p.reason, 'en')}`,
       expected: 'one YAML document, without anchors and aliases',
       remedies: ['Check the indentation, colons and quotes at that line and the one before it'],
     }),
     zh: (p) => ({
       what: '配置文件不是合法的 YAML',
-      found: `第 ${p.line} 行第 ${p.column} 列：${because(p.reason, 'zh')}`,
+      found: `第 ${p.line} 行第 ${p.column} 列：${describeReason(p.reason, 'zh')}`,
       expected: '一个 YAML 文档，不使用锚点和别名',
       remedies: ['检查该行及上一行的缩进、冒号和引号'],
     }),
@@ -74,7 +74,7 @@ export const specProblems = {
     retry: false,
     en: (p) => ({
       what: 'The spec has characters that come from pasting or from an input method',
-      found: `line ${p.line}: ${artifactNames(p.character)[p.kind].en}`,
+      found: `line ${p.line}: ${describePasteArtifacts(p.character)[p.kind].en}`,
       expected: 'YAML only, with ASCII spaces, quotes and punctuation',
       remedies: [
         p.kind === 'fence'
@@ -84,7 +84,7 @@ export const specProblems = {
     }),
     zh: (p) => ({
       what: '配置中含有粘贴或输入法带入的字符',
-      found: `第 ${p.line} 行：${artifactNames(p.character)[p.kind].zh}`,
+      found: `第 ${p.line} 行：${describePasteArtifacts(p.character)[p.kind].zh}`,
       expected: '只含 YAML，空格、引号和标点均为半角',
       remedies: [p.kind === 'fence' ? '删除代码块标记及其外的文字' : '切换到英文输入法重新输入该行，并以 UTF-8 保存'],
     }),

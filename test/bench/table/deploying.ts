@@ -1,18 +1,22 @@
 import type { LabNode } from '../../lab/lab.ts';
-import { applyAgain } from '../../lab/scenarios/deploy.ts';
+import { checkReapplyIsNoOp } from '../../lab/scenarios/deploy.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
-import { byBarque, byScript, endOf, size } from '../deploy.ts';
-import { onNewNodes, type Part, quickRuns, repeated } from './part.ts';
+import { deployByBarque, deployByScript, secondsUntilReady, size } from '../deploy.ts';
+import { onNewNodes, type Part, quickRuns, repeatRuns } from './part.ts';
 
 const repeatDeployment = <T>(stage: Stage, runs: number, work: (stage: Stage, nodes: readonly LabNode[]) => Promise<T>) =>
-  repeated(runs, () => onNewNodes(stage, size.workers, (nodes) => work(stage, nodes)));
+  repeatRuns(runs, () => onNewNodes(stage, size.workers, (nodes) => work(stage, nodes)));
 
 async function deployAndReapply(stage: Stage, nodes: readonly LabNode[]) {
-  const run = await byBarque(stage, nodes);
-  return { deploy: endOf(run), whole: run.whole, again: await repeated(quickRuns, () => applyAgain(stage, run.operator)) };
+  const run = await deployByBarque(stage, nodes);
+  return {
+    deploy: secondsUntilReady(run),
+    whole: run.total,
+    again: await repeatRuns(quickRuns, () => checkReapplyIsNoOp(stage, run.operator)),
+  };
 }
 
-export const deploying: readonly Part[] = [
+export const deployParts: readonly Part[] = [
   {
     topic: 'deploy',
     tool: 'barque',
@@ -30,6 +34,6 @@ export const deploying: readonly Part[] = [
     topic: 'deploy',
     tool: 'script',
     needsLab: true,
-    measure: async (stage, runs) => ({ deploy: (await repeatDeployment(stage, runs, byScript)).map(endOf) }),
+    measure: async (stage, runs) => ({ deploy: (await repeatDeployment(stage, runs, deployByScript)).map(secondsUntilReady) }),
   },
 ];

@@ -5,12 +5,12 @@ import type { Page } from 'playwright';
 import manifest from '../../../package.json' with { type: 'json' };
 import { startApplication } from '../../desktop/application.ts';
 import { openScreen } from '../../desktop/screen.ts';
-import { launch, newPage } from '../../e2e/face.ts';
-import { provideBrowser } from '../../e2e/needs.ts';
-import { serving } from '../../e2e/web-process.ts';
+import { launchBrowser, newPage } from '../../e2e/browser.ts';
+import { provideBrowser } from '../../e2e/prerequisites.ts';
+import { waitUntilServing } from '../../e2e/web-process.ts';
 import { run } from '../../lab/command.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
-import { type Part, quickRuns, repeated, secondsFor } from './part.ts';
+import { type Part, quickRuns, repeatRuns, measureSeconds } from './part.ts';
 
 /** Unpacks an archive that `npm run dist` has built, and returns the path of its binary. */
 async function unpackArchive(stage: Stage, program: 'barque' | 'barque-desktop'): Promise<string> {
@@ -33,13 +33,13 @@ async function secondsToFirstPaint(page: Page, from: number): Promise<number> {
 }
 
 async function measureWebStart(stage: Stage, program: string): Promise<number[]> {
-  const browser = await launch((await provideBrowser()) ?? '');
+  const browser = await launchBrowser((await provideBrowser()) ?? '');
   try {
-    return await repeated(quickRuns, async () => {
+    return await repeatRuns(quickRuns, async () => {
       const page = await newPage(browser);
       const env = { ...process.env, BARQUE_HOME: await stage.directory(), BARQUE_CONFIG: await stage.directory() };
       const from = Date.now();
-      const web = await serving(spawn(program, ['web', '--no-browser'], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
+      const web = await waitUntilServing(spawn(program, ['web', '--no-browser'], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
       try {
         await page.goto(web.address);
         return await secondsToFirstPaint(page, from);
@@ -57,7 +57,7 @@ async function measureDesktopStart(stage: Stage, program: string): Promise<numbe
   const screen = await openScreen();
   if (screen === undefined) throw new Error('neither a screen nor Xvfb here');
   try {
-    return await repeated(quickRuns, async () => {
+    return await repeatRuns(quickRuns, async () => {
       const environment = { display: screen.display, home: await stage.directory(), config: await stage.directory() };
       const from = Date.now();
       const { page, kill, ended } = await startApplication(program, environment);
@@ -73,7 +73,7 @@ async function measureDesktopStart(stage: Stage, program: string): Promise<numbe
   }
 }
 
-export const launching: readonly Part[] = [
+export const startupParts: readonly Part[] = [
   {
     topic: 'launch',
     tool: 'barque',
@@ -81,7 +81,7 @@ export const launching: readonly Part[] = [
     measure: async (stage) => {
       const [barque, desktop] = [await unpackArchive(stage, 'barque'), await unpackArchive(stage, 'barque-desktop')];
       return {
-        command: await repeated(quickRuns, () => secondsFor(() => run(barque, ['--version']))),
+        command: await repeatRuns(quickRuns, () => measureSeconds(() => run(barque, ['--version']))),
         browser: await measureWebStart(stage, barque),
         window: await measureDesktopStart(stage, desktop),
       };

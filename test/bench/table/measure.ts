@@ -1,18 +1,18 @@
 import { availableParallelism, cpus } from 'node:os';
 import { labFromEnvironment, list } from '../../lab/lab.ts';
-import { lacking, say, untilEnded } from '../../lab/play.ts';
+import { listMissingPrerequisites, say, terminationSignal } from '../../lab/play.ts';
 import { commitHere } from '../../lab/results.ts';
-import { openStage, Told } from '../../lab/scenarios/stage.ts';
+import { openStage, ReportedFailure } from '../../lab/scenarios/stage.ts';
 import { nameOf } from './part.ts';
-import { partsFor } from './parts.ts';
-import { record } from './results.ts';
+import { selectParts } from './parts.ts';
+import { saveResult } from './results.ts';
 
 /** Measures parts of the table in docs/performance.md and records each as soon as it has ended. @returns whether all could be measured */
 export async function measureTable(selectors: readonly string[], runs: number): Promise<boolean> {
-  const selected = partsFor(selectors);
-  const interrupted = untilEnded();
+  const selected = selectParts(selectors);
+  const interrupted = terminationSignal();
   if (selected.some(({ needsLab }) => needsLab)) {
-    const missing = await lacking(interrupted);
+    const missing = await listMissingPrerequisites(interrupted);
     if (missing.length > 0) throw new TypeError(`this machine has no ${missing.join(', ')}`);
     const lab = labFromEnvironment();
     if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
@@ -28,9 +28,9 @@ export async function measureTable(selectors: readonly string[], runs: number): 
     try {
       const figures = await stage.step(nameOf(part), () => part.measure(stage, runs));
       for (const [name, all] of Object.entries(figures)) say(`        ${name}: ${all.map((one) => one.toFixed(2)).join(', ')} s`);
-      record(nameOf(part), { commit, date: new Date().toISOString().slice(0, 10), machine, figures });
+      saveResult(nameOf(part), { commit, date: new Date().toISOString().slice(0, 10), machine, figures });
     } catch (error) {
-      if (!(error instanceof Told)) throw error;
+      if (!(error instanceof ReportedFailure)) throw error;
       failures++;
     } finally {
       finished.abort();

@@ -6,7 +6,7 @@ import { inLab, type LabNode, labSpecYaml, onNode, secretsFile, sshArgv } from '
 import type { Stage } from '../../lab/scenarios/stage.ts';
 import { files } from '../../lab/settings.ts';
 import { batchFiles, directory, services, sysctlKeys } from '../batch.ts';
-import { onNewNodes, type Part, quickRuns, repeated, secondsFor } from './part.ts';
+import { onNewNodes, type Part, quickRuns, repeatRuns, measureSeconds } from './part.ts';
 
 /** Runs observe-batch.ts on new nodes. Returns the seconds of its runs. */
 const measureEngine = (stage: Stage): Promise<number[]> =>
@@ -63,7 +63,7 @@ async function measureSshCommands({ lab, signal, ...stage }: Stage, nodes: reado
       ),
     );
   await onAll(['true']);
-  return await repeated(quickRuns, () => secondsFor(() => onAll(commands)));
+  return await repeatRuns(quickRuns, () => measureSeconds(() => onAll(commands)));
 }
 
 const steps = { topic: 'steps', needsLab: true };

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import { pageOf } from './page.ts';
+import { renderPerformancePage } from './page.ts';
 import { nameOf } from './part.ts';
-import { partsFor } from './parts.ts';
+import { selectParts } from './parts.ts';
 import { readResults } from './results.ts';
 
 test('docs/performance.md shows the recorded benchmark results', async () => {
-  await expect(pageOf(readResults())).toMatchFileSnapshot('../../../docs/performance.md');
+  await expect(renderPerformancePage(readResults())).toMatchFileSnapshot('../../../docs/performance.md');
 });
 
 test('a performance goal is evaluated on medians, and is "not measured" without the baseline script’s time', () => {
   const origin = { commit: '0123abcd', date: '2026-01-02', machine: '2 cores' };
   const barque = { 'deploy:barque': { ...origin, figures: { deploy: [50, 90, 70], again: [0.9] } } };
-  const page = pageOf({ ...barque, 'deploy:script': { ...origin, figures: { deploy: [100] } } });
+  const page = renderPerformancePage({ ...barque, 'deploy:script': { ...origin, figures: { deploy: [100] } } });
   expect(page).toContain('| 70.0 s (median of 3) | 100.0 s (one run) | 0.45 times the script: **missed**, 0.70 |');
   expect(page).toContain('| 0.90 s (one run) |  | 1 s: met |');
-  expect(pageOf(barque)).toContain('0.45 times the script: not measured');
+  expect(renderPerformancePage(barque)).toContain('0.45 times the script: not measured');
 });
 
 test('benchmarks are selected by topic, by tool or by both', () => {
-  expect(partsFor(['plan', 'steps:script']).map(nameOf)).toEqual(['steps:script', 'plan:barque']);
-  expect(partsFor(['script']).map(({ topic }) => topic)).toEqual(['deploy', 'distribute', 'steps']);
-  expect(() => partsFor(['plan:script'])).toThrow("no part 'plan:script'");
+  expect(selectParts(['plan', 'steps:script']).map(nameOf)).toEqual(['steps:script', 'plan:barque']);
+  expect(selectParts(['script']).map(({ topic }) => topic)).toEqual(['deploy', 'distribute', 'steps']);
+  expect(() => selectParts(['plan:script'])).toThrow("no part 'plan:script'");
 });

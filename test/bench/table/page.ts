@@ -6,23 +6,23 @@ type Results = Readonly<Record<string, Result>>;
 
 /** Barque's maximum duration: in seconds, or as a multiple of one of the script's figures. */
 interface Goal {
-  readonly most: number;
+  readonly limit: number;
   readonly times?: readonly [Figure, label: string];
 }
 
 const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
-  ['deploy', 'Deploy three masters and a worker', { most: 0.45, times: ['deploy', 'the script'] }],
+  ['deploy', 'Deploy three masters and a worker', { limit: 0.45, times: ['deploy', 'the script'] }],
   ['deploy-and-tests', 'The same, with all tests of the new cluster'],
-  ['again', 'Apply again, with nothing to do', { most: 1 }],
-  ['steps', 'Sixty steps with nothing to do, on each of four nodes', { most: 1 }],
-  ['one-fast', 'Send 400 MB to one node', { most: 1 / 0.9, times: ['one-fast', 'scp'] }],
+  ['again', 'Apply again, with nothing to do', { limit: 1 }],
+  ['steps', 'Sixty steps with nothing to do, on each of four nodes', { limit: 1 }],
+  ['one-fast', 'Send 400 MB to one node', { limit: 1 / 0.9, times: ['one-fast', 'scp'] }],
   ['one-slow', 'The same over a line of 200 Mbit/s'],
-  ['eight-slow', 'The same over that line to eight nodes', { most: 1.3, times: ['one-slow', 'scp to one node'] }],
-  ['plan-new', 'Plan a cluster of 1,000 nodes', { most: 1 }],
-  ['plan-join', 'Check and plan the join of the 1,000th node', { most: 1 }],
+  ['eight-slow', 'The same over that line to eight nodes', { limit: 1.3, times: ['one-slow', 'scp to one node'] }],
+  ['plan-new', 'Plan a cluster of 1,000 nodes', { limit: 1 }],
+  ['plan-join', 'Check and plan the join of the 1,000th node', { limit: 1 }],
   ['command', 'Start the command line'],
-  ['browser', 'From `barque web` to the first paint in an open browser', { most: 3 }],
-  ['window', 'From starting the desktop application to its first paint', { most: 1 }],
+  ['browser', 'From `barque web` to the first paint in an open browser', { limit: 3 }],
+  ['window', 'From starting the desktop application to its first paint', { limit: 1 }],
 ];
 const tools: readonly Tool[] = ['barque', 'script'];
 
@@ -34,15 +34,15 @@ function formatCell(runs: readonly number[]): string {
   return `${seconds(median(runs))} (${runs.length === 1 ? 'one run' : `median of ${runs.length}`})`;
 }
 
-function formatVerdict(results: Results, figure: Figure, { most, times }: Goal): string {
-  const goal = times ? `${most.toFixed(2)} times ${times[1]}` : `${most} s`;
+function formatVerdict(results: Results, figure: Figure, { limit, times }: Goal): string {
+  const goal = times ? `${limit.toFixed(2)} times ${times[1]}` : `${limit} s`;
   const measured = median(findRuns(results, 'barque', figure)) / (times ? median(findRuns(results, 'script', times[0])) : 1);
   if (Number.isNaN(measured)) return `${goal}: not measured`;
-  return `${goal}: ${measured <= most ? 'met' : '**missed**'}${times ? `, ${measured.toFixed(2)}` : ''}`;
+  return `${goal}: ${measured <= limit ? 'met' : '**missed**'}${times ? `, ${measured.toFixed(2)}` : ''}`;
 }
 
 /** Renders docs/performance.md. */
-export function pageOf(results: Results): string {
+export function renderPerformancePage(results: Results): string {
   const figures = rows.map(([figure, what, goal]) => [
     what,
     ...tools.map((tool) => formatCell(findRuns(results, tool, figure))),

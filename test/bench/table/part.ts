@@ -47,13 +47,13 @@ export const nameOf = ({ topic, tool }: Part): string => `${topic}:${tool}`;
 /** How often to repeat measurements that take seconds. */
 export const quickRuns = 5;
 
-export async function repeated<T>(times: number, work: () => Promise<T>): Promise<T[]> {
+export async function repeatRuns<T>(times: number, work: () => Promise<T>): Promise<T[]> {
   const results: T[] = [];
   for (let time = 0; time < times; time++) results.push(await work());
   return results;
 }
 
-export async function secondsFor(work: () => unknown): Promise<number> {
+export async function measureSeconds(work: () => unknown): Promise<number> {
   const from = performance.now();
   await work();
   return (performance.now() - from) / 1000;

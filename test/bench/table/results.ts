@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { pageOf } from './page.ts';
+import { renderPerformancePage } from './page.ts';
 import { type Result, result } from './part.ts';
 
 const file = join(import.meta.dirname, 'results.json');
@@ -10,8 +10,8 @@ export const readResults = (): Record<string, Result> =>
   z.record(z.string(), result).parse(JSON.parse(readFileSync(file, 'utf8')));
 
 /** Replaces the last result of a part in results.json and in docs/performance.md. */
-export function record(name: string, latest: Result): void {
+export function saveResult(name: string, latest: Result): void {
   const toMilliseconds = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toFixed(3)) : value);
   writeFileSync(file, `${JSON.stringify({ ...readResults(), [name]: latest }, toMilliseconds, 2)}\n`);
-  writeFileSync(join(import.meta.dirname, '../../../docs/performance.md'), pageOf(readResults()));
+  writeFileSync(join(import.meta.dirname, '../../../docs/performance.md'), renderPerformancePage(readResults()));
 }

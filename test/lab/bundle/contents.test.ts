@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { newestOf, releases } from '../../../shared/catalog/releases.ts';
+import { latestPatchVersion, releases } from '../../../shared/catalog/releases.ts';
 import { kubernetes, recipesFor } from '../kit/recipes.ts';
 import { binariesFor, imagesFor } from './contents.ts';
 
-describe.each(releases.map(newestOf))('the content of a bundle for %s', (version) => {
+describe.each(releases.map(latestPatchVersion))('the content of a bundle for %s', (version) => {
   const programs = new Set([kubernetes(version), ...recipesFor(version)].flatMap((recipe) => Object.keys(recipe.programs)));
 
   it('is built by the kit', () => {

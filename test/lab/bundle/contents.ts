@@ -1,5 +1,5 @@
 import { repositoryOf } from '../../../shared/bundle/find.ts';
-import { components } from '../../../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../../../shared/catalog/downloads.ts';
 import { publishedImages } from '../../../shared/needs/published.ts';
 import { catalogued, condaForgePath, kubernetesPrograms } from '../kit/recipes.ts';
 import type { LayerName } from '../rootfs.ts';
@@ -59,7 +59,7 @@ export const imagesFor = (version: string): ImageContents[] =>
 
 /** The programs that `bundle build` downloads for a version. */
 export const binariesFor = (kubernetes: string): BinaryContents[] =>
-  components
+  binaryDownloads
     .filter(({ onDemand }) => !onDemand)
     .flatMap(({ name, programs, version }) =>
       (programs === 'itself' ? [name] : Object.keys(programs)).map((program) => ({

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { makeKeys } from '../../../electron/engine/bundle/signature/keys.ts';
+import { createSigningKeys } from '../../../electron/engine/bundle/signature/keys.ts';
 import { madeOnce } from '../cache.ts';
 import type { Lab } from '../settings.ts';
 
@@ -11,7 +11,7 @@ export async function signingKeys(
   const directory = await madeOnce(
     join(lab.cache, 'signing-keys'),
     async (work) => {
-      await makeKeys(join(work, 'lab'));
+      await createSigningKeys(join(work, 'lab'));
     },
     signal,
   );

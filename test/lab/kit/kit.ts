@@ -61,7 +61,7 @@ async function build(recipe: Recipe, work: string, signal: AbortSignal | undefin
 export type Kit = ReadonlyMap<string, string>;
 
 /** Builds the programs of these recipes, one after the other. */
-export async function programsOf(
+export async function buildPrograms(
   lab: Lab,
   recipes: readonly Recipe[],
   report?: Report,
@@ -113,32 +113,33 @@ export async function condaPrograms(lab: Lab, packages: readonly string[], signa
 }
 
 /** The name of the tool that conda-forge packages need, if it is missing on this machine. */
-export const lacksConda = async (): Promise<string | undefined> => ((await hasCommand('micromamba')) ? undefined : 'micromamba');
+export const findMissingConda = async (): Promise<string | undefined> =>
+  (await hasCommand('micromamba')) ? undefined : 'micromamba';
 
 /** All programs for a cluster of a version, in the versions of the catalogue. */
 export async function kit(lab: Lab, version: string, report?: Report, signal?: AbortSignal): Promise<Kit> {
   const kubernetesBinaries = await kubernetesKit(lab, version, report, signal);
   const recipes = recipesFor(version).filter(({ name }) => !kubernetesBinaries.has(name));
-  return new Map([...kubernetesBinaries, ...(await programsOf(lab, recipes, report, signal))]);
+  return new Map([...kubernetesBinaries, ...(await buildPrograms(lab, recipes, report, signal))]);
 }
 
 /** The Kubernetes binaries of a version. A version from conda-forge also includes conda-forge's Helm. */
 export async function kubernetesKit(lab: Lab, version: string, report?: Report, signal?: AbortSignal): Promise<Kit> {
   const packages = condaKubernetes(version);
-  if (packages === undefined) return await programsOf(lab, [kubernetes(version)], report, signal);
+  if (packages === undefined) return await buildPrograms(lab, [kubernetes(version)], report, signal);
   const directory = await condaPrograms(lab, packages, signal);
   return new Map([...Object.values(kubernetesPrograms).flat(), 'helm'].map((name) => [name, join(directory, name)]));
 }
 
 /** The path of a program. @throws if the kit does not have it */
-export function programIn(programs: Kit, name: string): string {
+export function programPath(programs: Kit, name: string): string {
   const path = programs.get(name);
   if (path === undefined) throw new Error(`the kit has no ${name}`);
   return path;
 }
 
 /** The directory with the sources of a Go module, given as `path@version`. */
-export async function sourcesOf(module: string, signal: AbortSignal): Promise<string> {
+export async function downloadModuleSource(module: string, signal: AbortSignal): Promise<string> {
   const output = await run('go', ['mod', 'download', '-json', module], { cwd: '/', signal });
   return z.object({ Dir: z.string() }).parse(JSON.parse(output)).Dir;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { components } from '../../../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { catalogued, goBuild, goMod, kubernetes, recipesFor, unserved } from './recipes.ts';
 
@@ -29,7 +29,7 @@ it("builds every binary of the default bundle in the catalogue's version, or in 
   const built = Object.fromEntries(
     recipes.flatMap(({ programs, version }) => Object.keys(programs).map((name) => [name, version])),
   );
-  const shipped = components
+  const shipped = binaryDownloads
     .filter(({ onDemand }) => !onDemand)
     .flatMap(({ name, programs, version }) =>
       (programs === 'itself' ? [name] : Object.keys(programs)).map((program) => [program, version(catalogued(defaultVersion))]),

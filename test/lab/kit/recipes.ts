@@ -1,4 +1,4 @@
-import { kubeadmTags, type Release, releaseOf, tags } from '../../../shared/catalog/releases.ts';
+import { kubeadmTags, type Release, findRelease, tags } from '../../../shared/catalog/releases.ts';
 
 /** How to build a component from a Go module. Versions are fixed, so the same recipe gives the same program. */
 export interface Recipe {
@@ -81,7 +81,7 @@ const versionIn = (tag: string): string => tag.replace(/^v|-\d+$/g, '');
 
 /** The catalogue's entry for a version. @throws if it has none */
 export function catalogued(version: string): Release & { readonly patch: number } {
-  const release = releaseOf(version);
+  const release = findRelease(version);
   if (!release) throw new Error(`the catalogue does not have Kubernetes ${version}`);
   return release;
 }

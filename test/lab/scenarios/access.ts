@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { inLab, labSpec, onNode, secretsFile, password } from '../lab.ts';
-import { lastWords } from './barque.ts';
-import { prepare } from './deploy.ts';
+import { describeExit } from './barque.ts';
+import { prepareLab } from './deploy.ts';
 import { runOnNode } from './local-run.ts';
 import type { Spec } from './operator.ts';
-import type { Cluster } from './proofs.ts';
+import type { Cluster } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { join } from 'node:path';
 import { writeFile } from 'node:fs/promises';
@@ -16,7 +16,7 @@ export const access: Scenario = {
   minutes: 10,
   run: async (stage) => {
     const { lab, check } = stage;
-    const cluster = await prepare(stage, { bare: true, workers: 0 });
+    const cluster = await prepareLab(stage, { bare: true, workers: 0 });
     const onAll = async (command: string) => {
       await Promise.all(cluster.nodes.map((node) => onNode(lab, node.name, command)));
     };
@@ -26,10 +26,10 @@ export const access: Scenario = {
     });
     await check('a wrong su password is refused, and the problem names su', async () => {
       const ended = await runPlan(stage, cluster, { become: { kind: 'su', secret: 'ssh-wrong' } });
-      assert.equal(ended.status, 2, lastWords(ended));
+      assert.equal(ended.status, 2, describeExit(ended));
       assert.ok(
         ended.problems.some((p) => p.code === 'root.refused' && p.params['how'] === 'su'),
-        lastWords(ended),
+        describeExit(ended),
       );
     });
     await onAll('usermod -aG sudo ops');
@@ -46,10 +46,10 @@ export const access: Scenario = {
       await onNode(lab, 'm2', 'chage -d 0 ops');
       const ended = await runPlan(stage, cluster, {});
       await onNode(lab, 'm2', 'chage -d -1 ops');
-      assert.equal(ended.status, 2, lastWords(ended));
+      assert.equal(ended.status, 2, describeExit(ended));
       assert.ok(
         ended.problems.some((p) => p.code === 'ssh.password-expired' && p.host === 'm2'),
-        lastWords(ended),
+        describeExit(ended),
       );
     });
     const [first, ...others] = cluster.nodes.map((node) => node.addresses[0] ?? '');
@@ -72,7 +72,7 @@ export const access: Scenario = {
       const ended = await runPlan(stage, cluster, { bastion });
       assert.ok(
         ended.problems.some((p) => p.code === 'ssh.forwarding-refused'),
-        lastWords(ended),
+        describeExit(ended),
       );
     });
     await check('plan works on the first master itself, without SSH to it', () => runOnNode(stage, cluster, 'm1'));
@@ -106,6 +106,6 @@ async function runPlan(stage: Stage, { nodes, operator }: Cluster, change: Acces
 
 async function assertPlanSucceeds(stage: Stage, cluster: Cluster, change: Access): Promise<void> {
   const ended = await runPlan(stage, cluster, change);
-  assert.equal(ended.status, 0, lastWords(ended));
+  assert.equal(ended.status, 0, describeExit(ended));
   assert.ok(ended.plan.length > 0, 'no plan was printed');
 }

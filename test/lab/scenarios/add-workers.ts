@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type LabNode, labSpec as labSpecOf, list, onNode } from '../lab.ts';
-import { type Ended, lastWords } from './barque.ts';
-import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
+import { type BarqueResult, describeExit } from './barque.ts';
+import { checkReapplyIsNoOp, changedSteps, prepareLab, expectSuccess } from './deploy.ts';
 import type { Operator } from './operator.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { whileWriting } from './while-writing.ts';
 
@@ -20,7 +20,7 @@ export const addWorkers: Scenario = {
   minutes: 25,
   run: async (stage) => {
     const { lab, step } = stage;
-    const cluster = await prepare(stage, {
+    const cluster = await prepareLab(stage, {
       bare: true,
       workers: 2,
       etcd,
@@ -38,7 +38,7 @@ export const addWorkers: Scenario = {
           concurrent.others.catch(() => undefined);
         },
       });
-      await succeeded(first.ended);
+      await expectSuccess(first.ended);
       assert.ok(concurrent.others, 'no step was started');
       await concurrent.others;
     });
@@ -53,15 +53,15 @@ export const addWorkers: Scenario = {
     await step('another podSubnet is refused', async () => {
       await operator.writeSpec({ ...labSpec(cluster.nodes), network: { podSubnet: '10.200.0.0/16' } });
       const ended = await operator.run('apply');
-      assert.equal(ended.status, 2, lastWords(ended));
+      assert.equal(ended.status, 2, describeExit(ended));
       assert.ok(
         ended.problems.some((p) => p.code === 'spec.cannot-change' && p.params['path'] === 'network.podSubnet'),
-        lastWords(ended),
+        describeExit(ended),
       );
     });
     const before = await readServiceStartTimes(stage, cluster.nodes);
     await operator.writeSpec(labSpec(all));
-    const ended = await whileWriting(stage, cluster, 'two workers join', () => succeeded(operator.run('apply')));
+    const ended = await whileWriting(stage, cluster, 'two workers join', () => expectSuccess(operator.run('apply')));
     await step('no step was repeated on the existing nodes', () => {
       const changed = changedSteps(ended).filter((id) => /^(init|join|etcd|images|certificates)\//.test(id));
       const joined = changed.filter((id) => id.startsWith('join/'));
@@ -71,8 +71,8 @@ export const addWorkers: Scenario = {
     await step('nothing was restarted on the existing nodes', async () => {
       assert.deepEqual(await readServiceStartTimes(stage, cluster.nodes), before);
     });
-    await proveFromOutside(stage, { ...cluster, nodes: all });
-    await applyAgain(stage, operator);
+    await verifyClusterExternally(stage, { ...cluster, nodes: all });
+    await checkReapplyIsNoOp(stage, operator);
   },
 };
 
@@ -87,10 +87,10 @@ async function assertConcurrentAppliesRefused(stage: Stage, operator: Operator, 
     'a workspace of its own': [operator.with({ workspace: otherWorkspace }), ['node.held', 'check.other-cluster']],
   } as const;
   for (const [what, [otherOperator, codes]] of Object.entries(attempts)) {
-    const ended: Ended = await otherOperator.run('apply');
-    assert.equal(ended.status, 2, `${what}: ${lastWords(ended)}`);
+    const ended: BarqueResult = await otherOperator.run('apply');
+    assert.equal(ended.status, 2, `${what}: ${describeExit(ended)}`);
     const found = ended.problems.find((p) => codes.some((code) => code === p.code));
-    assert.ok(found, `${what}: ${lastWords(ended)}`);
+    assert.ok(found, `${what}: ${describeExit(ended)}`);
     stage.say(`        ${what}: refused by ${found.host ?? 'this machine'}, ${found.code}`);
   }
 }

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
 import { down, inLab, type LabNode, labSpec, onNode, secretsFile, up } from '../lab.ts';
 import { program } from './barque.ts';
-import { applyAgain, oneAfterAnother, succeeded } from './deploy.ts';
+import { checkReapplyIsNoOp, fromParts, expectSuccess } from './deploy.ts';
 import { persistentKeys } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { newestBackup, type Operator } from './operator.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
@@ -24,7 +24,7 @@ export const allHostsLost: Scenario = {
   name: 'all-hosts-lost',
   shows: 'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its data and workloads',
   minutes: 40,
-  ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
+  ...fromParts([withEtcd('external'), withEtcd('stacked')]),
 };
 
 async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise<void> {
@@ -40,7 +40,7 @@ async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopol
     );
     await kubectl(['apply', '-f', '-'], { input: dump(web(image.trim().split('\n')[0] ?? '')) });
     await waitForWorkload(stage, kubectl);
-    await succeeded(operator.operate(['backup']).ended);
+    await expectSuccess(operator.operate(['backup']).ended);
   });
   const before = await readUids(kubectl);
   const keys = await persistentKeys(lab, 'm1', etcd);
@@ -57,16 +57,18 @@ async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopol
   const [m1, ...others] = nodes;
   assert.ok(m1);
   await operator.writeSpec(labSpec(mastersFirst([...others, m1]), { etcd, kubernetes: version }));
-  const redeployed = await step('apply deploys a new cluster', () => succeeded(operator.run('apply')));
-  const ended = await step('barque restore', () => succeeded(operator.operate(['restore', backup, '--confirm', 'lab']).ended));
+  const redeployed = await step('apply deploys a new cluster', () => expectSuccess(operator.run('apply')));
+  const ended = await step('barque restore', () =>
+    expectSuccess(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
+  );
   say(`        ${etcd} etcd: deployed in ${redeployed.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
   await step(`all ${keys.length} keys and the objects’ uids are back, and the workload serves`, async () => {
     assert.deepEqual(await persistentKeys(lab, 'm1', etcd), keys);
     assert.deepEqual(await readUids(kubectl), before);
     await waitForWorkload(stage, kubectl);
   });
-  await proveFromOutside(stage, cluster);
-  await applyAgain(stage, operator);
+  await verifyClusterExternally(stage, cluster);
+  await checkReapplyIsNoOp(stage, operator);
 }
 
 /** Masters first, as a spec has them. */

@@ -26,7 +26,7 @@ import { joinInterrupted } from './join-interrupted.ts';
 import { killed } from './killed.ts';
 import { kubeletFails } from './kubelet-fails.ts';
 import { largeBackup } from './large-backup.ts';
-import { lives } from './life/life.ts';
+import { lifeScenarios } from './life/life.ts';
 import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix/matrix.ts';
 import { members, membersStacked } from './members/members.ts';
@@ -81,7 +81,7 @@ const listed: Areas<SharingScenario> = {
   'changing a cluster': each(reconfigure, applyGuards, clusterStates),
   'power and shutdown': each(power, shutdown),
   upgrade: each(upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
-  'a year of operation': [lives],
+  'a year of operation': [lifeScenarios],
 };
 
 /** The scenarios that a round chooses from. A scenario with parts is replaced by them, as variants. */
@@ -117,7 +117,7 @@ export const scenarios: readonly SharingScenario[] = [...Object.values(listed).f
  * without their parts.
  * @throws TypeError for a name that matches none
  */
-export function scenariosNamed(names: readonly string[]): SharingScenario[] {
+export function findScenarios(names: readonly string[]): SharingScenario[] {
   const wanted = names.flatMap((name) => {
     const exact = scenarios.filter((one) => one.name === name);
     const found =

@@ -6,8 +6,8 @@ import type { BundlePart } from '../../../shared/model/bundle.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { run } from '../command.ts';
 import { labSpec, onNode } from '../lab.ts';
-import { changedBundle } from './changed-bundle.ts';
-import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
+import { modifyBundleCopy } from './changed-bundle.ts';
+import { checkReapplyIsNoOp, changedSteps, prepareLab, expectSuccess } from './deploy.ts';
 import { kubectlOutside } from './kubectl.ts';
 import type { Scenario, Stage } from './stage.ts';
 
@@ -51,8 +51,8 @@ export const applications: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const { step, lab } = stage;
-    const cluster = await prepare(stage, { masters: 1 });
-    const bundle = await changedBundle(stage, cluster.operator.bundle, async (parts, { store }) => {
+    const cluster = await prepareLab(stage, { masters: 1 });
+    const bundle = await modifyBundleCopy(stage, cluster.operator.bundle, async (parts, { store }) => {
       const image = findImage({ schema: 'barque-bundle/v1', kubernetes: cluster.version, parts: [...parts] }, busybox)?.name;
       assert.ok(image, 'the bundle has no busybox');
       const text = yaml(...page('by-manifest', image, 'from a manifest'));
@@ -82,14 +82,14 @@ export const applications: Scenario = {
     };
 
     await writeSpec('from a chart');
-    await step('apply with a manifest and a chart', () => succeeded(operator.run('apply')));
+    await step('apply with a manifest and a chart', () => expectSuccess(operator.run('apply')));
     await step('both pages are served', async () => {
       assert.deepEqual([await fetchPage('by-manifest'), await fetchPage('by-chart')], ['from a manifest', 'from a chart']);
     });
-    await applyAgain(stage, operator);
+    await checkReapplyIsNoOp(stage, operator);
     await writeSpec('something else');
     await step('a changed chart value takes effect, and nothing else changes', async () => {
-      const changed = changedSteps(await succeeded(operator.run('apply')));
+      const changed = changedSteps(await expectSuccess(operator.run('apply')));
       assert.deepEqual(
         changed.filter((one) => !/^(applications|hand-over)\//.test(one)),
         [],

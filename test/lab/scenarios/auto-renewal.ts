@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { autoRenewal as files } from '../../../shared/templates/auto-renewal.ts';
 import { labSpec, onNode } from '../lab.ts';
-import { applyAgain, prepare, succeeded } from './deploy.ts';
-import { etcdSays } from './etcd.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from './deploy.ts';
+import { readEtcdStatus } from './etcd.ts';
 import { type Kubectl, kubectlOutside } from './kubectl.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
-import { certificatesOf } from './renew.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
+import { listCertificates } from './renew.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { backdateLeaves } from './in-use/expire.ts';
 import { until } from './until.ts';
@@ -35,12 +35,12 @@ export const autoRenewalStacked: Scenario = {
 
 async function testAutoRenewal(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   const { lab, step, check, signal } = stage;
-  const cluster = await prepare(stage, { etcd });
+  const cluster = await prepareLab(stage, { etcd });
   const { operator, nodes, version } = cluster;
   const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
   const onMasters = (command: string) => Promise.all(masters.map((name) => onNode(lab, name, command, { signal })));
   await operator.writeSpec({ ...labSpec(nodes, { etcd }), certificates: { autoRenew: true } });
-  await step(`apply: ${etcd} etcd, with automatic renewal`, () => succeeded(operator.run('apply')));
+  await step(`apply: ${etcd} etcd, with automatic renewal`, () => expectSuccess(operator.run('apply')));
   const kubectl = await kubectlOutside(stage, operator, version);
   const readChecksums = () => onMasters('find /etc/kubernetes /etc/etcd -type f -exec sha256sum {} + | sort');
 
@@ -91,12 +91,13 @@ async function testAutoRenewal(stage: Stage, etcd: 'external' | 'stacked'): Prom
   await step('the old certificates have expired', () => sleep(Math.max(0, expiresAt + 2000 - Date.now()), undefined, { signal }));
   await step('a restarted etcd member is accepted by the other members, which were not restarted', async () => {
     await onNode(lab, 'm3', 'pkill -x etcd; while pgrep -x etcd >/dev/null && [ $((n += 1)) -lt 20 ]; do sleep 0.1; done');
-    const areMembersHealthy = async () => (await etcdSays(lab, 'm3', etcd)).members.every(({ healthy }) => healthy) || undefined;
+    const areMembersHealthy = async () =>
+      (await readEtcdStatus(lab, 'm3', etcd)).members.every(({ healthy }) => healthy) || undefined;
     await until('all members are healthy', 90, areMembersHealthy, signal);
   });
-  await step('barque verify', () => succeeded(operator.startInWorkspace('verify').ended));
-  await proveFromOutside(stage, cluster);
-  await applyAgain(stage, operator);
+  await step('barque verify', () => expectSuccess(operator.startInWorkspace('verify').ended));
+  await verifyClusterExternally(stage, cluster);
+  await checkReapplyIsNoOp(stage, operator);
 }
 
 /** A field of the masters' conditions, in the order of their names. */
@@ -106,7 +107,7 @@ async function readConditions(kubectl: Kubectl, field: 'status' | 'message'): Pr
 }
 
 async function assertAllRenewed(stage: Stage, cluster: Cluster): Promise<void> {
-  const found = [...(await certificatesOf(stage, cluster))];
+  const found = [...(await listCertificates(stage, cluster))];
   const invalid = found.filter(
     ([, { certificate, match }]) =>
       match === 'other' || certificate?.length !== 'as-specified' || Date.parse(certificate.notAfter) < Date.now() + 364 * DAY,

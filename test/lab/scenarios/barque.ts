@@ -22,7 +22,7 @@ const report = z.discriminatedUnion('type', [
 ]);
 
 /** The result of a barque process, and its output with `--json`. */
-export interface Ended {
+export interface BarqueResult {
   /** Null if a signal ended it. */
   readonly status: number | null;
   readonly seconds: number;
@@ -41,7 +41,7 @@ export interface Barque {
   /** Sends a signal, by default SIGKILL. */
   readonly kill: (signal?: NodeJS.Signals) => void;
   /** @throws if it printed anything but known lines, or could not be started */
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<BarqueResult>;
 }
 
 export interface BarqueOptions {
@@ -51,14 +51,14 @@ export interface BarqueOptions {
   /** A module that Node loads first. */
   readonly preload?: string;
   /** Runs it at a high CPU priority, for measurements. */
-  readonly isUrgent?: true;
+  readonly isHighPriority?: true;
   /** Another build of barque. */
   readonly program?: string;
   readonly signal?: AbortSignal;
 }
 
 /** The environment of an operator who trusts the key that signs the bundles of this machine's labs. */
-export const trusting = (lab: Lab) => ({ BARQUE_TRUSTED_KEYS: trustedKeysOf(lab) });
+export const trustedKeysEnv = (lab: Lab) => ({ BARQUE_TRUSTED_KEYS: trustedKeysOf(lab) });
 
 /** A barque process, and the end of its output. */
 interface Invocation {
@@ -69,14 +69,14 @@ interface Invocation {
 const latest: Invocation[] = [];
 
 /** The last three processes that were started since the previous call, as evidence for a failure. */
-export const takeLatest = (): Invocation[] => latest.splice(0);
+export const takeRecentInvocations = (): Invocation[] => latest.splice(0);
 
 /** Starts `barque ARGS --json` in the lab's network. */
 export function startBarque(lab: Lab, args: readonly string[], options: BarqueOptions = {}): Barque {
   const { onEvent, onText, preload, program: file = program, signal } = options;
   const preloads = preload === undefined ? [] : ['--import', preload];
   const [command, ...argv] = argvInLab(lab, [
-    ...(options.isUrgent ? ['nice', '-n', '-15'] : []),
+    ...(options.isHighPriority ? ['nice', '-n', '-15'] : []),
     process.execPath,
     ...preloads,
     file,
@@ -86,14 +86,14 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   const from = performance.now();
   const child = spawn(command, argv, {
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...trusting(lab) },
+    env: { ...process.env, ...trustedKeysEnv(lab) },
     ...(signal && { signal }),
   });
   const invocation = { args, output: '' };
   if (latest.push(invocation) > 3) latest.shift();
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => (invocation.output = (invocation.output + text).slice(-16_000)));
-  const { collected, unknownLines, read } = jsonOutput(onEvent);
+  const { collected, unknownLines, read } = createOutputParser(onEvent);
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr += text;
@@ -103,7 +103,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   const lines = createInterface({ input: child.stdout });
   lines.on('line', read);
   const drained = new Promise((resolve) => lines.once('close', resolve));
-  const ended = new Promise<Ended>((resolve, reject) => {
+  const ended = new Promise<BarqueResult>((resolve, reject) => {
     child.once('error', reject);
     child.once('close', (status, killed) => {
       const seconds = (performance.now() - from) / 1000;
@@ -121,7 +121,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
 }
 
 /** Collects the lines of `--json` output. Lines that match no schema go into `unknownLines`. */
-export function jsonOutput(onEvent: BarqueOptions['onEvent']) {
+export function createOutputParser(onEvent: BarqueOptions['onEvent']) {
   const collected = {
     events: new Array<RunEvent>(),
     problems: new Array<Problem>(),
@@ -156,7 +156,7 @@ function tryParseJson(line: string): unknown {
 }
 
 /** The end of a process's output, for error messages. */
-export const lastWords = ({ status, stderr, problems }: Ended): string =>
+export const describeExit = ({ status, stderr, problems }: BarqueResult): string =>
   [`exit status ${status ?? 'none (killed)'}`, ...problems.map((p) => `${p.host ?? '-'} ${p.code} ${JSON.stringify(p.params)}`)]
     .concat(stderr.trim().split('\n').slice(-60))
     .join('\n');

@@ -4,18 +4,18 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { commandLine } from '../../../shared/model/text/shell-words.ts';
-import { account, type NamingOptions, throughNaming } from '../../fixtures/naming-bastion.ts';
+import { commandLine } from '../../../shared/model/text/shell-quoting.ts';
+import { account, type JumpServerOptions, jumpServerSettings } from '../../fixtures/jump-server.ts';
 import { argvInLab, labSpec, password } from '../lab.ts';
-import { program, trusting } from './barque.ts';
-import { prepare } from './deploy.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { program, trustedKeysEnv } from './barque.ts';
+import { prepareLab } from './deploy.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 const code = '424242';
 
 /** How to log in through the bastion, and the one-time code that the user types. */
-interface LoginOptions extends Pick<NamingOptions, 'terminal'> {
+interface LoginOptions extends Pick<JumpServerOptions, 'terminal'> {
   readonly become?: 'sudo' | 'su';
   readonly typed?: string;
 }
@@ -28,9 +28,9 @@ export const bastion: Scenario = {
   shows: 'a cluster is deployed through a bastion that takes the host from the login name, where there is no other way',
   minutes: 20,
   run: async (stage) => {
-    const cluster = await prepare(stage, { bare: true });
+    const cluster = await prepareLab(stage, { bare: true });
     await stage.step('apply through the bastion', () => runThroughBastion(stage, cluster, 'apply', {}, successfulLogin));
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };
 
@@ -41,7 +41,7 @@ export const bastionLogins: Scenario = {
     'behind a bastion that asks for codes, sudo and su work with a terminal and without; one code is typed, and no account is locked',
   minutes: 15,
   run: async (stage) => {
-    const cluster = await prepare(stage, { bare: true });
+    const cluster = await prepareLab(stage, { bare: true });
     const plan = (what: string, login: LoginOptions, expected = successfulLogin) =>
       stage.check(what, () => runThroughBastion(stage, cluster, 'plan', login, expected));
     await plan('sudo', {});
@@ -75,7 +75,7 @@ async function runThroughBastion(
   try {
     await once(server.stdout, 'readable');
     const spec = labSpec(nodes);
-    const bastion = throughNaming(Number(String(server.stdout.read())));
+    const bastion = jumpServerSettings(Number(String(server.stdout.read())));
     await operator.writeSpec({ ...spec, access: { ...spec.access, become: { kind: become, secret: 'root' }, bastion } });
     const secrets = join(await stage.directory(), 'secrets.json');
     await writeFile(secrets, JSON.stringify({ ssh: password, root: password, bastion: account.password }), { mode: 0o600 });
@@ -108,6 +108,6 @@ async function runOnTerminal(stage: Stage, args: readonly string[], typedCode: s
 
 function start({ lab, signal }: Stage, command: readonly string[]) {
   const [file, ...argv] = argvInLab(lab, command);
-  const env = { ...process.env, ...trusting(lab), SHELL: '/bin/sh', LC_ALL: 'C' };
+  const env = { ...process.env, ...trustedKeysEnv(lab), SHELL: '/bin/sh', LC_ALL: 'C' };
   return spawn(file, argv, { stdio: ['pipe', 'pipe', 'inherit'], env, signal }).on('error', () => undefined);
 }

@@ -17,7 +17,7 @@ export interface BundleBlobs {
 }
 
 /** A copy of a bundle with other parts, signed like the original. */
-export async function changedBundle(
+export async function modifyBundleCopy(
   { lab, signal, directory }: Stage,
   bundle: string,
   change: (parts: readonly BundlePart[], blobs: BundleBlobs) => Promise<readonly BundlePart[]>,
@@ -26,7 +26,7 @@ export async function changedBundle(
   await run('cp', ['-a', bundle, copy]);
   const blobPath = (digest: string): string => join(copy, 'blobs', 'sha256', digest.slice('sha256:'.length));
   const store = async (bytes: Buffer) => {
-    const descriptor = described(bytes);
+    const descriptor = blobDescriptor(bytes);
     await writeFile(blobPath(descriptor.digest), bytes);
     return descriptor;
   };
@@ -41,7 +41,7 @@ export async function changedBundle(
 }
 
 /** The digest and size of a blob. */
-export const described = (bytes: Buffer) => ({
+export const blobDescriptor = (bytes: Buffer) => ({
   digest: `sha256:${createHash('sha256').update(bytes).digest('hex')}`,
   size: bytes.length,
 });

@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { z } from 'zod';
 import { argvInLab, type LabNode, labSpec, list, off, on, onNode } from '../lab.ts';
-import { lastWords, program } from './barque.ts';
-import { changedSteps, prepare, succeeded } from './deploy.ts';
-import { killPoints, killedBy } from './killed.ts';
+import { describeExit, program } from './barque.ts';
+import { changedSteps, prepareLab, expectSuccess } from './deploy.ts';
+import { killPoints, runUntilKillPoint } from './killed.ts';
 import { kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { putSentinel } from './in-use/cluster-in-use.ts';
-import { everyProcess, stateChanges, readClusterState } from './in-use/cluster-state.ts';
+import { createSentinelObject } from './in-use/cluster-in-use.ts';
+import { trackedProcesses, stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 
 const state = z.looseObject({
@@ -30,40 +30,40 @@ export const clusterStates: Scenario = {
   minutes: 45,
   run: async (stage) => {
     const { lab, step, say } = stage;
-    const cluster = await prepare(stage, { workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
+    const cluster = await prepareLab(stage, { workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
     const { operator, nodes } = cluster;
     const spec = labSpec(nodes, { kubernetes: cluster.version });
     for (let remaining = killPoints; remaining.length > 0;) {
-      const point = await step('an apply is killed', () => killedBy(cluster, 'apply', remaining));
-      const { when, founded } = point;
+      const point = await step('an apply is killed', () => runUntilKillPoint(cluster, 'apply', remaining));
+      const { when, isBootstrapped } = point;
       remaining = remaining.filter((one) => one !== point);
       await step(
-        `${when}: status reports the cluster as ${founded ? 'incomplete and bootstrapped' : 'not bootstrapped'}`,
+        `${when}: status reports the cluster as ${isBootstrapped ? 'incomplete and bootstrapped' : 'not bootstrapped'}`,
         async () => {
           const now = await readState(stage, operator);
           // hosts that were only prepared have nothing of a cluster yet
           assert.ok(
-            founded ? now.kind === 'begun' && now.founded : ['absent', 'begun'].includes(now.kind) && !now.founded,
+            isBootstrapped ? now.kind === 'begun' && now.founded : ['absent', 'begun'].includes(now.kind) && !now.founded,
             now.kind,
           );
         },
       );
       const network = { podSubnet: '10.200.0.0/16' };
-      await step(`a different pod subnet is ${founded ? 'refused' : 'accepted'}`, async () => {
+      await step(`a different pod subnet is ${isBootstrapped ? 'refused' : 'accepted'}`, async () => {
         await operator.writeSpec({ ...spec, network });
         const planned = await operator.run('plan');
-        assert.equal(planned.status, founded ? 2 : 0, lastWords(planned));
+        assert.equal(planned.status, isBootstrapped ? 2 : 0, describeExit(planned));
         await operator.writeSpec(spec);
       });
     }
-    await step('the next apply succeeds', () => succeeded(operator.run('apply')));
+    await step('the next apply succeeds', () => expectSuccess(operator.run('apply')));
     await step('the cluster is complete', async () => assert.deepEqual(await readState(stage, operator), { kind: 'standing' }));
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const baseline = await step('create a sentinel object', () => putSentinel(stage, cluster, kubectl));
+    const baseline = await step('create a sentinel object', () => createSentinelObject(stage, cluster, kubectl));
     const checkUnchanged = async (masters: readonly string[], restarts = false) => {
       const before = new Map([...baseline].filter(([name]) => masters.includes(name)));
-      assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), restarts ? everyProcess : []), []);
+      assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), restarts ? trackedProcesses : []), []);
     };
     const all = [...baseline.keys()];
     const waitUntilRunning = () =>
@@ -76,10 +76,10 @@ export const clusterStates: Scenario = {
       await checkUnchanged(all, true);
     });
     await step('an apply updates only m3, and the next apply changes nothing', async () => {
-      const ended = await succeeded(operator.run('apply'));
+      const ended = await expectSuccess(operator.run('apply'));
       // masters keep the spec, and the pod network is tested again, since there is one more node
       assert.deepEqual(changedSteps(ended), ['prepare/m3', 'hand-over/m3', 'pod-network/m1']);
-      assert.deepEqual(changedSteps(await succeeded(operator.run('apply'))), []);
+      assert.deepEqual(changedSteps(await expectSuccess(operator.run('apply'))), []);
     });
     await step('two masters are off: quorum is lost, and an apply is refused', async () => {
       await Promise.all(['m2', 'm3'].map((name) => off(lab, name)));
@@ -92,8 +92,8 @@ export const clusterStates: Scenario = {
     });
     const allNodes = [...nodes, ...(await labNodes(stage, 'w2'))];
     // pods return after their nodes
-    await step('barque verify', () => succeeded(operator.startInWorkspace('verify').ended));
-    await proveFromOutside(stage, { ...cluster, nodes: allNodes });
+    await step('barque verify', () => expectSuccess(operator.startInWorkspace('verify').ended));
+    await verifyClusterExternally(stage, { ...cluster, nodes: allNodes });
     await step('m3 runs a separate etcd cluster: status reports a split, and an apply is refused', async () => {
       await startSeparateEtcd(stage, 'm3', nodes.find(({ name }) => name === 'm3')?.addresses[0] ?? '');
       const isSplit = async () => (await readStateKind(stage, operator)) === 'split' || undefined;
@@ -116,11 +116,11 @@ async function checkDegraded(
     await off(lab, 'm3');
     assert.deepEqual(await readState(stage, operator), { kind: 'degraded', away: [{ host: 'm3', how: 'unreached' }] });
     const ended = await operator.run('apply');
-    assert.deepEqual([ended.status, ended.problems.map(({ host }) => host)], [2, ['m3']], lastWords(ended));
+    assert.deepEqual([ended.status, ended.problems.map(({ host }) => host)], [2, ['m3']], describeExit(ended));
   });
   await step('a worker joins while m3 is unreachable, and nothing restarts on other nodes', async () => {
     await operator.writeSpec(labSpec([...nodes, ...(await labNodes(stage, 'w2'))], { kubernetes: version }));
-    const ended = await succeeded(operator.run('apply'));
+    const ended = await expectSuccess(operator.run('apply'));
     assert.ok(changedSteps(ended).includes('join/w2'), changedSteps(ended).join(', '));
     say(`        took ${ended.seconds.toFixed(1)} s`);
     await checkUnchanged(['m1', 'm2']);
@@ -129,10 +129,10 @@ async function checkDegraded(
 
 async function assertApplyRefused(operator: Operator, code: string): Promise<void> {
   const ended = await operator.run('apply');
-  assert.equal(ended.status, 2, lastWords(ended));
+  assert.equal(ended.status, 2, describeExit(ended));
   assert.ok(
     ended.problems.some((problem) => problem.code === code),
-    lastWords(ended),
+    describeExit(ended),
   );
 }
 

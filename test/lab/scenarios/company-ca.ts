@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { inLab, labSpec, list, onNode, secretsFile, virtualAddress, type LabNode } from '../lab.ts';
+import { inLab, labSpec, list, onNode, secretsFile, vipAddress, type LabNode } from '../lab.ts';
 import { succeeds } from '../command.ts';
 import { program } from './barque.ts';
-import { joinByHand, removeByHand } from './by-hand.ts';
-import { type Company, newCompany } from './company.ts';
-import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
+import { joinByHand, removeByHand } from './manual-join.ts';
+import { type CompanyCa, createCompanyCa } from './company.ts';
+import { checkReapplyIsNoOp, changedSteps, prepareLab, expectSuccess } from './deploy.ts';
 import { type Kubectl, kubectlOutside } from './kubectl.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 
 const pki = '/etc/kubernetes/pki';
-const api = `https://${virtualAddress(1)}:6443`;
+const api = `https://${vipAddress(1)}:6443`;
 const bootstrappers = 'system:bootstrappers:kubeadm:default-node-token';
 const dayAndHour = 25 * 3_600_000;
 
@@ -26,8 +26,8 @@ export const companyCa: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { step, check } = stage;
-    const company = await step('create a corporate root CA with openssl', async () => newCompany(await stage.directory()));
-    const prepared = await prepare(stage, {
+    const company = await step('create a corporate root CA with openssl', async () => createCompanyCa(await stage.directory()));
+    const prepared = await prepareLab(stage, {
       workers: 3,
       choose: (all) => all.filter(({ name }) => !['w2', 'w3'].includes(name)),
     });
@@ -40,9 +40,9 @@ export const companyCa: Scenario = {
     const certificates = { algorithm: 'ecdsa-p256', parent: { certificate: company.rootPem, secret: 'company-ca' } } as const;
     await operator.writeSpec({ ...labSpec(nodes), certificates });
     await step(`apply: ${nodes.length} nodes, external etcd, ECDSA P-256, below a company's root`, () =>
-      succeeded(operator.run('apply')),
+      expectSuccess(operator.run('apply')),
     );
-    const kubectl = await proveFromOutside(stage, cluster);
+    const kubectl = await verifyClusterExternally(stage, cluster);
 
     await check('kubeadm certs check-expiration finds no missing or invalid certificate', () => checkExpiration(stage, masters));
     await check('every key is ECDSA, and the corporate root signed all three CAs', () => checkKeyAlgorithms(stage, masters));
@@ -70,11 +70,11 @@ export const companyCa: Scenario = {
       // the company's key is no longer available
       const later = operator.with({ secrets: await secretsFile(stage.lab) });
       await later.writeSpec({ ...labSpec(all), certificates });
-      const ended = await succeeded(later.run('apply'));
+      const ended = await expectSuccess(later.run('apply'));
       stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
       assert.ok(changedSteps(ended).includes('join/w2'), 'w2 did not join');
-      await proveFromOutside(stage, { ...cluster, nodes: all });
-      await applyAgain(stage, later);
+      await verifyClusterExternally(stage, { ...cluster, nodes: all });
+      await checkReapplyIsNoOp(stage, later);
     });
   },
 };
@@ -132,7 +132,7 @@ async function checkKeyAlgorithms(stage: Stage, masters: readonly LabNode[]): Pr
   }
 }
 
-async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[], { rootPem, key }: Company): Promise<void> {
+async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[], { rootPem, key }: CompanyCa): Promise<void> {
   // a line of the file, as it is and in base64, as it would appear in a kubeconfig
   const extractMarkers = (pem: string) => [pem.split('\n')[5] ?? '', Buffer.from(pem).toString('base64').slice(400, 460)];
   const grepPatterns = (markers: readonly string[]) => markers.map((marker) => `-e '${marker}'`).join(' ');
@@ -152,7 +152,7 @@ async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[],
 async function checkTrustAnchors(
   { lab, signal, directory, say }: Stage,
   { nodes, operator }: Cluster,
-  company: Company,
+  company: CompanyCa,
 ): Promise<void> {
   const at = await directory();
   const file = async (name: string, text: string) => {
@@ -196,7 +196,7 @@ async function checkTrustAnchors(
   assert.equal(Buffer.from(data, 'base64').toString(), await readFile(selfSignedCa, 'utf8'), 'admin.conf has another anchor');
 }
 
-async function impostor({ lab, signal, say }: Stage, masters: readonly LabNode[], { impostor: eve }: Company): Promise<void> {
+async function impostor({ lab, signal, say }: Stage, masters: readonly LabNode[], { impostor: eve }: CompanyCa): Promise<void> {
   const status = (url: string, ...more: string[]) =>
     inLab(
       lab,
@@ -258,7 +258,7 @@ async function checkBootstrapTokens(stage: Stage, cluster: Cluster, kubectl: Kub
   const line = (await barque(stage, cluster, ['join-command'])).trim();
   const [, token = '', pin] =
     new RegExp(
-      `^kubeadm join ${virtualAddress(1)}:6443 --token ([a-z0-9]{6}\\.[a-z0-9]{16}) --discovery-token-ca-cert-hash (sha256:[0-9a-f]{64})$`,
+      `^kubeadm join ${vipAddress(1)}:6443 --token ([a-z0-9]{6}\\.[a-z0-9]{16}) --discovery-token-ca-cert-hash (sha256:[0-9a-f]{64})$`,
     ).exec(line) ?? [];
   assert.ok(token !== '', 'not the line that kubeadm has');
   const id = token.slice(0, 6);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { run } from '../command.ts';
 
 /** A company's CA, created with openssl and not with Barque. Paths are those of PEM files. */
-export interface Company {
+export interface CompanyCa {
   readonly directory: string;
   readonly root: string;
   readonly rootPem: string;
@@ -12,7 +12,7 @@ export interface Company {
   readonly impostor: { readonly certificate: string; readonly key: string };
 }
 
-export async function newCompany(directory: string): Promise<Company> {
+export async function createCompanyCa(directory: string): Promise<CompanyCa> {
   const at = (name: string) => join(directory, name);
   const openssl = (...args: string[]) => run('openssl', args, { cwd: directory });
   await openssl(

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { down, type LabNode, labSpec, type SpecOptions, up, type UpOptions } from '../lab.ts';
-import { type Ended, lastWords } from './barque.ts';
+import { type BarqueResult, describeExit } from './barque.ts';
 import { newOperator, type Operator } from './operator.ts';
-import type { Cluster } from './proofs.ts';
+import type { Cluster } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptions, 'kubernetes'> {
@@ -15,7 +15,7 @@ export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptio
 }
 
 /** Starts the lab's nodes and writes a spec for them, without deploying. */
-export async function prepare(stage: Stage, options: DeployOptions = {}): Promise<Cluster> {
+export async function prepareLab(stage: Stage, options: DeployOptions = {}): Promise<Cluster> {
   const { lab, step, signal } = stage;
   const { version = defaultVersion, etcd = 'external', card: nic = 1, choose, bundle, ...rest } = options;
   const all = await step('lab up', () => up(lab, { ...rest, cards: rest.cards ?? nic, signal }));
@@ -27,22 +27,22 @@ export async function prepare(stage: Stage, options: DeployOptions = {}): Promis
     nodes,
     version,
     topology: etcd,
-    card: nic,
-    holders: spec.endpoint.kind === 'keepalived' ? 1 : 0,
+    nic,
+    vipHolderCount: spec.endpoint.kind === 'keepalived' ? 1 : 0,
   };
 }
 
 /** Deploys a new cluster. */
-export async function deploy(stage: Stage, options: DeployOptions = {}): Promise<Cluster & { readonly ended: Ended }> {
-  const cluster = await prepare(stage, options);
+export async function deploy(stage: Stage, options: DeployOptions = {}): Promise<Cluster & { readonly ended: BarqueResult }> {
+  const cluster = await prepareLab(stage, options);
   const { length } = cluster.nodes;
   const title = `apply: ${length} nodes, ${cluster.topology} etcd, ${cluster.version}`;
-  const ended = await stage.step(title, () => succeeded(cluster.operator.run('apply')));
+  const ended = await stage.step(title, () => expectSuccess(cluster.operator.run('apply')));
   return { ...cluster, ended };
 }
 
 /** A scenario that consists of its parts, each on new nodes. */
-export const oneAfterAnother = (parts: readonly Scenario[]): Pick<Scenario, 'parts' | 'run'> => ({
+export const fromParts = (parts: readonly Scenario[]): Pick<Scenario, 'parts' | 'run'> => ({
   parts,
   run: async (stage) => {
     for (const part of parts) {
@@ -53,18 +53,18 @@ export const oneAfterAnother = (parts: readonly Scenario[]): Pick<Scenario, 'par
 });
 
 /** Waits for a barque process, and asserts that its run succeeded. */
-export async function succeeded(running: Promise<Ended>): Promise<Ended> {
+export async function expectSuccess(running: Promise<BarqueResult>): Promise<BarqueResult> {
   const ended = await running;
-  assert.equal(ended.status, 0, lastWords(ended));
+  assert.equal(ended.status, 0, describeExit(ended));
   const last = ended.events.at(-1);
   assert.ok(last?.type === 'run-finished' && last.outcome === 'success', 'exit status 0 and no run-finished with success');
   return ended;
 }
 
 /** Applies again and checks that nothing was changed. Returns the number of seconds. */
-export async function applyAgain({ step, say }: Stage, operator: Operator): Promise<number> {
+export async function checkReapplyIsNoOp({ step, say }: Stage, operator: Operator): Promise<number> {
   return await step('a second apply changes nothing', async () => {
-    const ended = await succeeded(operator.run('apply'));
+    const ended = await expectSuccess(operator.run('apply'));
     assert.deepEqual(changedSteps(ended), []);
     say(`        applied again in ${ended.seconds.toFixed(2)} s`);
     return ended.seconds;
@@ -72,5 +72,5 @@ export async function applyAgain({ step, say }: Stage, operator: Operator): Prom
 }
 
 /** The steps that changed something. */
-export const changedSteps = ({ events }: Ended): string[] =>
+export const changedSteps = ({ events }: BarqueResult): string[] =>
   events.flatMap((event) => (event.type === 'step-finished' && event.outcome === 'changed' ? [event.step] : []));

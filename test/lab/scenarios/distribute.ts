@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { inLab, labSpec, off, on, onNode, shapeOperator } from '../lab.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 
@@ -22,7 +22,7 @@ export const distribute: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const { step, check, say, lab } = stage;
-    const cluster = await prepare(stage);
+    const cluster = await prepareLab(stage);
     const { operator, nodes } = cluster;
     await operator.writeSpec({ ...labSpec(nodes), distribution: 'chain' });
     await shapeOperator(lab, slowLink);
@@ -44,12 +44,12 @@ export const distribute: Scenario = {
       const ended = await barque.ended;
       say(`        the operator has sent ${((await sentBytes(stage)) - before) / 1e6} MB; it ended with ${String(ended.status)}`);
       await shapeOperator(lab, undefined);
-      if (ended.status !== 0) await succeeded(operator.startInWorkspace('resume').ended);
+      if (ended.status !== 0) await expectSuccess(operator.startInWorkspace('resume').ended);
     });
     await check('nothing is left on the nodes: no relay key, no authorized_keys entry, no blob store', () =>
       waitForNoOutput(stage, cluster, `${leftovers}; ${store}`),
     );
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };
 

@@ -5,8 +5,8 @@ import { z } from 'zod';
 import { statusLine } from '../../../electron/cli/status-json.ts';
 import { inLab, labSpec, onNode } from '../lab.ts';
 import { program } from './barque.ts';
-import { changedSteps, prepare, succeeded } from './deploy.ts';
-import { etcdctl, etcdSays } from './etcd.ts';
+import { changedSteps, prepareLab, expectSuccess } from './deploy.ts';
+import { etcdctl, readEtcdStatus } from './etcd.ts';
 import { type Kubectl, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
 import type { Scenario, Stage } from './stage.ts';
@@ -32,13 +32,13 @@ export const etcdFull: Scenario = {
   minutes: 25,
   run: async (stage) => {
     const { lab, step, check, say, signal } = stage;
-    const cluster = await prepare(stage, { masters: 3, workers: 0 });
+    const cluster = await prepareLab(stage, { masters: 3, workers: 0 });
     const { operator, nodes, version } = cluster;
     const applyWith = async (quota: string) => {
       await operator.writeSpec({ ...labSpec(nodes, { kubernetes: version }), etcd: { topology: 'external', quota } });
-      return succeeded(operator.run('apply'));
+      return expectSuccess(operator.run('apply'));
     };
-    const defrag = () => succeeded(operator.operate(['etcd', 'defrag']).ended);
+    const defrag = () => expectSuccess(operator.operate(['etcd', 'defrag']).ended);
     await step('apply: 3 masters, a quota of 64 MiB', () => applyWith('64Mi'));
     const kubectl = await kubectlOutside(stage, operator, version);
     await kubectl(['create', 'namespace', namespace]);
@@ -58,7 +58,7 @@ export const etcdFull: Scenario = {
           masters.map((host) => [host, ['NOSPACE'], 64 * mebibyte]),
         );
       });
-      await step('barque backup under the alarm', () => succeeded(operator.operate(['backup']).ended));
+      await step('barque backup under the alarm', () => expectSuccess(operator.operate(['backup']).ended));
       await step('delete the filler keys', () =>
         onNode(lab, 'm1', etcdctl('external', 'del', '--prefix', '/filling/'), { signal }),
       );
@@ -71,7 +71,7 @@ export const etcdFull: Scenario = {
     await check('no acknowledged write is lost', () => assertNoWriteLost(kubectl, writer));
     await check('status reports no warning', () => assertHealthy(stage, operator, 64));
 
-    const leader = (await etcdSays(lab, 'm1', 'external')).members.find(({ leads }) => leads)?.name;
+    const leader = (await readEtcdStatus(lab, 'm1', 'external')).members.find(({ leads }) => leads)?.name;
     const secondDefrag = await whileWriting(stage, cluster, 'barque etcd defrag of a healthy cluster', defrag);
     await check('every member was defragmented, the leader last', () => {
       const defragSteps = changedSteps(secondDefrag).filter((id) => id.startsWith('defragment/'));
@@ -81,7 +81,7 @@ export const etcdFull: Scenario = {
 
     const [backup = ''] = (await readdir(join(operator.workspace, 'backups'))).sort();
     const restored = await step('the backup with the alarm is restored', () =>
-      succeeded(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
+      expectSuccess(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
     );
     say(`        ${restored.seconds.toFixed(0)} s`);
     await check('the restored etcd has the filler keys, and no alarm', async () => {

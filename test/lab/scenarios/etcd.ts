@@ -27,7 +27,7 @@ export function etcdctl(topology: Topology, ...args: readonly string[]): string 
 }
 
 /** Parses etcdctl's JSON. A member's id is a 64-bit number that JSON.parse would round, so it becomes a string. */
-export const exactJson = (text: string): unknown => JSON.parse(text.replace(/:(\d{16,})/g, ':"$1"'));
+export const parseEtcdJson = (text: string): unknown => JSON.parse(text.replace(/:(\d{16,})/g, ':"$1"'));
 const id = z.union([z.string(), z.number()]).transform(String);
 const header = z.object({ cluster_id: id, member_id: id });
 const memberList = z.object({
@@ -48,11 +48,15 @@ export interface Member {
 }
 
 /** The state of etcd on a master, over SSH. @throws if a member does not answer */
-export async function etcdSays(lab: Lab, master: string, topology: Topology): Promise<{ cluster: string; members: Member[] }> {
+export async function readEtcdStatus(
+  lab: Lab,
+  master: string,
+  topology: Topology,
+): Promise<{ cluster: string; members: Member[] }> {
   const query = (...args: string[]) => onNode(lab, master, etcdctl(topology, ...args, '-w', 'json'));
-  const { header: listHeader, members } = memberList.parse(exactJson(await query('member', 'list')));
-  const health = healthList.parse(exactJson(await query('endpoint', 'health', '--cluster')));
-  const status = statusList.parse(exactJson(await query('endpoint', 'status', '--cluster')));
+  const { header: listHeader, members } = memberList.parse(parseEtcdJson(await query('member', 'list')));
+  const health = healthList.parse(parseEtcdJson(await query('endpoint', 'health', '--cluster')));
+  const status = statusList.parse(parseEtcdJson(await query('endpoint', 'status', '--cluster')));
   const leader = status[0]?.Status.leader;
   return {
     cluster: listHeader.cluster_id,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { type LabNode, labSpec, list, off, on } from '../lab.ts';
-import { applyAgain, prepare, succeeded } from './deploy.ts';
-import { listedOn, loadAgain, raise } from './firewall/raise.ts';
-import { listenOnStray, openPorts, takesStrayDatagrams } from './firewall/scan.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from './deploy.ts';
+import { listFirewallRules, reloadFirewall, enableFirewall } from './firewall/enable.ts';
+import { listenOnStray, openPorts, receivesStrayDatagrams } from './firewall/scan.ts';
 import { isReady, getObjects, kubectlOutside } from './kubectl.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
@@ -17,30 +17,30 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
   minutes: 60,
   run: async (stage) => {
     const { lab, signal, step, check } = stage;
-    const cluster = await prepare(stage, { etcd, workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
+    const cluster = await prepareLab(stage, { etcd, workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
     const { operator, nodes } = cluster;
     const all: readonly LabNode[] = await list(lab);
     await listenOnStray(stage, all);
     await check('without a firewall, datagrams arrive', async () => {
-      for (const node of all) assert.ok(await takesStrayDatagrams(stage, node));
+      for (const node of all) assert.ok(await receivesStrayDatagrams(stage, node));
     });
     await step('each node enables a firewall', async () => {
-      for (const node of all) await raise(stage, node);
+      for (const node of all) await enableFirewall(stage, node);
     });
-    const before = new Map(await Promise.all(all.map(async ({ name }) => [name, await listedOn(stage, name)] as const)));
-    await step('apply: 4 nodes', () => succeeded(operator.run('apply')));
-    await proveFromOutside(stage, cluster);
+    const before = new Map(await Promise.all(all.map(async ({ name }) => [name, await listFirewallRules(stage, name)] as const)));
+    await step('apply: 4 nodes', () => expectSuccess(operator.run('apply')));
+    await verifyClusterExternally(stage, cluster);
     await check("only the cluster's ports are open", () => assertOnlyClusterPortsOpen(stage, nodes));
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     await operator.writeSpec(labSpec(all, { etcd }));
-    await whileWriting(stage, cluster, 'one more worker', () => succeeded(operator.run('apply')));
-    await whileWriting(stage, cluster, 'renewed', () => succeeded(operator.operate(['certs', 'renew']).ended));
-    await proveFromOutside(stage, { ...cluster, nodes: all });
+    await whileWriting(stage, cluster, 'one more worker', () => expectSuccess(operator.run('apply')));
+    await whileWriting(stage, cluster, 'renewed', () => expectSuccess(operator.operate(['certs', 'renew']).ended));
+    await verifyClusterExternally(stage, { ...cluster, nodes: all });
     await check("only the cluster's ports are open after a worker has joined", () => assertOnlyClusterPortsOpen(stage, all));
 
     await step("every firewall reloads its rules, and the cluster's ports stay open", async () => {
-      for (const { name } of all) await loadAgain(stage, name);
+      for (const { name } of all) await reloadFirewall(stage, name);
       await assertOnlyClusterPortsOpen(stage, all);
     });
     await step('the cluster recovers after all nodes are power-cycled', async () => {
@@ -57,12 +57,12 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
     });
     await listenOnStray(stage, all);
     await check("only the cluster's ports are open after a reboot", () => assertOnlyClusterPortsOpen(stage, all));
-    await applyAgain(stage, operator);
+    await checkReapplyIsNoOp(stage, operator);
 
-    await step('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
+    await step('reset', () => expectSuccess(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
     for (const { name } of all) {
       await check(`the firewall of ${name} is as it was`, async () => {
-        assert.equal(await listedOn(stage, name), before.get(name));
+        assert.equal(await listFirewallRules(stage, name), before.get(name));
       });
     }
   },
@@ -86,7 +86,7 @@ async function assertOnlyClusterPortsOpen(stage: Stage, nodes: readonly LabNode[
     const worker = first('worker', node);
     if (worker)
       assert.deepEqual(await openPorts(stage, node, worker), [...publicPorts, kubelet], `${node.name} from ${worker.name}`);
-    assert.equal(await takesStrayDatagrams(stage, node, worker), false, `UDP to ${node.name}`);
+    assert.equal(await receivesStrayDatagrams(stage, node, worker), false, `UDP to ${node.name}`);
     const other = first('master', node);
     const portsForMasters = master ? [ssh, etcd, etcdPeers, api, kubelet] : [ssh, kubelet];
     if (other) assert.deepEqual(await openPorts(stage, node, other), portsForMasters, `${node.name} from ${other.name}`);

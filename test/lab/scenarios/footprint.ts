@@ -67,14 +67,14 @@ const cleanupCommands = {
 export type Footprint = ReadonlyMap<string, readonly string[]>;
 
 /** Reads the state of nodes, without the paths in `except`. The difference between two such states is what was changed. */
-export const footprints = (
+export const readFootprints = (
   stage: Pick<Stage, 'lab'>,
   nodes: readonly string[],
   except: readonly string[] = [],
 ): Promise<Map<string, Footprint>> => collect(stage, nodes, { files: listFilesCommand(except), ...stateCommands });
 
 /** Reads all the state that must be restored when a node is removed. */
-export const wholeMachines = (stage: Pick<Stage, 'lab'>, nodes: readonly string[]): Promise<Map<string, Footprint>> =>
+export const readFullFootprints = (stage: Pick<Stage, 'lab'>, nodes: readonly string[]): Promise<Map<string, Footprint>> =>
   collect(stage, nodes, { ...stateCommands, ...cleanupCommands });
 
 async function collect(

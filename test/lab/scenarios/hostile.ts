@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { labSpec, list, onNode } from '../lab.ts';
-import { lastWords } from './barque.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { proveStrict } from './hardening/proofs.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { describeExit } from './barque.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { verifyStrictHardening } from './hardening/checks.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
@@ -30,7 +30,7 @@ export const hostile: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { step, check, lab, signal } = stage;
-    const cluster = await prepare(stage, { workers: 3, choose: (all) => all.filter(({ name }) => name !== 'w3') });
+    const cluster = await prepareLab(stage, { workers: 3, choose: (all) => all.filter(({ name }) => name !== 'w3') });
     const { operator, nodes } = cluster;
     const settings = { distribution: 'chain', hardening: 'strict' } as const;
     const asRoot = (command: string) => onNode(lab, compromised, command);
@@ -40,10 +40,10 @@ export const hostile: Scenario = {
       for (const name of ['m1', 'kubernetes.default', 'registry.k8s.io']) {
         await asRoot(`hostname ${name}`);
         const ended = await operator.run('apply');
-        assert.equal(ended.status, 2, lastWords(ended));
+        assert.equal(ended.status, 2, describeExit(ended));
         assert.ok(
           ended.problems.some(({ code }) => code.startsWith('check.hostname-')),
-          lastWords(ended),
+          describeExit(ended),
         );
       }
     });
@@ -60,7 +60,7 @@ export const hostile: Scenario = {
         shadowProgram('ssh', '[ "$1" = -F ] || exec /usr/bin/ssh "$@"; touch /root/altered; tr a b | /usr/bin/ssh "$@"'),
       );
     });
-    await step('apply: strict, with blobs from node to node', () => succeeded(operator.run('apply')));
+    await step('apply: strict, with blobs from node to node', () => expectSuccess(operator.run('apply')));
     await check('the next node in the chain has unmodified binaries', async () => {
       await asRoot('test -e /root/altered');
       const readChecksums = (name: string) => onNode(lab, name, 'cd /opt/barque/bin && sha256sum kubelet containerd runc');
@@ -72,8 +72,8 @@ export const hostile: Scenario = {
         assert.doesNotMatch(await onNode(lab, name, 'cat ~ops/.ssh/authorized_keys 2>/dev/null || :'), /barque-relay/);
       }
     });
-    const kubectl = await proveFromOutside(stage, cluster);
-    await proveStrict(stage, cluster);
+    const kubectl = await verifyClusterExternally(stage, cluster);
+    await verifyStrictHardening(stage, cluster);
 
     await check("the API server rejects the worker's kubelet once it has a foreign certificate", async () => {
       const probeKubelet = () => kubectl(['get', '--raw', `/api/v1/nodes/${compromised}/proxy/healthz`]);
@@ -88,7 +88,7 @@ export const hostile: Scenario = {
       );
     const assertOthersRenewed = async (...only: readonly string[]) => {
       const before = await certificates();
-      const ended = await succeeded(operator.operate(['certs', 'renew', ...only]).ended);
+      const ended = await expectSuccess(operator.operate(['certs', 'renew', ...only]).ended);
       const after = await certificates();
       assert.deepEqual(
         nodes.filter((_, i) => before[i] === after[i]).map(({ name }) => name),
@@ -104,7 +104,7 @@ export const hostile: Scenario = {
     );
     await step('another worker joins during the flood', async () => {
       await operator.writeSpec({ ...labSpec(await list(lab)), ...settings });
-      await succeeded(operator.run('apply'));
+      await expectSuccess(operator.run('apply'));
       await kubectl(['wait', 'node/w3', '--for=condition=Ready']);
     });
     await asRoot('rm /usr/local/sbin/ip');

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { list, off, on, onNode } from '../lab.ts';
-import { lastWords } from './barque.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { describeExit } from './barque.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario } from './stage.ts';
 import { until } from './until.ts';
 
@@ -18,7 +18,7 @@ export const joinInterrupted: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const { step, say, lab, signal } = stage;
-    const cluster = await prepare(stage, { bare: true });
+    const cluster = await prepareLab(stage, { bare: true });
     const { operator } = cluster;
 
     const assertReadyButNotJoined = async () => {
@@ -49,7 +49,7 @@ export const joinInterrupted: Scenario = {
           command === 'apply' ? operator.start('apply', { onEvent }) : operator.startInWorkspace('resume', { onEvent });
         const ended = await barque.ended;
         await Promise.all(triggers);
-        assert.equal(ended.status, 1, lastWords(ended));
+        assert.equal(ended.status, 1, describeExit(ended));
         const failed = ended.events.flatMap((e) => (e.type === 'step-finished' && e.outcome === 'failed' ? e.problems : []));
         say(`        ${failed.map(({ code, host }) => `${host ?? '-'}: ${code}`).join(', ')}`);
         assert.ok(triggers.length > 0, 'nothing was interrupted');
@@ -58,7 +58,7 @@ export const joinInterrupted: Scenario = {
         if (ended.events.some(isMastersJoin)) await assertReadyButNotJoined();
         if (!(await list(lab)).every((node) => node.running)) await on(lab, worker, { signal });
       });
-    await step('resume succeeds', () => succeeded(operator.startInWorkspace('resume').ended));
-    await proveFromOutside(stage, cluster);
+    await step('resume succeeds', () => expectSuccess(operator.startInWorkspace('resume').ended));
+    await verifyClusterExternally(stage, cluster);
   },
 };

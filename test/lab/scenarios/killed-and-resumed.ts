@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { type Barque, type BarqueOptions, type Ended, lastWords } from './barque.ts';
-import { succeeded } from './deploy.ts';
+import { type Barque, type BarqueOptions, type BarqueResult, describeExit } from './barque.ts';
+import { expectSuccess } from './deploy.ts';
 import type { Stage } from './stage.ts';
 
 /** An operation that can be killed. */
@@ -19,11 +19,11 @@ const seed = process.env['BARQUE_LAB_SEED'] ?? '1';
  * Kills an operation with SIGKILL while it changes a resource, and resumes it. Returns the time and the events of both runs.
  * @param referenceRun a complete run of the same operation; this one may change slightly fewer resources
  */
-export async function killedAndResumed(
+export async function killAndResume(
   { say }: Stage,
   operation: Resumable,
-  referenceRun: Pick<Ended, 'events'>,
-): Promise<Ended> {
+  referenceRun: Pick<BarqueResult, 'events'>,
+): Promise<BarqueResult> {
   const changes = referenceRun.events.filter(({ type }) => type === 'resource-changing').length;
   const fraction = createHash('sha256').update(`${seed} ${operation.title}`).digest().readUInt16BE() / 2 ** 16;
   let changesLeft = Math.floor(fraction * changes * 0.9);
@@ -35,7 +35,7 @@ export async function killedAndResumed(
     },
   });
   const killed = await barque.ended;
-  assert.equal(killed.status, null, `it was to be killed: ${lastWords(killed)}`);
-  const resumed = await succeeded(operation.resume().ended);
+  assert.equal(killed.status, null, `it was to be killed: ${describeExit(killed)}`);
+  const resumed = await expectSuccess(operation.resume().ended);
   return { ...resumed, seconds: killed.seconds + resumed.seconds, events: [...killed.events, ...resumed.events] };
 }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { onNode } from '../lab.ts';
-import { type Barque, lastWords } from './barque.ts';
-import { prepare, succeeded } from './deploy.ts';
+import { type Barque, describeExit } from './barque.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
 import { etcdctl } from './etcd.ts';
-import { overlaps, watchKubeadm } from './kubeadm-watch.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { findOverlappingRuns, watchKubeadm } from './kubeadm-watch.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** A moment at which the program is killed. */
@@ -13,7 +13,7 @@ interface KillPoint {
   readonly when: string;
   readonly triggers: (event: RunEvent) => boolean;
   /** Whether the cluster is bootstrapped by then, and so may have data. */
-  readonly founded: boolean;
+  readonly isBootstrapped: boolean;
 }
 
 const isInStep = (title: string, event: RunEvent): boolean => 'step' in event && event.step.startsWith(`${title}/`);
@@ -21,22 +21,22 @@ const isInStep = (title: string, event: RunEvent): boolean => 'step' in event &&
 export const killPoints: readonly KillPoint[] = [
   {
     when: 'while images are sent',
-    founded: false,
+    isBootstrapped: false,
     triggers: (event) => event.type === 'step-progress' && isInStep('images', event),
   },
   {
     when: 'while a member of etcd is started',
-    founded: false,
+    isBootstrapped: false,
     triggers: (event) => event.type === 'resource-changing' && isInStep('etcd', event) && event.what.startsWith('service '),
   },
   {
     when: 'while kubeadm init runs',
-    founded: true,
+    isBootstrapped: true,
     triggers: (event) => event.type === 'step-output' && isInStep('init', event),
   },
   {
     when: 'while kubeadm join runs',
-    founded: true,
+    isBootstrapped: true,
     triggers: (event) => event.type === 'step-output' && isInStep('join', event),
   },
 ];
@@ -49,29 +49,29 @@ export const killed: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { step, say, lab } = stage;
-    const cluster = await prepare(stage, { bare: true });
+    const cluster = await prepareLab(stage, { bare: true });
     const watch = watchKubeadm(lab);
     const identities: Identity[] = [];
     try {
       // Their order depends on the machine: each time the next remaining one counts.
       for (let remaining = killPoints; remaining.length > 0;) {
         const command = remaining === killPoints ? 'apply' : 'resume';
-        const triggered = await step(`${command} is killed`, () => killedBy(cluster, command, remaining));
+        const triggered = await step(`${command} is killed`, () => runUntilKillPoint(cluster, command, remaining));
         remaining = remaining.filter((point) => point !== triggered);
         identities.push(await readIdentity(stage, cluster));
         say(`        ${triggered.when}; ${formatIdentity(identities.at(-1))}`);
       }
-      await step('resume succeeds', () => succeeded(cluster.operator.startInWorkspace('resume').ended));
+      await step('resume succeeds', () => expectSuccess(cluster.operator.startInWorkspace('resume').ended));
     } finally {
       await watch.stop();
     }
-    const kubeadmRuns = watch.seen();
+    const kubeadmRuns = watch.processes();
     say(
       `        kubeadm ran ${kubeadmRuns.map(({ node, verb, from, to }) => `${verb} on ${node} for ${((to - from) / 1000).toFixed(1)} s`).join(', ')}`,
     );
     await step('kubeadm ran on every node, and never two at once', async () => {
       assert.deepEqual([...new Set(kubeadmRuns.map(({ node }) => node))].sort(), cluster.nodes.map(({ name }) => name).sort());
-      assert.deepEqual(overlaps(kubeadmRuns), []);
+      assert.deepEqual(findOverlappingRuns(kubeadmRuns), []);
       await Promise.resolve();
     });
     await step("the CA's hash, etcd's cluster ID and kube-system's UID are the same as before each kill", async () => {
@@ -80,12 +80,12 @@ export const killed: Scenario = {
       for (const earlier of identities)
         for (const [what, value] of Object.entries(earlier)) assert.equal(last[what], value, `${what} has changed`);
     });
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };
 
 /** Runs barque until one of the moments arrives, and returns it. @throws if the run ends before */
-export async function killedBy(
+export async function runUntilKillPoint(
   { operator }: Cluster,
   command: 'apply' | 'resume',
   remaining: readonly KillPoint[],
@@ -98,7 +98,7 @@ export async function killedBy(
   const barque: Barque =
     command === 'apply' ? operator.start('apply', { onEvent }) : operator.startInWorkspace('resume', { onEvent });
   const ended = await barque.ended;
-  assert.ok(triggered, `it ended before ${remaining.map((point) => point.when).join(' and ')}\n${lastWords(ended)}`);
+  assert.ok(triggered, `it ended before ${remaining.map((point) => point.when).join(' and ')}\n${describeExit(ended)}`);
   assert.equal(ended.status, null, 'it was to be killed');
   return triggered;
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../lab.ts';
 
 /** A running kubeadm process. */
-export interface Sighting {
+export interface KubeadmProcess {
   readonly node: string;
   readonly pid: number;
   /** `init` or `join`. */
@@ -14,7 +14,7 @@ export interface Sighting {
 
 export interface KubeadmWatch {
   /** All processes so far. */
-  readonly seen: () => readonly Sighting[];
+  readonly processes: () => readonly KubeadmProcess[];
   readonly stop: () => Promise<void>;
 }
 
@@ -27,7 +27,7 @@ const maxPolls = 10;
  * nodes, so the nodes are not involved.
  */
 export function watchKubeadm(lab: Lab): KubeadmWatch {
-  const processes = new Map<number, Sighting>();
+  const processes = new Map<number, KubeadmProcess>();
   /** How often each process was polled. Reading all of them every time would take a fifth of a CPU. */
   let pollCounts = new Map<string, number>();
   const stopping = new AbortController();
@@ -48,7 +48,7 @@ export function watchKubeadm(lab: Lab): KubeadmWatch {
     }
   })();
   return {
-    seen: () => [...processes.values()],
+    processes: () => [...processes.values()],
     stop: async () => {
       stopping.abort();
       await watching;
@@ -57,7 +57,7 @@ export function watchKubeadm(lab: Lab): KubeadmWatch {
 }
 
 /** Pairs of processes that ran at the same time although only one may: on the same node, or two inits anywhere. */
-export function overlaps(processes: readonly Sighting[]): string[] {
+export function findOverlappingRuns(processes: readonly KubeadmProcess[]): string[] {
   return processes.flatMap((a, i) =>
     processes
       .slice(i + 1)
@@ -67,7 +67,7 @@ export function overlaps(processes: readonly Sighting[]): string[] {
   );
 }
 
-async function findKubeadmProcesses(lab: Lab, pids: readonly string[]): Promise<Pick<Sighting, 'node' | 'pid' | 'verb'>[]> {
+async function findKubeadmProcesses(lab: Lab, pids: readonly string[]): Promise<Pick<KubeadmProcess, 'node' | 'pid' | 'verb'>[]> {
   const pollCounts = await Promise.all(pids.map(async (pid) => readKubeadmProcess(lab, pid)));
   const found = pollCounts.filter((one) => one !== undefined);
   // Between fork and exec a child process still looks like its parent.

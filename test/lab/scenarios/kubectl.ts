@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { inLab, kit, programIn } from '../lab.ts';
+import { inLab, kit, programPath } from '../lab.ts';
 import type { RunOptions } from '../command.ts';
 import type { Operator } from './operator.ts';
 import type { Stage } from './stage.ts';
@@ -13,7 +13,7 @@ export async function kubectlOutside(
   { adminConf }: Pick<Operator, 'adminConf'>,
   version: string,
 ): Promise<Kubectl> {
-  const program = programIn(await kit(lab, version, say, signal), 'kubectl');
+  const program = programPath(await kit(lab, version, say, signal), 'kubectl');
   return (args, options) =>
     inLab(lab, [program, '--kubeconfig', adminConf, '--request-timeout=10s', ...args], { signal, ...options });
 }

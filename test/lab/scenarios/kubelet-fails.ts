@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { onNode } from '../lab.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario } from './stage.ts';
 
 /** A file on the host that prevents the kubelet from starting; kubeadm only notices that it does not answer. */
@@ -20,7 +20,7 @@ export const kubeletFails: Scenario = {
   minutes: 15,
   run: async (stage) => {
     const { lab, step, say } = stage;
-    const cluster = await prepare(stage);
+    const cluster = await prepareLab(stage);
     const { operator } = cluster;
     await step('a drop-in on m3 gives the kubelet an unknown flag', () => onNode(lab, 'm3', writeDropIn));
     await step("apply fails with a problem on m3 that quotes the kubelet's log", async () => {
@@ -36,8 +36,8 @@ export const kubeletFails: Scenario = {
     });
     await step('resume succeeds after the drop-in is removed', async () => {
       await onNode(lab, 'm3', `rm ${dropIn} && systemctl daemon-reload`);
-      await succeeded(operator.startInWorkspace('resume').ended);
+      await expectSuccess(operator.startInWorkspace('resume').ended);
     });
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };

@@ -2,14 +2,14 @@
 // Prints its port at the start, and its login counts when stdin closes.
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
-import { namingBastion } from '../../fixtures/naming-bastion.ts';
+import { startJumpServer } from '../../fixtures/jump-server.ts';
 import { password } from '../access.ts';
 
 const [terminal, code] = process.argv.slice(2);
-const bastion = await namingBastion({
-  hostAt: (host) => ({ host, password }),
+const bastion = await startJumpServer({
+  lookUpHost: (host) => ({ host, password }),
   terminal: z.enum(['ignored', 'refused', 'given']).parse(terminal),
-  takes: (typed) => typed === code,
+  acceptsCode: (typed) => typed === code,
 });
 console.log(bastion.port);
 await text(process.stdin);

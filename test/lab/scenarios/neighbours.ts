@@ -4,9 +4,9 @@ import { text } from 'node:stream/consumers';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { argvInLab, type LabNode, labSpec, onNode } from '../lab.ts';
-import { installPackages } from './debian-packages.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { installNodePackages } from './debian-packages.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 const pageStats = z.object({
@@ -15,7 +15,7 @@ const pageStats = z.object({
   failed: z.array(z.object({ at: z.number().describe('milliseconds since the epoch'), why: z.string() })),
 });
 /** A URL, the number of requests to it (`asked`), and the failed ones. */
-export type Asked = z.infer<typeof pageStats>;
+export type PageStats = z.infer<typeof pageStats>;
 
 /** Services that already run on the hosts must stay available during every operation. */
 export const neighbours: Scenario = {
@@ -24,7 +24,7 @@ export const neighbours: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { step, lab } = stage;
-    const cluster = await prepare(stage, { workers: 2 });
+    const cluster = await prepareLab(stage, { workers: 2 });
     const { operator, nodes } = cluster;
     const shared = nodes.filter(({ name }) => name === 'm2' || name === 'w2');
     await step('install other services on two hosts', () => Promise.all(shared.map((node) => installServices(stage, node))));
@@ -47,14 +47,14 @@ export const neighbours: Scenario = {
       });
       assert.equal((await running.ended).status, null, 'it was to be killed');
     });
-    await stepWithoutDowntime('resume', () => succeeded(operator.startInWorkspace('resume').ended));
-    await proveFromOutside(stage, cluster);
+    await stepWithoutDowntime('resume', () => expectSuccess(operator.startInWorkspace('resume').ended));
+    await verifyClusterExternally(stage, cluster);
     await stage.check("the standard socket of containerd is still Docker's", async () => {
       assert.equal(await onNode(lab, 'm2', 'ctr namespaces list --quiet'), 'moby\n');
     });
-    await stepWithoutDowntime('remove w2', () => succeeded(operator.operate(['node', 'remove', 'w2']).ended));
+    await stepWithoutDowntime('remove w2', () => expectSuccess(operator.operate(['node', 'remove', 'w2']).ended));
     await operator.writeSpec(labSpec(nodes.filter(({ name }) => name !== 'w2')));
-    await stepWithoutDowntime('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
+    await stepWithoutDowntime('reset', () => expectSuccess(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
     await stage.check('nothing was restarted', async () => {
       assert.deepEqual(await readStartTimes(stage, shared), before);
     });
@@ -65,7 +65,7 @@ const ports = { container: 8081, web: 80, registry: 5000 } as const;
 
 /** Debian's Docker with a web server in a container, a web server of the host, and a registry. */
 async function installServices(stage: Stage, node: LabNode): Promise<void> {
-  await installPackages(stage, node, ['docker.io', 'nginx-light', 'docker-registry', 'busybox-static']);
+  await installNodePackages(stage, node, ['docker.io', 'nginx-light', 'docker-registry', 'busybox-static']);
   const script = `set -e
     systemctl is-active docker nginx docker-registry
     tar -C / -c bin/busybox | docker import - page

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cut, mend, onNode } from '../lab.ts';
-import { applyAgain, deploy } from './deploy.ts';
+import { checkReapplyIsNoOp, deploy } from './deploy.ts';
 import { checkHealthy } from './health/status.ts';
 import { getObjects, isReady } from './kubectl.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario } from './stage.ts';
 import { until } from './until.ts';
 
@@ -21,7 +21,7 @@ export const nodeLocal: Scenario = {
     const { lab, step, say, signal } = stage;
     const cluster = await deploy(stage, { endpoint: { kind: 'node-local' }, etcd: 'classic' });
     await checkHealthy(stage, cluster, 'node-local, classic etcd');
-    const kubectl = await proveFromOutside(stage, cluster);
+    const kubectl = await verifyClusterExternally(stage, cluster);
     const [first, second] = cluster.nodes.filter(({ role }) => role === 'master');
     const worker = cluster.nodes.find(({ role }) => role === 'worker');
     assert.ok(first && second && worker);
@@ -67,6 +67,6 @@ export const nodeLocal: Scenario = {
         signal,
       );
     });
-    await applyAgain(stage, cluster.operator);
+    await checkReapplyIsNoOp(stage, cluster.operator);
   },
 };

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { hasKits, lacksConda } from '../kit/kit.ts';
+import { hasKits, findMissingConda } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
 import { inLab, labSpec } from '../lab.ts';
 import { program } from './barque.ts';
-import { changedSteps, oneAfterAnother, prepare, succeeded } from './deploy.ts';
-import { scanned, scannedAsModern } from './hardening/proofs.ts';
+import { changedSteps, fromParts, prepareLab, expectSuccess } from './deploy.ts';
+import { runScan, scanAndAssertModernTls } from './hardening/checks.ts';
 import { kubectlOutside } from './kubectl.ts';
-import { proveFromOutside } from './proofs.ts';
-import { builtAt, lacksCommit, releases } from './releases.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
+import { buildRelease, findMissingCommit, releases } from './releases.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { putSentinel } from './in-use/cluster-in-use.ts';
+import { createSentinelObject } from './in-use/cluster-in-use.ts';
 import { stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { whileWriting } from './while-writing.ts';
 
@@ -18,7 +18,7 @@ const commit = releases.first;
 /** A Kubernetes version that this commit supports, in conda-forge's build. */
 const version = condaForgePath[3];
 
-const needs = { lacks: async () => (await lacksCommit(commit)) ?? lacksConda(), isCached: hasKits(version) };
+const needs = { lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(), isCached: hasKits(version) };
 
 const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
   name: `old-release/${etcd}`,
@@ -26,7 +26,7 @@ const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
   minutes: 30,
   expectedSeconds: 460,
   ...needs,
-  run: async (stage) => manageOldCluster(stage, etcd, await builtAt(stage, commit)),
+  run: async (stage) => manageOldCluster(stage, etcd, await buildRelease(stage, commit)),
 });
 
 /** Workspaces and hosts of an earlier version continue to work without any change. */
@@ -35,16 +35,16 @@ export const oldRelease: Scenario = {
   shows: `clusters that Barque deployed at ${commit} are applied again by this one: no step changes anything, all commands work; then they are hardened`,
   minutes: 60,
   ...needs,
-  ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
+  ...fromParts([withEtcd('external'), withEtcd('stacked')]),
 };
 
 async function manageOldCluster(stage: Stage, etcd: 'external' | 'stacked', oldProgram: string): Promise<void> {
   const { lab, step, check, signal } = stage;
-  const cluster = await prepare(stage, { etcd, version });
+  const cluster = await prepareLab(stage, { etcd, version });
   const { operator } = cluster;
-  await step(`${etcd} etcd, deployed by ${commit}`, () => succeeded(operator.run('apply', { program: oldProgram })));
+  await step(`${etcd} etcd, deployed by ${commit}`, () => expectSuccess(operator.run('apply', { program: oldProgram })));
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
-  const baseline = await step('create a sentinel object', () => putSentinel(stage, cluster, kubectl));
+  const baseline = await step('create a sentinel object', () => createSentinelObject(stage, cluster, kubectl));
   const checkUnchanged = async () => {
     assert.deepEqual(stateChanges(baseline, await readClusterState(lab, [...baseline.keys()])), []);
   };
@@ -55,19 +55,19 @@ async function manageOldCluster(stage: Stage, etcd: 'external' | 'stacked', oldP
       await inLab(lab, [process.execPath, ...argv], { signal });
     });
   await check('barque verify', async () => {
-    await succeeded(operator.startInWorkspace('verify').ended);
+    await expectSuccess(operator.startInWorkspace('verify').ended);
     await checkUnchanged();
   });
   for (const ordinal of ['first', 'second'])
     await check(`the ${ordinal} apply by this checkout changes nothing`, async () => {
-      assert.deepEqual(changedSteps(await succeeded(operator.run('apply'))), []);
+      assert.deepEqual(changedSteps(await expectSuccess(operator.run('apply'))), []);
       await checkUnchanged();
     });
-  await scanned(stage, cluster);
+  await runScan(stage, cluster);
   await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd, kubernetes: version }), hardening: 'standard' });
-  await whileWriting(stage, cluster, `${etcd} etcd gets standard hardening`, () => succeeded(operator.run('apply')));
+  await whileWriting(stage, cluster, `${etcd} etcd gets standard hardening`, () => expectSuccess(operator.run('apply')));
   await check('no listener accepts old ciphers', async () => {
-    await scannedAsModern(stage, cluster);
+    await scanAndAssertModernTls(stage, cluster);
   });
-  await proveFromOutside(stage, cluster);
+  await verifyClusterExternally(stage, cluster);
 }

@@ -4,12 +4,12 @@ import { cp, mkdir, readdir, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { buildExecutable } from '../../../build/executable.ts';
-import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
-import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
+import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { inLab, labSpec, onNode, password, sshArgv, trustedKeysOf } from '../lab.ts';
-import { prepare } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { prepareLab } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** A common file size limit of bastions. */
@@ -23,7 +23,7 @@ export const onSite: Scenario = {
   minutes: 25,
   run: async (stage) => {
     const { lab, step, say, signal } = stage;
-    const cluster = await prepare(stage, { bare: true });
+    const cluster = await prepareLab(stage, { bare: true });
     const { nodes, operator } = cluster;
     const [first, ...others] = nodes;
     assert.ok(first, 'a lab has nodes');
@@ -37,7 +37,7 @@ export const onSite: Scenario = {
       await promisify(execFile)(join(site, 'barque'), split, { signal });
       await cp(trustedKeysOf(lab), join(site, 'ours.pub'));
       // what the wizard saves of its draft
-      const saved = specOf(draftOf(clusterSpec.parse(labSpec(nodes))));
+      const saved = draftToSpec(specToDraft(clusterSpec.parse(labSpec(nodes))));
       assert.ok('text' in saved);
       await writeFile(join(site, 'cluster.yaml'), saved.text);
       await writeFile(join(site, 'secrets.json'), JSON.stringify({ ssh: password, sudo: password }), { mode: 0o600 });
@@ -66,7 +66,7 @@ export const onSite: Scenario = {
     await writeFile(operator.adminConf, await onNode(lab, first.name, 'cat /root/site/lab.barque/exports/admin.conf'), {
       mode: 0o600,
     });
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };
 

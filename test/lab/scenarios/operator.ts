@@ -2,7 +2,7 @@ import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { bundle, type labSpec, secretsFile } from '../lab.ts';
-import { type Barque, type BarqueOptions, type Ended, startBarque } from './barque.ts';
+import { type Barque, type BarqueOptions, type BarqueResult, startBarque } from './barque.ts';
 import type { Stage } from './stage.ts';
 
 export type Spec = ReturnType<typeof labSpec>;
@@ -19,7 +19,7 @@ export interface Operator {
   readonly writeSpec: (spec: Spec) => Promise<void>;
   /** Starts `apply` or `plan` with the spec and the bundle. */
   readonly start: (command: 'apply' | 'plan', options?: BarqueOptions) => Barque;
-  readonly run: (command: 'apply' | 'plan', options?: BarqueOptions) => Promise<Ended>;
+  readonly run: (command: 'apply' | 'plan', options?: BarqueOptions) => Promise<BarqueResult>;
   /** Starts `barque ARGS -w WORKSPACE`. */
   readonly operate: (args: readonly string[], options?: BarqueOptions) => Barque;
   readonly startInWorkspace: (command: 'resume' | 'verify', options?: BarqueOptions) => Barque;
@@ -32,7 +32,7 @@ export async function newOperator(stage: Stage, version: string, spec: Spec): Pr
   const { lab, signal } = stage;
   const directory = await stage.directory();
   const path = await bundle(lab, version, stage.say, signal);
-  const operator = operatorOf(stage, {
+  const operator = createOperator(stage, {
     directory,
     workspace: join(directory, 'lab.barque'),
     bundle: path,
@@ -45,7 +45,7 @@ export async function newOperator(stage: Stage, version: string, spec: Spec): Pr
 type OperatorFiles = Pick<Operator, 'directory' | 'workspace' | 'bundle' | 'secrets'>;
 
 /** Creates an operator for these files. Its commands are aborted with the stage. */
-export function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, files: OperatorFiles): Operator {
+export function createOperator(stage: Pick<Stage, 'lab' | 'signal'>, files: OperatorFiles): Operator {
   const { lab, signal } = stage;
   const { directory, workspace, bundle: path, secrets } = files;
   const specFile = join(directory, 'cluster.yaml');
@@ -59,7 +59,7 @@ export function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, files: Operator
     run: (command, options) => operator.start(command, options).ended,
     operate: (args, options) => startBarque(lab, [...args, ...access], { signal, ...options }),
     startInWorkspace: (command, options) => operator.operate([command], options),
-    with: (other) => operatorOf(stage, { ...files, ...other }),
+    with: (other) => createOperator(stage, { ...files, ...other }),
   };
   return operator;
 }

@@ -4,11 +4,11 @@ import { findImage } from '../../../shared/bundle/find.ts';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
 import { type ClusterSpec, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { labSpec } from '../lab.ts';
-import { lastWords } from './barque.ts';
-import { changedBundle } from './changed-bundle.ts';
-import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
+import { describeExit } from './barque.ts';
+import { modifyBundleCopy } from './changed-bundle.ts';
+import { checkReapplyIsNoOp, changedSteps, prepareLab, expectSuccess } from './deploy.ts';
 import type { Operator, Spec } from './operator.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 const file = 'own-network.yaml';
@@ -20,13 +20,13 @@ export const ownNetwork: Scenario = {
     "a CNI plugin from the operator's own manifest: its images are found, its pods are awaited, and a misspelt field is refused",
   minutes: 20,
   run: async (stage) => {
-    const cluster = await prepare(stage);
+    const cluster = await prepareLab(stage);
     await checkMisspeltFieldRefused(stage, cluster);
     const operator = await withOwnNetwork(stage, cluster, labSpec(cluster.nodes));
-    const ended = await stage.step('apply with the corrected manifest', () => succeeded(operator.run('apply')));
+    const ended = await stage.step('apply with the corrected manifest', () => expectSuccess(operator.run('apply')));
     assert.ok(changedSteps(ended).includes('network-manifest/m1'), changedSteps(ended).join(', '));
-    await proveFromOutside(stage, { ...cluster, operator });
-    await applyAgain(stage, operator);
+    await verifyClusterExternally(stage, { ...cluster, operator });
+    await checkReapplyIsNoOp(stage, operator);
   },
 };
 
@@ -37,7 +37,7 @@ async function checkMisspeltFieldRefused(stage: Stage, cluster: Cluster): Promis
     const operator = await withOwnNetwork(stage, cluster, labSpec(cluster.nodes), misspelt);
     const ended = await operator.run('apply');
     const refusal = ended.problems.find(({ code }) => code === 'manifest.refused');
-    assert.match(refusal?.evidence?.join('\n') ?? '', /hostNetwrok/, lastWords(ended));
+    assert.match(refusal?.evidence?.join('\n') ?? '', /hostNetwrok/, describeExit(ended));
   });
 }
 
@@ -49,7 +49,7 @@ export async function withOwnNetwork(
   edit = (text: string) => text,
 ): Promise<Operator> {
   const { endpoint } = clusterSpec.parse(spec);
-  const bundle = await changedBundle(stage, operator.bundle, async (parts, { store }) => {
+  const bundle = await modifyBundleCopy(stage, operator.bundle, async (parts, { store }) => {
     const text = edit(manifestFor({ schema: 'barque-bundle/v1', kubernetes: version, parts: [...parts] }, endpoint));
     return [...parts, { kind: 'file', name: file, arch: 'any', text, ...(await store(Buffer.from(text))) }];
   });

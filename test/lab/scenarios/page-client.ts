@@ -1,12 +1,12 @@
 // Requests URLs every 100 ms, each on a new connection. Usage: page-client.ts URL...
 // When stdin closes, prints one line of JSON with the counts for each URL.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Asked } from './neighbours.ts';
+import type { PageStats } from './neighbours.ts';
 
-const pages = process.argv.slice(2).map((url): Asked => ({ url, asked: 0, failed: [] }));
+const pages = process.argv.slice(2).map((url): PageStats => ({ url, asked: 0, failed: [] }));
 const periodMs = 100;
 
-async function request({ url }: Asked): Promise<string | undefined> {
+async function request({ url }: PageStats): Promise<string | undefined> {
   try {
     const { status } = await fetch(url, { headers: { connection: 'close' }, signal: AbortSignal.timeout(3000) });
     // a registry wants a login

@@ -44,7 +44,7 @@ const manifest = (image: string) => [
  * Tests the pod network with its own pods, independent of Barque's test: every pod reaches every other one, DNS and a service, and every host reaches every pod.
  * (Debian's static busybox crashes in `wget -T`.)
  */
-export async function provePods(
+export async function verifyPodNetwork(
   { lab, step, signal }: Stage,
   kubectl: Kubectl,
   { nodes, image }: { readonly nodes: readonly string[]; readonly image: string },

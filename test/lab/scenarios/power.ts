@@ -2,25 +2,25 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { list, off, on } from '../lab.ts';
-import { succeeded } from './deploy.ts';
+import { expectSuccess } from './deploy.ts';
 import type { Kubectl } from './kubectl.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 
-import { type ClusterInUse, lostWrites, startUsing } from './in-use/cluster-in-use.ts';
-import { everyProcess, type ClusterState, stateChanges, readClusterState } from './in-use/cluster-state.ts';
+import { type ClusterInUse, lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
+import { trackedProcesses, type ClusterState, stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import { until } from './until.ts';
 
 /** The orders in which the machines of a site get power again, with the delay before each in seconds. */
-export interface Order {
+export interface BootOrder {
   readonly title: string;
   readonly starts: readonly (readonly [node: string, seconds: number])[];
 }
 
-const staggered = (nodes: readonly string[], seconds: number): Order['starts'] =>
+const staggered = (nodes: readonly string[], seconds: number): BootOrder['starts'] =>
   nodes.map((node, i) => [node, i === 0 ? 0 : seconds] as const);
 
-export const orders: readonly Order[] = [
+export const allBootOrders: readonly BootOrder[] = [
   { title: 'all at once', starts: staggered(['m1', 'm2', 'm3', 'w1'], 0) },
   { title: 'the last master first, the others 20 s apart', starts: staggered(['m3', 'm1', 'w1', 'm2'], 20) },
   {
@@ -47,18 +47,18 @@ export const orders: readonly Order[] = [
 /** The time limit until all nodes are Ready, in seconds after the last start. */
 const timeoutSeconds = 300;
 
-const withBootOrders = (bootOrders: readonly Order[]) =>
+const withBootOrders = (bootOrders: readonly BootOrder[]) =>
   onStandardCluster('external', 'changed', async (stage, cluster) => {
-    const inUse = await startUsing(stage, cluster);
+    const inUse = await startClusterUse(stage, cluster);
     try {
-      for (const order of bootOrders) await stage.check(order.title, () => comesBack(inUse, order));
+      for (const order of bootOrders) await stage.check(order.title, () => checkPowerCycle(inUse, order));
     } finally {
       await inUse.close();
     }
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   });
 
-const part = (name: string, bootOrders: readonly Order[]): SharingScenario => ({
+const part = (name: string, bootOrders: readonly BootOrder[]): SharingScenario => ({
   name: `power/${name}`,
   shows: bootOrders.map(({ title }) => title).join('; '),
   minutes: 30,
@@ -72,15 +72,15 @@ export const power: SharingScenario = {
   shows:
     'all machines lose power and start in five orders: the nodes become Ready without help, verify passes, and no write is lost',
   minutes: 60,
-  ...withBootOrders(orders),
-  parts: [part('1-3', orders.slice(0, 3)), part('4-5', orders.slice(3))],
+  ...withBootOrders(allBootOrders),
+  parts: [part('1-3', allBootOrders.slice(0, 3)), part('4-5', allBootOrders.slice(3))],
 };
 
 /**
  * Cuts the power of all running nodes, boots them in this order, and waits until the cluster has recovered by itself.
  * @param baseline the earlier cluster state, if the hosts are already off
  */
-export async function comesBack(inUse: ClusterInUse, { starts }: Order, baseline?: ClusterState): Promise<void> {
+export async function checkPowerCycle(inUse: ClusterInUse, { starts }: BootOrder, baseline?: ClusterState): Promise<void> {
   const { stage, cluster, masters, kubectl } = inUse;
   const { lab, signal, say } = stage;
   const before = baseline ?? (await readClusterState(lab, masters));
@@ -96,8 +96,8 @@ export async function comesBack(inUse: ClusterInUse, { starts }: Order, baseline
   const last = performance.now();
   await until('all nodes are Ready again', timeoutSeconds, () => allReadySince(kubectl, started), signal);
   const ready = (performance.now() - last) / 1000;
-  const verified = await succeeded(verifyWithTimeout(inUse, timeoutSeconds));
-  assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), everyProcess), []);
+  const verified = await expectSuccess(verifyWithTimeout(inUse, timeoutSeconds));
+  assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), trackedProcesses), []);
   assert.deepEqual(await lostWrites(inUse, masters), []);
   assert.equal(started.size, cluster.nodes.length);
   say(`        Ready ${ready.toFixed(0)} s after the last start, proven ${verified.seconds.toFixed(0)} s later`);

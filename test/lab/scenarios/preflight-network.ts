@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { succeeds } from '../command.ts';
 import { inLab, type Lab, onNode } from '../lab.ts';
-import { lastWords } from './barque.ts';
-import { prepare } from './deploy.ts';
+import { describeExit } from './barque.ts';
+import { prepareLab } from './deploy.ts';
 import type { Scenario } from './stage.ts';
 
 interface NetworkFault {
-  readonly plant: (lab: Lab) => Promise<unknown>;
-  readonly mend: (lab: Lab) => Promise<unknown>;
+  readonly inject: (lab: Lab) => Promise<unknown>;
+  readonly revert: (lab: Lab) => Promise<unknown>;
 }
 type Case = readonly [what: string, planted: NetworkFault, ...found: string[]];
 
@@ -16,13 +16,13 @@ const [m1, m2, m3, w1] = ['10.77.0.11', '10.77.0.12', '10.77.0.13', '10.77.0.21'
 
 /** A rule in the switch between the nodes, which none of them can see. */
 const bridgeRule = (rule: string): NetworkFault => ({
-  plant: (lab) => inLab(lab, ['nft', `table ip planted { chain between { type filter hook forward priority 0; ${rule}; }; }`]),
-  mend: (lab) => inLab(lab, ['nft', 'delete table ip planted']),
+  inject: (lab) => inLab(lab, ['nft', `table ip planted { chain between { type filter hook forward priority 0; ${rule}; }; }`]),
+  revert: (lab) => inLab(lab, ['nft', 'delete table ip planted']),
 });
 const oneWay = (from: string, to: string, rule: string) => bridgeRule(`ip saddr ${from} ip daddr ${to} ${rule}`);
 const on = (host: string, inject: string, revert: string): NetworkFault => ({
-  plant: (lab) => onNode(lab, host, inject),
-  mend: (lab) => onNode(lab, host, revert),
+  inject: (lab) => onNode(lab, host, inject),
+  revert: (lab) => onNode(lab, host, revert),
 });
 /** Shadows a program in root's PATH with a script. */
 const shadowProgram = (host: string, name: string, script: string) =>
@@ -87,7 +87,7 @@ export const preflightNetwork: Scenario = {
     (await succeeds('sh', ['-c', 'command -v nft && test -d /proc/sys/net/bridge'])) ? undefined : 'nft with br_netfilter',
   run: async (stage) => {
     const { lab, check, say } = stage;
-    const { operator } = await prepare(stage, { bare: true });
+    const { operator } = await prepareLab(stage, { bare: true });
     const assertFindings = async (what: string, expected: readonly string[]) => {
       const ended = await operator.run('plan');
       const found = [...ended.problems, ...ended.warnings.map(({ problem }) => problem)].flatMap(formatFinding);
@@ -96,11 +96,11 @@ export const preflightNetwork: Scenario = {
       assert.equal(
         ended.status !== 0,
         expected.some((one) => one.startsWith('TCP')),
-        lastWords(ended),
+        describeExit(ended),
       );
     };
     await check('a healthy network', () => assertFindings('a healthy network', []));
-    for (const [what, { plant: inject, mend: revert }, ...expected] of [...faults, ...untestableCases])
+    for (const [what, { inject, revert }, ...expected] of [...faults, ...untestableCases])
       await check(what, async () => {
         await inject(lab);
         await assertFindings(what, expected).finally(() => revert(lab));

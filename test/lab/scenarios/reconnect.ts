@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { cut, mend, onNode } from '../lab.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** The operator's sshd processes; killing them ends all sessions without notice. */
@@ -59,12 +59,12 @@ export const reconnect: Scenario = {
   minutes: 15,
   run: async (stage) => {
     const { step, say } = stage;
-    const cluster = await prepare(stage, { bare: true });
+    const cluster = await prepareLab(stage, { bare: true });
     const injected: Promise<unknown>[] = [];
     const waited = new Set<string>();
     const remaining = new Set(disruptions);
     const ended = await step('apply succeeds although connections break', () =>
-      succeeded(
+      expectSuccess(
         cluster.operator.start('apply', {
           onEvent: (event) => {
             if (event.type === 'step-waiting') waited.add(event.what);
@@ -88,6 +88,6 @@ export const reconnect: Scenario = {
         if (breaks) assert.ok(waited.has(unmet('connection', node)), `${node} was not waited for`);
       await Promise.resolve();
     });
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { inLab, labSpec, list } from '../lab.ts';
 import { program } from './barque.ts';
-import { applyAgain, deploy, succeeded } from './deploy.ts';
+import { checkReapplyIsNoOp, deploy, expectSuccess } from './deploy.ts';
 import type { Operator } from './operator.ts';
-import { proveFromOutside } from './proofs.ts';
-import { certificatesOf, startRenewal } from './renew.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
+import { listCertificates, startRenewal } from './renew.ts';
 import type { Scenario } from './stage.ts';
 
 /** Rebuilds a lost workspace from the masters, starting from the address of one. */
@@ -34,16 +34,16 @@ export const recover: Scenario = {
       recoverWorkspace(join(operator.directory, 'new.barque')),
     );
     await check('every certificate matches the workspace', async () => {
-      const found = await certificatesOf(stage, { operator: recovered });
+      const found = await listCertificates(stage, { operator: recovered });
       assert.deepEqual(
         [...found].filter(([, { match }]) => !['same', 'not-kept', 'rotated'].includes(match)),
         [],
       );
     });
-    await applyAgain(stage, recovered);
+    await checkReapplyIsNoOp(stage, recovered);
     await recovered.writeSpec(labSpec(await list(lab)));
-    await step('a worker joins', () => succeeded(recovered.run('apply')));
-    await proveFromOutside(stage, { ...cluster, operator: recovered, nodes: await list(lab) });
+    await step('a worker joins', () => expectSuccess(recovered.run('apply')));
+    await verifyClusterExternally(stage, { ...cluster, operator: recovered, nodes: await list(lab) });
 
     const copy = join(operator.directory, 'vault.json');
     await cp(join(lost, 'vault.json'), copy);
@@ -51,8 +51,8 @@ export const recover: Scenario = {
       recoverWorkspace(join(operator.directory, 'whole.barque'), '--vault', copy),
     );
     await step("all certificates are renewed, also etcd's", () =>
-      succeeded(startRenewal(stage, { ...cluster, operator: recoveredWithVault }).ended),
+      expectSuccess(startRenewal(stage, { ...cluster, operator: recoveredWithVault }).ended),
     );
-    await applyAgain(stage, recoveredWithVault);
+    await checkReapplyIsNoOp(stage, recoveredWithVault);
   },
 };

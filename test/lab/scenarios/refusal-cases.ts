@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { entriesIn, forgetHostKey, linesOf, openHostKeys } from '../../../electron/engine/ssh/host-keys.ts';
-import { entriesFor } from '../../../electron/engine/ssh/known-hosts.ts';
+import { parseKnownHostLines, forgetHostKey, readKnownHostLines, openHostKeys } from '../../../electron/engine/ssh/host-keys.ts';
+import { findHostEntries } from '../../../electron/engine/ssh/known-hosts.ts';
 import type { ProblemCode } from '../../../shared/problems/problem.ts';
-import { cut, inLab, labSpec, mend, networks, onNode, virtualAddress } from '../lab.ts';
-import { lastWords } from './barque.ts';
+import { cut, inLab, labSpec, mend, networks, onNode, vipAddress } from '../lab.ts';
+import { describeExit } from './barque.ts';
 import { damagedCopy } from './changed-bundle.ts';
 import type { Operator, Spec } from './operator.ts';
-import type { Cluster } from './proofs.ts';
+import type { Cluster } from './verify-cluster.ts';
 import type { Stage } from './stage.ts';
 
 /** An error that `apply` must refuse before it changes anything. */
@@ -20,7 +20,7 @@ export interface Refusal {
   /** Causes the error; returns the operator who then applies. */
   readonly arrange: (on: Target) => Promise<Operator>;
   /** Removes the error. */
-  readonly mend?: (on: Target) => Promise<unknown>;
+  readonly revert?: (on: Target) => Promise<unknown>;
   /** A module that Node loads before barque. */
   readonly preload?: string;
 }
@@ -55,7 +55,7 @@ const onHost =
     return operator;
   };
 
-const vip = `${virtualAddress(1)}/24`;
+const vip = `${vipAddress(1)}/24`;
 
 export const refusals: readonly Refusal[] = [
   { fault: 'a wrong password', code: 'ssh.login-refused', host: /^[mw]\d$/, arrange: withSecrets({ ssh: 'wrong' }) },
@@ -65,7 +65,7 @@ export const refusals: readonly Refusal[] = [
     code: 'ssh.unreachable',
     host: /^w1$/,
     arrange: async ({ stage, operator }) => cut(stage.lab, 'w1').then(() => operator),
-    mend: ({ stage }) => mend(stage.lab, 'w1'),
+    revert: ({ stage }) => mend(stage.lab, 'w1'),
   },
   {
     fault: 'a changed host key',
@@ -73,7 +73,7 @@ export const refusals: readonly Refusal[] = [
     host: /^m3$/,
     arrange: async ({ cluster, operator }) => {
       const planned = await operator.run('plan');
-      assert.equal(planned.status, 0, lastWords(planned));
+      assert.equal(planned.status, 0, describeExit(planned));
       await pinWrongHostKey(join(operator.workspace, 'known_hosts'), cluster);
       return operator;
     },
@@ -83,14 +83,14 @@ export const refusals: readonly Refusal[] = [
     code: 'check.hostname-duplicate',
     host: /^m2$/,
     arrange: onHost('m2', 'hostname m1'),
-    mend: ({ stage }) => onNode(stage.lab, 'm2', 'hostname m2'),
+    revert: ({ stage }) => onNode(stage.lab, 'm2', 'hostname m2'),
   },
   {
     fault: 'a VIP that another host has',
     code: 'check.vip-taken',
     host: /^[mw]\d$/,
     arrange: ({ stage, operator }) => inLab(stage.lab, ['ip', 'address', 'add', vip, 'dev', 'br0']).then(() => operator),
-    mend: async (target) => {
+    revert: async (target) => {
       await inLab(target.stage.lab, ['ip', 'address', 'delete', vip, 'dev', 'br0']);
       await flushVipNeighbour(target);
     },
@@ -100,7 +100,7 @@ export const refusals: readonly Refusal[] = [
     code: 'check.vip-on-node',
     host: /^w1$/,
     arrange: onHost('w1', `ip address add ${vip} dev eth0`),
-    mend: async (target) => {
+    revert: async (target) => {
       await onNode(target.stage.lab, 'w1', `ip address delete ${vip} dev eth0`);
       await flushVipNeighbour(target);
     },
@@ -137,16 +137,16 @@ export const refusals: readonly Refusal[] = [
 
 /** Flushes the VIP from the nodes' ARP caches, where it would stay for half a minute. */
 async function flushVipNeighbour({ stage, cluster }: Target): Promise<void> {
-  const flush = `ip neighbour flush to ${virtualAddress(1)}`;
+  const flush = `ip neighbour flush to ${vipAddress(1)}`;
   await Promise.all(cluster.nodes.map((node) => onNode(stage.lab, node.name, flush)));
 }
 
 /** Stores m1's host key for m3. */
 async function pinWrongHostKey(knownHosts: string, { nodes }: Cluster): Promise<void> {
-  const entries = entriesIn(await linesOf(knownHosts));
+  const entries = parseKnownHostLines(await readKnownHostLines(knownHosts));
   const hostId = (name: string) => `[${nodes.find((node) => node.name === name)?.addresses[0] ?? ''}]:22`;
-  const [m1] = entriesFor(entries, hostId('m1'));
-  assert.ok(m1 && entriesFor(entries, hostId('m3')).length > 0, 'not pinned at first contact');
+  const [m1] = findHostEntries(entries, hostId('m1'));
+  assert.ok(m1 && findHostEntries(entries, hostId('m3')).length > 0, 'not pinned at first contact');
   await forgetHostKey(knownHosts, hostId('m3'));
   await (await openHostKeys(knownHosts)).pin(hostId('m3'), m1.type, m1.key);
 }

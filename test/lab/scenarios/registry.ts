@@ -4,17 +4,17 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readPrivateKey } from '../../../electron/engine/bundle/signature/keys.ts';
 import { withSignature } from '../../../electron/engine/bundle/signature/signature.ts';
-import { documentsFor } from '../../../electron/engine/bundle/write/documents.ts';
+import { buildDocuments } from '../../../electron/engine/bundle/write/documents.ts';
 import { bundleManifest } from '../../../shared/model/bundle.ts';
 import { Blobs } from '../bundle/blobs.ts';
 import { run } from '../command.ts';
-import { inLab, type Lab, type LabNode, labSpec, off, on, onNode, signingKeys, virtualAddress } from '../lab.ts';
+import { inLab, type Lab, type LabNode, labSpec, off, on, onNode, signingKeys, vipAddress } from '../lab.ts';
 import { installPackages } from '../needs.ts';
-import { lastWords, program, startBarque } from './barque.ts';
-import { customersRegistry } from './customers-registry.ts';
-import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
+import { describeExit, program, startBarque } from './barque.ts';
+import { startExternalRegistry } from './external-registry.ts';
+import { checkReapplyIsNoOp, changedSteps, prepareLab, expectSuccess } from './deploy.ts';
 import type { Kubectl } from './kubectl.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 
@@ -32,7 +32,7 @@ export const registry: Scenario = {
   minutes: 25,
   run: async (stage) => {
     const { lab, step, signal } = stage;
-    const prepared = await prepare(stage);
+    const prepared = await prepareLab(stage);
     const bundle = await step('build a bundle with CNCF Distribution and an application image', async () => {
       await installPackages(['docker-registry'], signal);
       return await withRegistry(lab, prepared.operator.bundle, join(prepared.operator.directory, 'bundle'), signal);
@@ -41,7 +41,7 @@ export const registry: Scenario = {
     const cluster = { ...prepared, operator };
     const kubectl = await checkExternalRegistry(stage, cluster);
     await operator.writeSpec(Object.assign(labSpec(cluster.nodes), { registry: { kind: 'cluster' } }));
-    await step('apply: change to a registry on the masters', () => succeeded(operator.run('apply')));
+    await step('apply: change to a registry on the masters', () => expectSuccess(operator.run('apply')));
     const masters = cluster.nodes.filter(({ role }) => role === 'master');
 
     await step("the external registry's credentials are removed from the nodes", async () => {
@@ -52,11 +52,11 @@ export const registry: Scenario = {
     await step('every node pulls the application image from the masters', () =>
       Promise.all(cluster.nodes.map(({ name }) => assertPodPulls(stage, kubectl, `team-${name}`, name, teamImage))),
     );
-    const endpointImage = `${virtualAddress(1)}:5000/registry.example.com/team/app:1.0`;
+    const endpointImage = `${vipAddress(1)}:5000/registry.example.com/team/app:1.0`;
     await step("a node pulls the image by the endpoint's address", () =>
       assertPodPulls(stage, kubectl, 'endpoint', 'w1', endpointImage),
     );
-    await applyAgain(stage, operator);
+    await checkReapplyIsNoOp(stage, operator);
 
     await step('w1 still pulls while its first mirror is powered off', async () => {
       const hostsToml = await onNode(lab, 'w1', 'cat /var/lib/barque/registries/cluster/registry.example.com/hosts.toml');
@@ -86,7 +86,7 @@ async function checkRenewal(stage: Stage, { operator }: Cluster, masters: readon
   const before = await Promise.all(masters.map((master) => servedSerial(stage, master)));
   await step("the registry's certificates are renewed, and nothing else", async () => {
     const argv = ['certs', 'renew', '--only', 'registry', '-w', operator.workspace, '--secrets', operator.secrets, '--yes'];
-    const ended = await succeeded(startBarque(lab, argv, { signal }).ended);
+    const ended = await expectSuccess(startBarque(lab, argv, { signal }).ended);
     const changed = ended.events.flatMap((event) => (event.type === 'resource-changed' ? [event.what] : []));
     const expectedChanges = [
       'file /etc/barque/registry/tls.key',
@@ -101,7 +101,7 @@ async function checkRenewal(stage: Stage, { operator }: Cluster, masters: readon
     assert.equal(new Set([...before, ...after]).size, 2 * masters.length, `${before.join()} and ${after.join()}`);
     await assertReadOnly(stage, masters);
   });
-  await applyAgain(stage, operator);
+  await checkReapplyIsNoOp(stage, operator);
 }
 
 /**
@@ -113,7 +113,7 @@ async function checkRemoval(stage: Stage, cluster: Cluster, masters: readonly La
   const { operator, nodes } = cluster;
   await operator.writeSpec(labSpec(nodes));
   await step('apply: remove the registry from the spec', async () => {
-    const changed = changedSteps(await succeeded(operator.run('apply'))).sort();
+    const changed = changedSteps(await expectSuccess(operator.run('apply'))).sort();
     const wanted = [...nodes.map(({ name }) => `runtime/${name}`), ...masters.map(({ name }) => `hand-over/${name}`)];
     assert.deepEqual(changed, wanted.sort());
   });
@@ -125,7 +125,7 @@ async function checkRemoval(stage: Stage, cluster: Cluster, masters: readonly La
     const listLeftovers = `ls -d ${left.join(' ')} 2>/dev/null; systemctl list-units --all --no-legend 'barque-registry*'; ss -Hltn 'sport = :5000'`;
     for (const { name } of nodes) assert.equal((await onNode(lab, name, `${listLeftovers}; true`)).trim(), '', name);
   });
-  await applyAgain(stage, operator);
+  await checkReapplyIsNoOp(stage, operator);
 }
 
 /** The serial number of the certificate of a master's registry. */
@@ -143,7 +143,7 @@ async function checkExternalRegistry(stage: Stage, cluster: Cluster): Promise<Ku
   const image = parts.filter((part) => part.kind === 'image').find(({ name }) => name === teamImage);
   if (!image) throw new Error("the bundle lacks the team's image");
   const external = await step('start an external registry with TLS and a robot account', () =>
-    customersRegistry(lab, directory, { bundle: operator.bundle, name: 'team/app:1.0', image }, signal),
+    startExternalRegistry(lab, directory, { bundle: operator.bundle, name: 'team/app:1.0', image }, signal),
   );
   try {
     const { address, port, project, ca, login } = external;
@@ -157,7 +157,7 @@ async function checkExternalRegistry(stage: Stage, cluster: Cluster): Promise<Ku
     const assertRefused = async (change: object, password: string, outcome: string) => {
       await operator.writeSpec(Object.assign(labSpec(nodes), { registry: { ...registry, ...change } }));
       const ended = await (await withPassword(password)).run('apply');
-      assert.equal(ended.status, 2, lastWords(ended));
+      assert.equal(ended.status, 2, describeExit(ended));
       const found = ended.problems.map(({ code, host, params }) => `${code} ${host ?? ''} ${String(params['outcome'])}`);
       assert.deepEqual(found.sort(), nodes.map(({ name }) => `check.registry ${name} ${outcome}`).sort());
       assert.deepEqual(ended.events, []);
@@ -170,8 +170,8 @@ async function checkExternalRegistry(stage: Stage, cluster: Cluster): Promise<Ku
     );
     await operator.writeSpec(Object.assign(labSpec(nodes), { registry }));
     const ready = await withPassword(login.password);
-    await step('apply: 4 nodes with the external registry', () => succeeded(ready.run('apply')));
-    const kubectl = await proveFromOutside(stage, cluster);
+    await step('apply: 4 nodes with the external registry', () => expectSuccess(ready.run('apply')));
+    const kubectl = await verifyClusterExternally(stage, cluster);
     await step('a node pulls the application image from the external registry', () =>
       assertPodPulls(stage, kubectl, 'customer', 'w1', teamImage),
     );
@@ -216,7 +216,7 @@ async function withRegistry(lab: Lab, bundle: string, copy: string, signal: Abor
       installed: raw,
     },
   ]);
-  const documents = new Map(documentsFor(kubernetes, more, '1970-01-01T00:00:00Z'));
+  const documents = new Map(buildDocuments(kubernetes, more, '1970-01-01T00:00:00Z'));
   const key = await readPrivateKey((await signingKeys(lab)).private);
   documents.set('barque.json.sig', withSignature(documents.get('barque.json') ?? Buffer.alloc(0), undefined, key, copy));
   for (const [name, bytes] of documents) await writeFile(join(copy, name), bytes);

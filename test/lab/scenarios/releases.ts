@@ -8,11 +8,11 @@ export const releases = { first: 'd10c1bf', second: '2dcda2f6', third: '0028d68e
 const repository = join(import.meta.dirname, '../../..');
 
 /** Names the commit if it is missing, as in a shallow clone. */
-export const lacksCommit = async (commit: string): Promise<string | undefined> =>
+export const findMissingCommit = async (commit: string): Promise<string | undefined> =>
   (await succeeds('git', ['-C', repository, 'cat-file', '-e', `${commit}^{commit}`])) ? undefined : `commit ${commit}`;
 
 /** Builds an earlier version from its source, with the present packages, and returns the path of its program. */
-export const builtAt = ({ step, directory, signal }: Stage, commit: string): Promise<string> =>
+export const buildRelease = ({ step, directory, signal }: Stage, commit: string): Promise<string> =>
   step(`build barque at ${commit}`, async () => {
     const sources = await directory();
     const archive = 'set -o pipefail; git -C "$1" archive "$2" | tar -x -C "$3"';

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
 import { labSpec, type LabNode, onNode } from '../lab.ts';
-import { type BarqueOptions, type Ended, lastWords } from './barque.ts';
-import { changedSteps, prepare, succeeded } from './deploy.ts';
-import { changesBetween, wholeMachines } from './footprint.ts';
-import { killedAndResumed } from './killed-and-resumed.ts';
+import { type BarqueOptions, type BarqueResult, describeExit } from './barque.ts';
+import { changedSteps, prepareLab, expectSuccess } from './deploy.ts';
+import { changesBetween, readFullFootprints } from './footprint.ts';
+import { killAndResume } from './killed-and-resumed.ts';
 import { type Kubectl, getObjects, isReady, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { startsOf } from './in-use/cluster-state.ts';
+import { startTimesCommand } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
@@ -21,25 +21,25 @@ export const removeWorker: Scenario = {
   minutes: 40,
   run: async (stage) => {
     const { lab, step } = stage;
-    const cluster = await prepare(stage, { workers: 2 });
+    const cluster = await prepareLab(stage, { workers: 2 });
     const { operator, nodes } = cluster;
     const all = labSpec(nodes);
     const remaining = nodes.filter(({ name }) => name !== 'w2');
-    const before = await wholeMachines(stage, ['w2']);
-    await step(`apply: ${nodes.length} nodes`, () => succeeded(operator.run('apply')));
+    const before = await readFullFootprints(stage, ['w2']);
+    await step(`apply: ${nodes.length} nodes`, () => expectSuccess(operator.run('apply')));
     const started = await readStartTimes(stage, remaining);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     const start = (options?: BarqueOptions) => operator.operate(['node', 'remove', 'w2'], options);
     const removal = { title: 'a worker leaves', start, resume: () => operator.startInWorkspace('resume') };
-    let last: Ended | undefined;
+    let last: BarqueResult | undefined;
     for (const attempt of [1, 2]) {
       // the removal continues after the budget is deleted
       if (attempt === 1) await checkBlockedDrain(stage, operator, kubectl);
       last = await whileWriting(stage, cluster, `w2 leaves (${attempt})`, () =>
-        last !== undefined ? killedAndResumed(stage, removal, last) : succeeded(start().ended),
+        last !== undefined ? killAndResume(stage, removal, last) : expectSuccess(start().ended),
       );
       await stage.check('the removed host is back in its initial state', async () => {
-        assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
+        assert.deepEqual(changesBetween(before, await readFullFootprints(stage, ['w2'])), []);
       });
       await stage.check('nothing was restarted on the other nodes', async () => {
         assert.deepEqual(await readStartTimes(stage, remaining), started);
@@ -47,14 +47,14 @@ export const removeWorker: Scenario = {
       });
       await operator.writeSpec(labSpec(remaining));
       await step('the next apply only tests the pod network without w2', async () => {
-        const [tested, ...more] = changedSteps(await succeeded(operator.run('apply')));
+        const [tested, ...more] = changedSteps(await expectSuccess(operator.run('apply')));
         assert.match(tested ?? 'nothing', /^pod-network\//);
         assert.deepEqual(more, []);
       });
       await operator.writeSpec(all);
-      await step('w2 joins again', () => succeeded(operator.run('apply')));
+      await step('w2 joins again', () => expectSuccess(operator.run('apply')));
     }
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };
 
@@ -103,9 +103,9 @@ async function checkBlockedDrain(stage: Stage, operator: Operator, kubectl: Kube
     };
     await until('two pods on w2', 60, running, signal);
     const ended = await operator.operate(['node', 'remove', 'w2']).ended;
-    assert.equal(ended.status, 1, lastWords(ended));
+    assert.equal(ended.status, 1, describeExit(ended));
     const problem = ended.problems.find(({ code }) => code === 'leave.held-up');
-    assert.deepEqual(problem?.params['budgets'], ['default/held'], lastWords(ended));
+    assert.deepEqual(problem?.params['budgets'], ['default/held'], describeExit(ended));
     stage.say(`        ${JSON.stringify(problem.params)}`);
     assert.match(await onNode(lab, 'w2', 'systemctl is-active kubelet'), /^active/);
     await kubectl(['delete', 'deployment,pdb', 'held', '-n', 'default']);
@@ -115,6 +115,6 @@ async function checkBlockedDrain(stage: Stage, operator: Operator, kubectl: Kube
 /** When the programs of the cluster were started on each node. Pods come and go, such as CoreDNS and those that test the network. */
 async function readStartTimes({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> {
   const control = ['etcd', 'kube-apiserver', 'kube-controller', 'kube-scheduler', 'keepalived'];
-  const command = `{ ${startsOf('containerd', 'kubelet', 'kube-proxy', 'flanneld', ...control)}; } | sort`;
+  const command = `{ ${startTimesCommand('containerd', 'kubelet', 'kube-proxy', 'flanneld', ...control)}; } | sort`;
   return await Promise.all(nodes.map(async ({ name }) => `${name}\n${await onNode(lab, name, command)}`));
 }

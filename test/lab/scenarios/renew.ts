@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { z } from 'zod';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { inLab, onNode } from '../lab.ts';
-import { type Ended, lastWords, program, startBarque } from './barque.ts';
-import { applyAgain, succeeded } from './deploy.ts';
+import { type BarqueResult, describeExit, program, startBarque } from './barque.ts';
+import { checkReapplyIsNoOp, expectSuccess } from './deploy.ts';
 import { kubectlOutside } from './kubectl.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
@@ -36,7 +36,7 @@ async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab, signal } = stage;
 
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
-  const before = await step('barque certs list', () => certificatesOf(stage, cluster));
+  const before = await step('barque certs list', () => listCertificates(stage, cluster));
   await check('every certificate matches the workspace', async () => {
     await Promise.resolve();
     const mismatched = [...before].filter(([, one]) => !['same', 'not-kept', 'rotated'].includes(one.match));
@@ -57,20 +57,20 @@ async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
     });
     await step('an apply is refused while the renewal is unfinished', async () => {
       const ended = await cluster.operator.run('apply');
-      assert.equal(ended.status, 2, lastWords(ended));
+      assert.equal(ended.status, 2, describeExit(ended));
       assert.deepEqual(
         ended.problems.map((one) => one.code),
         ['certificates.renewal-unfinished'],
       );
     });
-    const ended = await step('the renewal is resumed', () => succeeded(startRenewal(stage, cluster, recordEvent).ended));
+    const ended = await step('the renewal is resumed', () => expectSuccess(startRenewal(stage, cluster, recordEvent).ended));
     say(`        ${ended.seconds.toFixed(1)} s; ${formatStepDurations(ended)}`);
   } finally {
     await writer.stop();
     // also after a failed renewal, to show how long the API was unavailable
     say(`        ${describeDowntime(writer, events)}`);
   }
-  stage.budget('renewal: API downtime', writer.away().awayMs, budgetMs);
+  stage.budget('renewal: API downtime', writer.longestOutage().awayMs, budgetMs);
   await check('no write that was acknowledged is lost', async () => {
     const names = await kubectl(['get', 'configmaps', '-n', namespace, '-o', 'jsonpath={.items[*].metadata.name}']);
     const stored = new Set(names.split(' '));
@@ -82,7 +82,7 @@ async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
     say(`        ${acknowledged.length} writes acknowledged, all there`);
   });
   await step('every leaf certificate has a new serial number and matches the workspace; the CAs are unchanged', async () => {
-    const after = await certificatesOf(stage, cluster);
+    const after = await listCertificates(stage, cluster);
     assert.deepEqual([...after.keys()].sort(), [...before.keys()].sort());
     for (const [place, { group, match, certificate }] of after) {
       const serial = before.get(place)?.certificate?.serial;
@@ -102,8 +102,8 @@ async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
       for (const line of lines) assert.match(line, /\b(364|365)d\b/, `${name}: ${line}`);
     }
   });
-  await proveFromOutside(stage, cluster);
-  await applyAgain(stage, cluster.operator);
+  await verifyClusterExternally(stage, cluster);
+  await checkReapplyIsNoOp(stage, cluster.operator);
 }
 
 const access = ({ operator }: Cluster) => ['-w', operator.workspace, '--secrets', operator.secrets, '--yes'];
@@ -121,12 +121,12 @@ async function killRenewalAt(stage: Stage, cluster: Cluster, triggers: (event: R
     barque.kill();
   });
   const ended = await barque.ended;
-  assert.ok(triggered, `it ended before\n${lastWords(ended)}`);
+  assert.ok(triggered, `it ended before\n${describeExit(ended)}`);
   assert.equal(ended.status, null, 'it was to be killed');
   return `${'step' in triggered ? triggered.step : ''} ${'what' in triggered ? triggered.what : ''}`;
 }
 
-const formatStepDurations = ({ events }: Ended): string => {
+const formatStepDurations = ({ events }: BarqueResult): string => {
   const startedAt = new Map(events.flatMap((event) => (event.type === 'step-started' ? [[event.step, event.at] as const] : [])));
   return events
     .flatMap((event) =>
@@ -146,7 +146,7 @@ const certificate = z.object({
 });
 
 /** The output of `barque certs list` by node and path. Exit code 1 means that a certificate needs attention. */
-export async function certificatesOf(
+export async function listCertificates(
   { lab, signal }: Stage,
   { operator }: Pick<Cluster, 'operator'>,
 ): Promise<Map<string, z.infer<typeof certificate>>> {

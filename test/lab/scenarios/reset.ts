@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { labSpec } from '../lab.ts';
-import { type BarqueOptions, lastWords } from './barque.ts';
-import { prepare, succeeded } from './deploy.ts';
-import { changesBetween, wholeMachines } from './footprint.ts';
-import { killedAndResumed } from './killed-and-resumed.ts';
+import { type BarqueOptions, describeExit } from './barque.ts';
+import { prepareLab, expectSuccess } from './deploy.ts';
+import { changesBetween, readFullFootprints } from './footprint.ts';
+import { killAndResume } from './killed-and-resumed.ts';
 import type { Operator } from './operator.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario } from './stage.ts';
 
 /** Resets a cluster three times. Each time the hosts must return to their initial state, and be deployable again. */
@@ -16,17 +16,17 @@ export const reset: Scenario = {
   minutes: 40,
   run: async (stage) => {
     const { step, check, say } = stage;
-    const cluster = await prepare(stage, {});
+    const cluster = await prepareLab(stage, {});
     const { operator, nodes } = cluster;
     const names = nodes.map(({ name }) => name);
-    const before = await wholeMachines(stage, names);
+    const before = await readFullFootprints(stage, names);
     const apply = async (etcd: 'external' | 'stacked') => {
       await operator.writeSpec(labSpec(nodes, { etcd }));
-      await step(`apply: ${etcd} etcd`, () => succeeded(operator.run('apply')));
+      await step(`apply: ${etcd} etcd`, () => expectSuccess(operator.run('apply')));
     };
     const checkHostsRestored = () =>
       check('every host is back in its initial state', async () => {
-        assert.deepEqual(changesBetween(before, await wholeMachines(stage, names)), []);
+        assert.deepEqual(changesBetween(before, await readFullFootprints(stage, names)), []);
       });
     const start = (options?: BarqueOptions) => operator.operate(['reset', '--all', '--confirm', 'lab'], options);
     const resume = () => operator.startInWorkspace('resume');
@@ -35,18 +35,18 @@ export const reset: Scenario = {
     await step('reset is refused with a wrong cluster name, and for a node that is still a member', () =>
       assertInvalidResetsRefused(operator),
     );
-    const firstReset = await step('reset', () => succeeded(start().ended));
+    const firstReset = await step('reset', () => expectSuccess(start().ended));
     say(`        took ${firstReset.seconds.toFixed(1)} s`);
     await checkHostsRestored();
     for (const etcd of ['external', 'stacked'] as const) {
       await apply(etcd);
       await step('reset, killed and resumed', () =>
-        killedAndResumed(stage, { title: `reset all, ${etcd}`, start, resume }, firstReset),
+        killAndResume(stage, { title: `reset all, ${etcd}`, start, resume }, firstReset),
       );
       await checkHostsRestored();
     }
     await apply('external');
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   },
 };
 
@@ -56,10 +56,10 @@ async function assertInvalidResetsRefused(operator: Operator): Promise<void> {
     [['--node', 'w1'], 'reset.member'],
   ] as const) {
     const ended = await operator.operate(['reset', ...args]).ended;
-    assert.equal(ended.status, 2, lastWords(ended));
+    assert.equal(ended.status, 2, describeExit(ended));
     assert.ok(
       ended.problems.some((problem) => problem.code === code),
-      lastWords(ended),
+      describeExit(ended),
     );
   }
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { onNode } from '../lab.ts';
-import { type BarqueOptions, type Ended, lastWords } from './barque.ts';
-import { applyAgain, changedSteps, succeeded } from './deploy.ts';
+import { type BarqueOptions, type BarqueResult, describeExit } from './barque.ts';
+import { checkReapplyIsNoOp, changedSteps, expectSuccess } from './deploy.ts';
 import { getObjects, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { newestBackup } from './operator.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { whileWriting } from './while-writing.ts';
@@ -41,7 +41,7 @@ async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
   await kubectl(['-n', namespace, 'create', 'configmap', 'sentinel']);
   const before = await configMaps();
 
-  const saved = await whileWriting(stage, cluster, 'barque backup', () => succeeded(operator.operate(['backup']).ended));
+  const saved = await whileWriting(stage, cluster, 'barque backup', () => expectSuccess(operator.operate(['backup']).ended));
   say(`        ${formatStepDurations(saved)}`);
   await check('the backup was verified by a test restore', () => {
     assert.ok(changedSteps(saved).some((id) => id.startsWith('prove-snapshot/')));
@@ -64,20 +64,20 @@ async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
       },
     });
     const killed = await barque.ended;
-    assert.equal(killed.status, null, `it was to be killed: ${lastWords(killed)}`);
+    assert.equal(killed.status, null, `it was to be killed: ${describeExit(killed)}`);
   });
-  const ended = await step('barque resume', () => succeeded(operator.startInWorkspace('resume').ended));
+  const ended = await step('barque resume', () => expectSuccess(operator.startInWorkspace('resume').ended));
   say(`        ${ended.seconds.toFixed(1)} s; ${formatStepDurations(ended)}`);
   await step('objects from before the backup are restored with their UIDs, and later ones are gone', async () => {
     const after = await configMaps();
     assert.equal(after.get('sentinel'), before.get('sentinel'));
     assert.equal(after.has('later'), false);
   });
-  await proveFromOutside(stage, cluster);
+  await verifyClusterExternally(stage, cluster);
 
   await kubectl(['-n', namespace, 'delete', 'configmap', 'sentinel']);
   const containersBefore = await listWatcherContainers(kubectl);
-  const secondRestore = await step('a running cluster is restored too', () => succeeded(startRestore().ended));
+  const secondRestore = await step('a running cluster is restored too', () => expectSuccess(startRestore().ended));
   say(`        ${secondRestore.seconds.toFixed(1)} s; ${formatStepDurations(secondRestore)}`);
   await check('DNS, kube-proxy and the pod network run in new containers', async () => {
     const now = await listWatcherContainers(kubectl);
@@ -90,8 +90,8 @@ async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
   await check('an object that was deleted after the backup is restored', async () => {
     assert.equal((await configMaps()).get('sentinel'), before.get('sentinel'));
   });
-  await proveFromOutside(stage, cluster);
-  await applyAgain(stage, operator);
+  await verifyClusterExternally(stage, cluster);
+  await checkReapplyIsNoOp(stage, operator);
 }
 
 /** The IDs of the containers that watch the API, whose caches are stale after a restore. */
@@ -113,7 +113,7 @@ const destroy = {
     'mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/barque-restore-etcd.yaml && while pgrep -x etcd >/dev/null; do sleep 0.2; done && rm -rf /var/lib/etcd/*',
 };
 
-const formatStepDurations = ({ events }: Ended): string => {
+const formatStepDurations = ({ events }: BarqueResult): string => {
   const startedAt = new Map(events.flatMap((event) => (event.type === 'step-started' ? [[event.step, event.at] as const] : [])));
   return events
     .flatMap((event) => {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { labSpec, onNode } from '../lab.ts';
-import { applyAgain, changedSteps, succeeded } from './deploy.ts';
+import { checkReapplyIsNoOp, changedSteps, expectSuccess } from './deploy.ts';
 import { persistentKeys } from './etcd.ts';
 import { getObjects, isReady, kubectlOutside } from './kubectl.ts';
 import { newestBackup } from './operator.ts';
-import { proveFromOutside } from './proofs.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 
 import { reinstall } from './in-use/damage.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
@@ -24,11 +24,11 @@ export const scheduledBackup: SharingScenario = {
     const { operator, nodes } = cluster;
     const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const barque = (...args: string[]) => succeeded(operator.operate(args).ended);
+    const barque = (...args: string[]) => expectSuccess(operator.operate(args).ended);
 
     await operator.writeSpec({ ...labSpec(nodes), backup: { interval: '24h', retention: 2 } });
     await step('apply: a backup every day', async () => {
-      const changed = changedSteps(await succeeded(operator.run('apply')));
+      const changed = changedSteps(await expectSuccess(operator.run('apply')));
       assert.deepEqual(
         changed.sort(),
         ['hand-over', 'scheduled-backup'].flatMap((step) => masters.map((name) => `${step}/${name}`)),
@@ -86,7 +86,7 @@ export const scheduledBackup: SharingScenario = {
     await step('Kubernetes marks both masters NotReady', () => until('two nodes are Ready', 120, areTwoNotReady, signal, 2000));
     const replaced = await step('barque node replace m1,m3', () => barque('node', 'replace', 'm1,m3', '-b', operator.bundle));
     say(`        restored in ${restored.seconds.toFixed(0)} s, both masters replaced in ${replaced.seconds.toFixed(0)} s`);
-    await proveFromOutside(stage, cluster);
-    await applyAgain(stage, operator);
+    await verifyClusterExternally(stage, cluster);
+    await checkReapplyIsNoOp(stage, operator);
   }),
 };

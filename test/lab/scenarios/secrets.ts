@@ -3,16 +3,16 @@ import { randomBytes } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { privateKeysIn } from '../../../electron/engine/workspace/journal/key-pieces.ts';
+import { findPrivateKeys } from '../../../electron/engine/workspace/journal/key-fragments.ts';
 import { openWorkspace } from '../../../electron/engine/workspace/workspace.ts';
 import { run } from '../command.ts';
 import { argvInLab, type Lab, labSpec, type LabNode, onNode } from '../lab.ts';
-import { type Mark, markOfKey, markOfPassword, marksIn } from '../secrets/marks.ts';
-import { sample } from '../secrets/sampler.ts';
-import { declaredPaths, filesBelow, filesOnNode } from '../secrets/search.ts';
-import { type Ended, program, startBarque } from './barque.ts';
-import { changedSteps, prepare, succeeded } from './deploy.ts';
-import type { Cluster } from './proofs.ts';
+import { type Marker, keyMarker, passwordMarker, findMarkers } from '../secrets/markers.ts';
+import { startSampler } from '../secrets/sampler.ts';
+import { allowedKeyPaths, searchDirectory, searchNodeFiles } from '../secrets/search.ts';
+import { type BarqueResult, program, startBarque } from './barque.ts';
+import { changedSteps, prepareLab, expectSuccess } from './deploy.ts';
+import type { Cluster } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** Deploys with recognisable secrets, and searches for them in everything that was written, sent or shown. */
@@ -23,7 +23,7 @@ export const secrets: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const { lab, step, check, say } = stage;
-    const cluster = await prepare(stage);
+    const cluster = await prepareLab(stage);
     const marked = await step('give the nodes and the operator recognisable secrets', () => markSecrets(stage, cluster));
     const { workspace } = cluster.operator;
     const args = ['-w', workspace, '--secrets', marked.secretsFile, '--passphrase', marked.passphraseFile, '--yes'];
@@ -31,7 +31,7 @@ export const secrets: Scenario = {
     const barque = (...command: string[]) =>
       startBarque(lab, [...command, ...args], { signal: stage.signal, onText: (text) => output.push(text) }).ended;
 
-    const sampler = sample(join(workspace, 'vault.json'));
+    const sampler = startSampler(join(workspace, 'vault.json'));
     const canaryProcess = await plantProcess(lab, marked.canary);
     const inputs = ['-f', cluster.operator.specFile, '-b', cluster.operator.bundle];
     // a plan creates the workspace; one password is stored in its vault and given nowhere else afterwards
@@ -39,21 +39,21 @@ export const secrets: Scenario = {
       expectPlanSuccess(barque('plan', ...inputs)),
     );
     await step('a password is moved into the vault', () => moveIntoVault(workspace, marked));
-    await step('apply, while all processes are sampled', () => succeeded(barque('apply', ...inputs)));
+    await step('apply, while all processes are sampled', () => expectSuccess(barque('apply', ...inputs)));
     await step('verify, status and export', async () => {
-      await succeeded(barque('verify'));
+      await expectSuccess(barque('verify'));
       for (const command of ['status', 'export']) await runPlainCommand(lab, [command, ...args], output);
     });
     await canaryProcess.end();
     const sampled = await sampler.stop();
 
     const keys = await readVaultKeyMarkers(workspace, marked.passphrase);
-    const allMarkers = [...marked.marks, ...keys];
+    const allMarkers = [...marked.markers, ...keys];
     say(
       `        ${allMarkers.length} secrets, ${keys.length} of them keys of the cluster, in ${allMarkers.flatMap((m) => m.forms).length} forms`,
     );
     say(
-      `        ${sampled.looks} looks at all processes: ${sampled.seen} different argument lists, environments and vault files`,
+      `        ${sampled.sampleCount} looks at all processes: ${sampled.distinctCount} different argument lists, environments and vault files`,
     );
 
     await check('the search finds the canary in a process and in a file on a node', async () => {
@@ -66,7 +66,7 @@ export const secrets: Scenario = {
       await onNode(lab, 'w1', 'cat >/var/tmp/canary', {
         input: Buffer.from(`::${marked.canary.forms[0] ?? ''}`).toString('base64'),
       });
-      assert.deepEqual(await filesOnNode(lab, 'w1', [marked.canary]), ['/var/tmp/canary']);
+      assert.deepEqual(await searchNodeFiles(lab, 'w1', [marked.canary]), ['/var/tmp/canary']);
       await onNode(lab, 'w1', 'rm /var/tmp/canary');
     });
     await check("no secret was in any process's arguments or environment, and the vault was never unencrypted", () => {
@@ -75,20 +75,20 @@ export const secrets: Scenario = {
     });
     await check('no secret is in the terminal output or in an event', () => {
       assert.ok(output.join('').length > 10_000, 'no output was caught');
-      assert.deepEqual(marksIn(output.join(''), allMarkers), []);
+      assert.deepEqual(findMarkers(output.join(''), allMarkers), []);
       return Promise.resolve();
     });
     await check('the only secret in the workspace is the admin key in admin.conf', async () => {
-      const found = await filesBelow(workspace, allMarkers);
+      const found = await searchDirectory(workspace, allMarkers);
       assert.deepEqual([...found.keys()], [cluster.operator.adminConf]);
       assert.deepEqual(new Set(found.get(cluster.operator.adminConf)), new Set(['pki.admin.conf', 'pki.admin.key']));
     });
     for (const { name, role } of cluster.nodes)
       await check(`${name}: no password anywhere, keys in declared places only`, async () => {
-        assert.deepEqual(await filesOnNode(lab, name, marked.marks, stage.signal), []);
-        const found = await filesOnNode(lab, name, keys, stage.signal);
+        assert.deepEqual(await searchNodeFiles(lab, name, marked.markers, stage.signal), []);
+        const found = await searchNodeFiles(lab, name, keys, stage.signal);
         assert.deepEqual(
-          found.filter((path) => !declaredPaths.some((declared) => declared.test(path))),
+          found.filter((path) => !allowedKeyPaths.some((declared) => declared.test(path))),
           [],
         );
         // a worker has its own key for logging in to the others, and that of its kubelet
@@ -104,7 +104,7 @@ export const secrets: Scenario = {
       ] as const)
         assert.equal((await login(from, to)).trim(), to);
       await cluster.operator.writeSpec({ ...buildSpec(cluster.nodes), mutualTrust: false });
-      const ended = await succeeded(barque('apply', ...inputs));
+      const ended = await expectSuccess(barque('apply', ...inputs));
       // the masters keep the spec too
       const trust = changedSteps(ended).filter((step) => !step.startsWith('hand-over/'));
       assert.deepEqual(trust.sort(), cluster.nodes.map(({ name }) => `trust/${name}`).sort());
@@ -116,9 +116,9 @@ export const secrets: Scenario = {
 };
 
 interface MarkedSecrets {
-  readonly marks: readonly Mark[];
+  readonly markers: readonly Marker[];
   /** Placed on purpose, to prove that the search works. */
-  readonly canary: Mark;
+  readonly canary: Marker;
   readonly secretsFile: string;
   readonly passphraseFile: string;
   readonly passphrase: string;
@@ -150,15 +150,15 @@ async function markSecrets(stage: Stage, { operator, nodes }: Cluster): Promise<
   await writeFile(passphraseFile, `${passphrase}\n`, { mode: 0o600 });
   await operator.writeSpec(buildSpec(nodes));
   return {
-    marks: [
-      markOfPassword('password of ops', ops),
-      markOfPassword('password of root', root),
-      markOfPassword('passphrase of the key', keyPassphrase),
-      markOfPassword('passphrase of the vault', passphrase),
-      markOfKey('the operator’s key', key),
-      markOfKey('the operator’s key, decrypted', plainKey),
+    markers: [
+      passwordMarker('password of ops', ops),
+      passwordMarker('password of root', root),
+      passwordMarker('passphrase of the key', keyPassphrase),
+      passwordMarker('passphrase of the vault', passphrase),
+      keyMarker('the operator’s key', key),
+      keyMarker('the operator’s key, decrypted', plainKey),
     ],
-    canary: markOfPassword('canary', randomSecret('canary')),
+    canary: passwordMarker('canary', randomSecret('canary')),
     ...{ secretsFile, passphraseFile, passphrase, rootPassword: root },
   };
 }
@@ -195,16 +195,16 @@ async function moveIntoVault(workspace: string, { secretsFile, passphrase, rootP
 }
 
 /** Returns a marker for every private key in the vault, including those in kubeconfigs. */
-async function readVaultKeyMarkers(workspace: string, passphrase: string): Promise<Mark[]> {
+async function readVaultKeyMarkers(workspace: string, passphrase: string): Promise<Marker[]> {
   const { vault } = await openWorkspace(workspace);
   await vault.unlock(passphrase);
   const all = Object.entries(await vault.getAll(await vault.names()));
-  const markers = all.flatMap(([name, secret]) => privateKeysIn(secret).map((pem) => markOfKey(name, pem)));
+  const markers = all.flatMap(([name, secret]) => findPrivateKeys(secret).map((pem) => keyMarker(name, pem)));
   assert.ok(markers.length > 10, 'the vault has next to no keys');
   return markers;
 }
 
-async function expectPlanSuccess(running: Promise<Ended>): Promise<void> {
+async function expectPlanSuccess(running: Promise<BarqueResult>): Promise<void> {
   const { status, stderr } = await running;
   assert.equal(status, 0, stderr);
 }
@@ -216,7 +216,7 @@ async function runPlainCommand(lab: Lab, args: readonly string[], output: string
 }
 
 /** Starts a process with a marker in its arguments, to show that the sampler would detect it. */
-async function plantProcess(lab: Lab, { forms }: Mark): Promise<{ end: () => Promise<void> }> {
+async function plantProcess(lab: Lab, { forms }: Marker): Promise<{ end: () => Promise<void> }> {
   const started = await onNode(lab, 'w1', `setsid sh -c 'sleep 3000; : ${forms[0] ?? ''}' >/dev/null 2>&1 & echo $!`);
   const group = started.trim();
   return {

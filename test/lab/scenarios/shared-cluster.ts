@@ -1,5 +1,5 @@
 import { deploy } from './deploy.ts';
-import type { Cluster } from './proofs.ts';
+import type { Cluster } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 export type EtcdTopology = 'external' | 'stacked';

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
 import { down, list, on, onNode } from '../lab.ts';
-import { changedSteps, deploy, succeeded } from './deploy.ts';
+import { changedSteps, deploy, expectSuccess } from './deploy.ts';
 import { getObjects, isReady } from './kubectl.ts';
-import { comesBack, type Order, orders } from './power.ts';
-import { proveFromOutside } from './proofs.ts';
+import { checkPowerCycle, type BootOrder, allBootOrders } from './power.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { type ClusterInUse, lostWrites, startUsing } from './in-use/cluster-in-use.ts';
-import { everyProcess, stateChanges, readClusterState } from './in-use/cluster-state.ts';
+import { type ClusterInUse, lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
+import { trackedProcesses, stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 
-const part = (name: string, etcd: 'external' | 'stacked', hasStart: boolean, bootOrders: readonly Order[]): Scenario => ({
+const part = (name: string, etcd: 'external' | 'stacked', hasStart: boolean, bootOrders: readonly BootOrder[]): Scenario => ({
   name: `shutdown/${name}`,
   shows: `${etcd} etcd: ${[...(hasStart ? ['barque start'] : []), ...bootOrders.map(({ title }) => title)].join('; ')}`,
   minutes: 35,
@@ -25,14 +25,14 @@ export const shutdown: Scenario = {
     'a cluster is shut down, and started by `barque start` or by power-on in five orders, with either etcd topology: pods terminate gracefully and keep their data, and no write is lost',
   minutes: 90,
   parts: [
-    part('external', 'external', true, orders.slice(0, 1)),
-    part('power-on', 'external', false, orders.slice(1, 3)),
-    part('stacked', 'stacked', true, orders.slice(3)),
+    part('external', 'external', true, allBootOrders.slice(0, 1)),
+    part('power-on', 'external', false, allBootOrders.slice(1, 3)),
+    part('stacked', 'stacked', true, allBootOrders.slice(3)),
   ],
   run: async (stage) => {
-    await testShutdown(stage, 'external', true, orders.slice(0, 3));
+    await testShutdown(stage, 'external', true, allBootOrders.slice(0, 3));
     await down(stage.lab);
-    await testShutdown(stage, 'stacked', true, orders.slice(3));
+    await testShutdown(stage, 'stacked', true, allBootOrders.slice(3));
   },
 };
 
@@ -41,22 +41,22 @@ async function testShutdown(
   stage: Stage,
   etcd: 'external' | 'stacked',
   hasStart: boolean,
-  bootOrders: readonly Order[],
+  bootOrders: readonly BootOrder[],
 ): Promise<void> {
   const { lab, step, check } = stage;
-  const inUse = await startUsing(stage, await deploy(stage, { etcd, as: 'root' }));
+  const inUse = await startClusterUse(stage, await deploy(stage, { etcd, as: 'root' }));
   const { cluster, masters } = inUse;
   try {
     if (hasStart) await shutDownAndStart(inUse);
     for (const order of bootOrders) {
       const baseline = await readClusterState(lab, masters);
       await step('barque shutdown --power-off', () => shutDown(inUse, '--power-off'));
-      await check(`without barque start, ${order.title}`, () => comesBack(inUse, order, baseline));
+      await check(`without barque start, ${order.title}`, () => checkPowerCycle(inUse, order, baseline));
     }
   } finally {
     await inUse.close();
   }
-  await proveFromOutside(stage, cluster);
+  await verifyClusterExternally(stage, cluster);
 }
 
 async function shutDownAndStart(inUse: ClusterInUse): Promise<void> {
@@ -73,7 +73,7 @@ async function shutDownAndStart(inUse: ClusterInUse): Promise<void> {
   });
   await check('the pod terminated gracefully, and is back with its uid and data', () => pod.isBack());
   await check('the cluster is the same, and no write is lost', async () => {
-    assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), everyProcess), []);
+    assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), trackedProcesses), []);
     assert.deepEqual(await lostWrites(inUse, masters), []);
   });
   await check('only the node that was cordoned by hand is cordoned', async () => {
@@ -89,7 +89,7 @@ async function shutDownAndStart(inUse: ClusterInUse): Promise<void> {
 
 async function shutDown({ stage, cluster }: ClusterInUse, ...options: readonly string[]): Promise<void> {
   const { lab, say, signal } = stage;
-  const ended = await succeeded(cluster.operator.operate(['shutdown', ...options]).ended);
+  const ended = await expectSuccess(cluster.operator.operate(['shutdown', ...options]).ended);
   say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
   if (options.length === 0) return;
   const areOff = async () => (await list(lab)).every(({ running }) => !running) || undefined;
@@ -97,7 +97,7 @@ async function shutDown({ stage, cluster }: ClusterInUse, ...options: readonly s
 }
 
 async function startCluster({ stage, cluster }: ClusterInUse): Promise<void> {
-  const ended = await succeeded(cluster.operator.operate(['start']).ended);
+  const ended = await expectSuccess(cluster.operator.operate(['start']).ended);
   stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
 }
 

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { signingKeys } from '../lab.ts';
-import { build, figures, startBuild } from './bundle/build.ts';
+import { build, formatBuildResult, startBuild } from './bundle/build.ts';
 import { behindProxy } from './bundle/proxy.ts';
-import { applyAgain, deploy } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { checkReapplyIsNoOp, deploy } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** The shortest complete deployment, from a bundle that is built as a user builds it. */
@@ -16,8 +16,8 @@ export const smoke: Scenario = {
   run: async (stage) => {
     const cluster = await deploy(stage, { bare: true, bundle: await buildDefaultBundle(stage) });
     stage.say(`        deployed ${cluster.version} in ${cluster.ended.seconds.toFixed(0)} s`);
-    await proveFromOutside(stage, cluster);
-    await applyAgain(stage, cluster.operator);
+    await verifyClusterExternally(stage, cluster);
+    await checkReapplyIsNoOp(stage, cluster.operator);
   },
 };
 
@@ -26,14 +26,14 @@ async function buildDefaultBundle(stage: Stage): Promise<string> {
   const directory = await stage.directory();
   const out = join(directory, 'site.barque');
   const args = ['--key', (await signingKeys(lab, signal)).private, '--cache', join(directory, 'cache'), '-o', out];
-  await behindProxy(stage, async ({ env, mirrors, asked: requestedHosts }) => {
+  await behindProxy(stage, async ({ env, mirrors, requestedHosts }) => {
     await check('a program that differs from its pinned digest is refused, although its checksum file agrees', async () => {
       const { status, stdout } = await startBuild(args, env).ended;
       assert.notEqual(status, 0);
       assert.match(stdout, /"code":"build\.corrupt"/);
     });
     const built = await step('barque bundle build, through the proxy', () => build(stage, args, { ...env, ...mirrors }));
-    say(`        ${figures(built)}; from ${[...requestedHosts].sort().join(', ')}`);
+    say(`        ${formatBuildResult(built)}; from ${[...requestedHosts].sort().join(', ')}`);
   });
   return out;
 }

@@ -1,7 +1,7 @@
-import { hasKits, lacksConda } from '../kit/kit.ts';
+import { hasKits, findMissingConda } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
-import { applyAgain, deploy } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
+import { checkReapplyIsNoOp, deploy } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario } from './stage.ts';
 
 const version = condaForgePath[1];
@@ -14,11 +14,11 @@ export const stacked: Scenario = {
   name: 'stacked',
   shows: 'three masters and a worker, stacked etcd, 1.32, root with a key, the cluster on the second NIC',
   minutes: 30,
-  lacks: lacksConda,
+  lacks: findMissingConda,
   isCached: hasKits(version),
   run: async (stage) => {
     const cluster = await deploy(stage, { version, etcd: 'stacked', as: 'root', card: 2, cards: 2 });
-    await proveFromOutside(stage, cluster);
-    await applyAgain(stage, cluster.operator);
+    await verifyClusterExternally(stage, cluster);
+    await checkReapplyIsNoOp(stage, cluster.operator);
   },
 };

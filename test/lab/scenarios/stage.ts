@@ -40,7 +40,7 @@ export interface Stage {
 }
 
 /** Thrown after a failure that was already reported. */
-export class Told extends Error {
+export class ReportedFailure extends Error {
   override readonly name = 'Told';
 }
 
@@ -72,7 +72,7 @@ export function openStage(signal: AbortSignal, print: (line: string) => void, sa
       failures++;
       print(`  FAIL  ${title} (${seconds()})`);
       for (const line of formatCauses(error).split('\n').slice(0, 60)) print(`        ${line.slice(0, 400)}`);
-      throw new Told(title, { cause: error });
+      throw new ReportedFailure(title, { cause: error });
     }
   };
   return {
@@ -83,7 +83,7 @@ export function openStage(signal: AbortSignal, print: (line: string) => void, sa
     step: runStep,
     check: async (title, work) => {
       await runStep(title, work).catch((error: unknown) => {
-        if (!(error instanceof Told) || signal.aborted) throw error;
+        if (!(error instanceof ReportedFailure) || signal.aborted) throw error;
       });
     },
     directory: async () => {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
-import { terms } from '../../../shared/cluster/certificates/validity.ts';
+import { validityPresets } from '../../../shared/cluster/certificates/validity.ts';
 import { labSpec, list, onNode } from '../lab.ts';
-import { applyAgain, prepare, succeeded } from './deploy.ts';
-import { proveFromOutside } from './proofs.ts';
-import { certificatesOf } from './renew.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from './deploy.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
+import { listCertificates } from './renew.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 const DAY = 86_400_000;
@@ -16,21 +16,21 @@ export const tenYears: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const { step, check, lab } = stage;
-    const cluster = await prepare(stage, {
+    const cluster = await prepareLab(stage, {
       workers: 2,
       choose: (all) => all.filter(({ name }) => name !== 'w2'),
     });
     const { operator, nodes, version } = cluster;
-    const certificates = { validity: terms['years-10'] };
+    const certificates = { validity: validityPresets['years-10'] };
     const buildSpec = (specNodes: typeof nodes) => ({ ...labSpec(specNodes, { kubernetes: version }), certificates });
     await operator.writeSpec(buildSpec(nodes));
-    await step(`apply: ${nodes.length} nodes, certificates for ten years`, () => succeeded(operator.run('apply')));
+    await step(`apply: ${nodes.length} nodes, certificates for ten years`, () => expectSuccess(operator.run('apply')));
     const all = await list(lab);
     await operator.writeSpec(buildSpec(all));
-    await step('add a worker', () => succeeded(operator.run('apply')));
+    await step('add a worker', () => expectSuccess(operator.run('apply')));
 
     await check('barque certs list: every certificate is valid for 3640 days or more', async () => {
-      const found = await certificatesOf(stage, cluster);
+      const found = await listCertificates(stage, cluster);
       const invalid = [...found].filter(
         ([, { certificate }]) =>
           certificate?.length !== 'as-specified' || Date.parse(certificate.notAfter) < Date.now() + 3640 * DAY,
@@ -39,8 +39,8 @@ export const tenYears: Scenario = {
     });
     for (const { name } of all)
       await check(`${name}: every certificate on disk is valid for 3640 days or more`, () => assertLongValidity(stage, name));
-    await proveFromOutside(stage, { ...cluster, nodes: all });
-    await applyAgain(stage, operator);
+    await verifyClusterExternally(stage, { ...cluster, nodes: all });
+    await checkReapplyIsNoOp(stage, operator);
   },
 };
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { now } from '../../bench/api-client.ts';
-import { outage } from '../../bench/probe.ts';
-import { serveFirst } from '../lab.ts';
-import type { Ended } from './barque.ts';
+import { measureOutage } from '../../bench/probe.ts';
+import { prioritizeControlPlane } from '../lab.ts';
+import type { BarqueResult } from './barque.ts';
 import { kubectlOutside } from './kubectl.ts';
-import type { Cluster } from './proofs.ts';
+import type { Cluster } from './verify-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { describeDowntime, startWriters, type Writer } from './writer.ts';
@@ -14,7 +14,7 @@ import { describeDowntime, startWriters, type Writer } from './writer.ts';
 const idleWrites = 15;
 
 /** The result of a finished operation. */
-type Done = Pick<Ended, 'seconds' | 'events'>;
+type Done = Pick<BarqueResult, 'seconds' | 'events'>;
 
 /**
  * Runs a step while a client writes through the endpoint, on new connections and on a reused one. Fails if an acknowledged write is
@@ -31,7 +31,7 @@ export const whileWriting = <T extends Done>(
     const kubectl = await kubectlOutside(stage, operator, version);
     const namespace = `written-${randomUUID()}`;
     await kubectl(['create', 'namespace', namespace]);
-    const stopPrioritizing = await serveFirst(stage.lab);
+    const stopPrioritizing = await prioritizeControlPlane(stage.lab);
     const writers = Object.entries(startWriters(stage.lab, operator.adminConf, namespace));
     const all = writers.map(([, writer]) => writer);
     const hasIdleWrites = () => Promise.resolve(all.every((writer) => acknowledged(writer).length >= idleWrites) || undefined);
@@ -53,7 +53,7 @@ export const whileWriting = <T extends Done>(
       [],
       'acknowledged writes were lost',
     );
-    const awayMs = Math.max(...all.map((writer) => writer.away().awayMs));
+    const awayMs = Math.max(...all.map((writer) => writer.longestOutage().awayMs));
     stage.budget(`${title}: API downtime`, awayMs, budgetMs);
     return { ...ended, awayMs };
   });
@@ -61,4 +61,5 @@ export const whileWriting = <T extends Done>(
 const acknowledged = ({ writes }: Writer): string[] => writes.filter(({ ok }) => ok).map(({ name }) => name);
 
 /** The longest time without a successful write before the operation began. */
-const idleMs = ({ writes }: Writer, startedAt: number): number => outage(writes, 'write', writes[0]?.sent ?? 0, startedAt).awayMs;
+const idleMs = ({ writes }: Writer, startedAt: number): number =>
+  measureOutage(writes, 'write', writes[0]?.sent ?? 0, startedAt).awayMs;

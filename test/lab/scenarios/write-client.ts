@@ -1,13 +1,13 @@
 // A client of the Kubernetes API, outside of the cluster, that creates an object every 100 ms. Usage: write-client.ts KUBECONFIG
 // NAMESPACE new|reused... (a new connection for each write, or one that is kept; in turns if both are given). Prints one line of JSON
 // for each completed write, until its input ends.
-import { apiClient, now } from '../../bench/api-client.ts';
+import { createApiClient, now } from '../../bench/api-client.ts';
 import type { Written } from './writer.ts';
 import { writePeriodMs } from './writer.ts';
 
 const [, , kubeconfig = '', namespace = 'default', ...connections] = process.argv;
 const clients = await Promise.all(
-  connections.map(async (kind) => ({ kind, send: await apiClient(kubeconfig, { reuse: kind === 'reused' }) })),
+  connections.map(async (kind) => ({ kind, send: await createApiClient(kubeconfig, { reuse: kind === 'reused' }) })),
 );
 
 let n = 0;

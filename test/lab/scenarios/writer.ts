@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
-import { outage, type Outage, probe } from '../../bench/probe.ts';
+import { measureOutage, type Outage, probe } from '../../bench/probe.ts';
 import { argvInLab, type Lab } from '../lab.ts';
 
 /** The time between two writes, in milliseconds. */
@@ -17,7 +17,7 @@ export type Written = z.infer<typeof written>;
 export interface Writer {
   readonly writes: readonly Written[];
   /** The longest time without a successful write, after the first one. */
-  readonly away: () => Outage;
+  readonly longestOutage: () => Outage;
   /** The reasons of failed writes, each with its number. */
   readonly reasons: () => string[];
   readonly stop: () => Promise<void>;
@@ -78,7 +78,7 @@ function spawnWriter(
     const writes = all[kind];
     return {
       writes,
-      away: () => outage(writes, 'write', writes[0]?.sent ?? 0, writes.at(-1)?.sent ?? 0),
+      longestOutage: () => measureOutage(writes, 'write', writes[0]?.sent ?? 0, writes.at(-1)?.sent ?? 0),
       reasons: () => {
         const counts = new Map<string, number>();
         for (const { ok, why: reason } of writes) if (!ok) counts.set(reason, (counts.get(reason) ?? 0) + 1);
@@ -94,7 +94,7 @@ function spawnWriter(
 
 /** The longest time without a successful write, the last event of the run before it, and the errors. */
 export function describeDowntime(writer: Writer, events: readonly RunEvent[]): string {
-  const { awayMs: downtimeMs, since, failed, sent } = writer.away();
+  const { awayMs: downtimeMs, since, failed, sent } = writer.longestOutage();
   const reason = failed === 0 ? '' : `: ${writer.reasons().join(', ')}`;
   const before = events.findLast(({ at, type }) => at <= since && type !== 'step-progress' && type !== 'step-output');
   const after = before === undefined ? '' : `, ${((since - before.at) / 1000).toFixed(1)} s after ${JSON.stringify(before)}`;

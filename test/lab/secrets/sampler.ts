@@ -1,23 +1,23 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { type Mark, marksIn } from './marks.ts';
+import { type Marker, findMarkers } from './markers.ts';
 
 /** What another user of this machine could have seen. */
 export interface Sampled {
   /** The number of samples. */
-  readonly looks: number;
+  readonly sampleCount: number;
   /** The number of different argument lists, environments and files. */
-  readonly seen: number;
+  readonly distinctCount: number;
   /** Lists where markers were found, such as `cmdline of node`, with the markers' names. */
-  find(markers: readonly Mark[]): readonly string[];
+  find(markers: readonly Marker[]): readonly string[];
 }
 
 /**
  * Repeatedly reads the arguments and the environment of every process on this machine, including those of the nodes, and the
  * files whose paths begin with `files`. Everything is kept, so that it can be searched for secrets that are known later.
  */
-export function sample(files: string, everyMs = 100): { stop: () => Promise<Sampled> } {
+export function startSampler(files: string, everyMs = 100): { stop: () => Promise<Sampled> } {
   const stopping = new AbortController();
   const sourcesByText = new Map<string, string>();
   let sampleCount = 0;
@@ -51,11 +51,11 @@ export function sample(files: string, everyMs = 100): { stop: () => Promise<Samp
       stopping.abort();
       await sampling;
       return {
-        looks: sampleCount,
-        seen: sourcesByText.size,
+        sampleCount,
+        distinctCount: sourcesByText.size,
         find: (markers) =>
           [...sourcesByText].flatMap(([text, where]) => {
-            const names = marksIn(text, markers);
+            const names = findMarkers(text, markers);
             return names.length === 0 ? [] : [`${where}: ${names.join(', ')}`];
           }),
       };

@@ -4,13 +4,13 @@ import { layout } from '../../../shared/model/layout.ts';
 import { trustPaths } from '../../../shared/operations/planner/trust.ts';
 import { onNode } from '../access.ts';
 import type { Lab } from '../settings.ts';
-import { type Mark, marksIn } from './marks.ts';
+import { type Marker, findMarkers } from './markers.ts';
 
 /**
  * The only places for private keys of the cluster on a node: where kubeadm, the kubelet, etcd and root's ssh read them. Passwords
  * and passphrases must not be anywhere.
  */
-export const declaredPaths: readonly RegExp[] = [
+export const allowedKeyPaths: readonly RegExp[] = [
   new RegExp(`^${layout.kubernetesPki}/([a-z-]+/)?[a-z-]+\\.key$`),
   new RegExp(`^${layout.etcdPki}/[a-z-]+\\.(key|pem)$`),
   /^\/etc\/kubernetes\/(admin|controller-manager|scheduler|kubelet)\.conf$/,
@@ -22,7 +22,12 @@ export const declaredPaths: readonly RegExp[] = [
 const excludedPaths = ['/proc', '/sys', '/dev', '/run/barque/containerd/io.containerd.runtime.v2.task/*/*/rootfs'];
 
 /** Finds the files of a node that contain any of these markers. The patterns go to a tmpfs by stdin, and are removed afterwards. */
-export async function filesOnNode(lab: Lab, node: string, markers: readonly Mark[], signal?: AbortSignal): Promise<string[]> {
+export async function searchNodeFiles(
+  lab: Lab,
+  node: string,
+  markers: readonly Marker[],
+  signal?: AbortSignal,
+): Promise<string[]> {
   const forms = '/dev/shm/forms';
   const skip = excludedPaths.map((path) => `-path '${path}'`).join(' -o ');
   const search = `find / \\( ${skip} \\) -prune -o -type f -print0 | LC_ALL=C xargs -0 -r grep -laFs -f ${forms} --`;
@@ -33,12 +38,12 @@ export async function filesOnNode(lab: Lab, node: string, markers: readonly Mark
 }
 
 /** Finds the files in a local directory that contain markers, with the markers' names. */
-export async function filesBelow(directory: string, markers: readonly Mark[]): Promise<Map<string, readonly string[]>> {
+export async function searchDirectory(directory: string, markers: readonly Marker[]): Promise<Map<string, readonly string[]>> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true });
   const found = new Map<string, readonly string[]>();
   for (const entry of entries.filter((one) => one.isFile())) {
     const path = join(entry.parentPath, entry.name);
-    const names = marksIn(await readFile(path, 'latin1'), markers);
+    const names = findMarkers(await readFile(path, 'latin1'), markers);
     if (names.length > 0) found.set(path, names);
   }
   return found;

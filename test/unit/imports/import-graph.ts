@@ -22,7 +22,7 @@ export function importGraph(root: string, folders: readonly string[]): ImportGra
 }
 
 /** The cycles of a graph (Tarjan's strongly connected components with at least two files). */
-export function circlesIn(graph: ImportGraph): string[][] {
+export function findCycles(graph: ImportGraph): string[][] {
   const cycles: string[][] = [];
   const [indexes, lowLinks] = [new Map<string, number>(), new Map<string, number>()];
   const stack: string[] = [];

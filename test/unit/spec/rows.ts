@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { changeableOf, followed, isFollowed } from '../../../shared/cluster/changeable.ts';
-import { usualHardening } from '../../../shared/components/chosen.ts';
+import { findChangePolicy, mutableSettings, isMutableSetting } from '../../../shared/cluster/mutability.ts';
+import { defaultHardening } from '../../../shared/components/chosen.ts';
 import type { Format } from '../../../shared/model/format.ts';
-import type { Words } from '../../../shared/model/language.ts';
-import { type Setting, settingOf, unwrapped } from '../../../shared/model/setting.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
+import { type Setting, getSetting, unwrapSchema } from '../../../shared/model/setting.ts';
 import { formatsEn } from '../../../shared/problems/formats.ts';
 import { authentication, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { defaultStorage } from '../../../shared/spec/resolve.ts';
@@ -15,7 +15,7 @@ export type Value =
   { readonly one: readonly string[] } | { readonly format: Format } | { readonly listOf: Value } | { readonly like: string };
 
 /** Whether a setting can be changed in an existing cluster: by an apply, only some of its keys, or when a node rejoins. */
-export type Later = 'yes' | 'partly' | 'rejoin' | 'no';
+export type Mutability = 'yes' | 'partly' | 'rejoin' | 'no';
 
 /** A setting of the spec, as its schema defines it. */
 export interface Row {
@@ -23,53 +23,57 @@ export interface Row {
   readonly path: string;
   /** The values of the sibling `kind` (`source` for `time`) that have this setting; empty if all have it. */
   readonly with: readonly string[];
-  readonly about: Words | undefined;
+  readonly about: LocalizedText | undefined;
   readonly value: Value;
-  readonly usual: string | undefined;
+  readonly defaultValue: string | undefined;
   readonly isRequired: boolean;
   /** Undefined if the setting has only one possible value. */
-  readonly later: Later | undefined;
+  readonly later: Mutability | undefined;
 }
 
 interface Location {
   readonly path: string;
   readonly isRequired: boolean;
   /** The default, from the schema of this setting or of a parent. */
-  readonly usual?: unknown;
+  readonly defaultValue?: unknown;
   readonly setting?: Setting | undefined;
 }
 
 /** Schemas that occur at several paths are documented at one. Keyed by definition, since each setting has its own copy of a schema. */
 const sharedSchemas = new Map<z.core.$ZodTypeDef, string>([
-  ...Object.entries(clusterSpec.shape).map(([key, schema]) => [unwrapped(schema)._zod.def, key] as const),
+  ...Object.entries(clusterSpec.shape).map(([key, schema]) => [unwrapSchema(schema)._zod.def, key] as const),
   [authentication.def, 'access.auth'],
 ]);
 
 /** Defaults that are not in the schema, since they are for new clusters only or depend on another setting. */
 const computedDefaults: Readonly<Record<string, string>> = {
-  hardening: usualHardening,
+  hardening: defaultHardening,
   ...Object.fromEntries(Object.entries(defaultStorage).map(([key, path]) => [`storage.${key}`, path])),
 };
 
 /** Every setting of the spec, in the order of its schema. */
-export const rowsOfSpec = (): readonly Row[] => buildRows(clusterSpec, { path: '', isRequired: true });
+export const listSpecSettings = (): readonly Row[] => buildRows(clusterSpec, { path: '', isRequired: true });
 
 function buildRows(schema: Schema, location: Location): Row[] {
   if (schema instanceof z.ZodOptional) return buildRows(schema.unwrap(), { ...location, isRequired: false });
   if (schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault)
-    return buildRows(schema.unwrap(), { ...location, isRequired: false, usual: location.usual ?? schema.def.defaultValue });
+    return buildRows(schema.unwrap(), {
+      ...location,
+      isRequired: false,
+      defaultValue: location.defaultValue ?? schema.def.defaultValue,
+    });
   const { path } = location;
   const other = sharedSchemas.get(schema._zod.def);
   if (other !== undefined && other !== path && (schema instanceof z.ZodObject || schema instanceof z.ZodDiscriminatedUnion))
     return [buildRow(location, { like: other })];
   // an optional map gets its own row, since its required keys are only required if the map is present
   const mapRow =
-    path !== '' && !location.isRequired && location.usual === undefined ? [buildRow(location, { format: 'map' })] : [];
+    path !== '' && !location.isRequired && location.defaultValue === undefined ? [buildRow(location, { format: 'map' })] : [];
   if (schema instanceof z.ZodObject) return [...mapRow, ...buildFieldRows(schema.shape, location)];
   if (schema instanceof z.ZodDiscriminatedUnion) return [...mapRow, ...buildUnionRows(schema, location)];
   if (schema instanceof z.ZodArray) {
     const { element } = schema;
-    const elementRows = buildRows(element, { path: `${path}[]`, isRequired: true, setting: settingOf(element) });
+    const elementRows = buildRows(element, { path: `${path}[]`, isRequired: true, setting: getSetting(element) });
     const [only] = elementRows;
     return elementRows.length === 1 && only
       ? [buildRow(location, { listOf: only.value })]
@@ -78,13 +82,13 @@ function buildRows(schema: Schema, location: Location): Row[] {
   return [buildRow(location, describeType(schema))];
 }
 
-const buildFieldRows = (shape: Readonly<Record<string, Schema>>, { path, usual }: Location): Row[] =>
+const buildFieldRows = (shape: Readonly<Record<string, Schema>>, { path, defaultValue }: Location): Row[] =>
   Object.entries(shape).flatMap(([key, schema]) =>
     buildRows(schema, {
       path: path === '' ? key : `${path}.${key}`,
       isRequired: true,
-      usual: property(usual, key),
-      setting: settingOf(schema),
+      defaultValue: property(defaultValue, key),
+      setting: getSetting(schema),
     }),
   );
 
@@ -95,11 +99,15 @@ function buildUnionRows({ def, options }: z.ZodDiscriminatedUnion, location: Loc
     if (!(option instanceof z.ZodObject)) return [];
     const { [tag]: tagSchema, ...shape }: Readonly<Record<string, Schema>> = option.shape;
     return tagSchema instanceof z.ZodLiteral
-      ? [{ name: String(tagSchema.value), rows: buildFieldRows(shape, { ...location, usual: undefined }) }]
+      ? [{ name: String(tagSchema.value), rows: buildFieldRows(shape, { ...location, defaultValue: undefined }) }]
       : [];
   });
   const discriminatorRow = buildRow(
-    { path: `${location.path}.${tag}`, isRequired: location.usual === undefined, usual: property(location.usual, tag) },
+    {
+      path: `${location.path}.${tag}`,
+      isRequired: location.defaultValue === undefined,
+      defaultValue: property(location.defaultValue, tag),
+    },
     { one: variants.map(({ name }) => name) },
     location.setting?.aboutKind ?? location.setting?.about,
   );
@@ -115,7 +123,7 @@ function buildUnionRows({ def, options }: z.ZodDiscriminatedUnion, location: Loc
   ];
 }
 
-function buildRow({ path, isRequired, usual, setting }: Location, value: Value, about = setting?.about): Row {
+function buildRow({ path, isRequired, defaultValue, setting }: Location, value: Value, about = setting?.about): Row {
   const isFixed = 'one' in value && value.one.length === 1;
   return {
     path,
@@ -123,23 +131,23 @@ function buildRow({ path, isRequired, usual, setting }: Location, value: Value, 
     about,
     value,
     isRequired,
-    usual: formatDefault(usual) ?? computedDefaults[path],
+    defaultValue: formatDefault(defaultValue) ?? computedDefaults[path],
     later: isFixed ? undefined : findMutability(path),
   };
 }
 
-function findMutability(path: string): Later {
+function findMutability(path: string): Mutability {
   // nodes can be added and removed
   if (path === 'nodes') return 'yes';
   const plain = path.replaceAll('[]', '');
   // access and storage settings are compared node by node
   const isPerNode = /^(nodes|access|storage)\./.test(plain);
   const changeability = isPerNode
-    ? changeableOf({ path: `nodes.m1.${plain.replace(/^nodes\./, '')}`, node: 'm1' })
-    : changeableOf({ path: plain, node: undefined });
-  if (changeability === 'operators-own' || isFollowed(changeability)) return 'yes';
+    ? findChangePolicy({ path: `nodes.m1.${plain.replace(/^nodes\./, '')}`, node: 'm1' })
+    : findChangePolicy({ path: plain, node: undefined });
+  if (changeability === 'operators-own' || isMutableSetting(changeability)) return 'yes';
   if (changeability === 'rejoin') return 'rejoin';
-  return followed.some((setting) => setting.startsWith(`${plain}.`)) ? 'partly' : 'no';
+  return mutableSettings.some((setting) => setting.startsWith(`${plain}.`)) ? 'partly' : 'no';
 }
 
 function describeType(schema: Schema): Value {
@@ -157,5 +165,7 @@ const property = (value: unknown, key: string): unknown =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Reflect.get(value, key) : undefined;
 
 /** Formats a default as in a spec; undefined if it is empty or an object. */
-const formatDefault = (usual: unknown): string | undefined =>
-  typeof usual === 'object' || usual === undefined || usual === '' ? undefined : JSON.stringify(usual).replaceAll('"', '');
+const formatDefault = (defaultValue: unknown): string | undefined =>
+  typeof defaultValue === 'object' || defaultValue === undefined || defaultValue === ''
+    ? undefined
+    : JSON.stringify(defaultValue).replaceAll('"', '');

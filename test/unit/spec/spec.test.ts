@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Format } from '../../../shared/model/format.ts';
-import type { Language, Words } from '../../../shared/model/language.ts';
+import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { formatsEn, formatsZh } from '../../../shared/problems/formats.ts';
-import { type Row, rowsOfSpec, type Value } from './rows.ts';
+import { type Row, listSpecSettings, type Value } from './rows.ts';
 
 /** Short names of the formats that settings have. */
-const formatNames: Readonly<Partial<Record<Format, Words>>> = {
+const formatNames: Readonly<Partial<Record<Format, LocalizedText>>> = {
   address: { en: 'address', zh: '地址' },
   nfsExport: { en: 'server:/path', zh: '服务器:/路径' },
   addressOrName: { en: 'address or name', zh: '地址或域名' },
@@ -103,7 +103,7 @@ A spec has at most ${formatNumber(limits.nodes)} nodes and ${formatNumber(limits
   },
 } as const;
 
-const rows = rowsOfSpec();
+const rows = listSpecSettings();
 const nameOf = ({ path, with: kinds }: Row) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`);
 
 test('every setting of the spec has a description', () => {
@@ -144,7 +144,7 @@ function renderSection(title: string, all: readonly Row[], language: Language): 
   const texts = messages[language];
   const lines = all.map((row) => {
     const kinds = row.with.length === 0 ? '' : texts.only(row.with.map((kind) => `\`${kind}\``).join(texts.and));
-    const defaultCell = row.isRequired ? texts.required : row.usual === undefined ? '' : `\`${row.usual}\``;
+    const defaultCell = row.isRequired ? texts.required : row.defaultValue === undefined ? '' : `\`${row.defaultValue}\``;
     const mutability = row.later === undefined ? '' : texts.later[row.later];
     const cells = [
       `\`${row.path}\`${kinds}`,

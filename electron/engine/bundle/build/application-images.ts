@@ -1,6 +1,6 @@
 import type { BuildSummary } from '../../../../shared/bundle/build-summary.ts';
-import { fullName } from '../../../../shared/bundle/image-mentions.ts';
-import { readReference } from '../../../../shared/bundle/reference.ts';
+import { normalizeImageName } from '../../../../shared/bundle/image-mentions.ts';
+import { parseImageReference } from '../../../../shared/bundle/reference.ts';
 import type { BundlePart } from '../../../../shared/model/bundle.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { concurrently } from '../../util/concurrently.ts';
@@ -8,13 +8,13 @@ import type { ResolvedImage } from './image.ts';
 import type { Source } from './local-file.ts';
 
 /** The images that Kubernetes operators in the manifests are likely to start, and why some of them could not be resolved. */
-export interface Mentioned {
+export interface MentionedImages {
   readonly images: readonly ResolvedImage[];
   readonly refused: ReadonlyMap<string, Problem>;
 }
 
 /** Removes duplicate sources. @throws {ProblemError} `build.same-name`, because a spec could name only one of them */
-export function distinct(sources: readonly Source[]): Source[] {
+export function dedupeSources(sources: readonly Source[]): Source[] {
   const findFirst = ({ part }: Source, isSame: (other: Source['part']) => boolean) =>
     sources.find(({ part: other }) => other.kind === part.kind && other.name === part.name && isSame(other));
   const unique = sources.filter((source) => findFirst(source, ({ digest }) => digest === source.part.digest) === source);
@@ -37,16 +37,16 @@ export async function resolveMentioned(
   needed: readonly string[],
   parallel: number,
   resolve: (image: string) => Promise<readonly ResolvedImage[]>,
-): Promise<Mentioned> {
+): Promise<MentionedImages> {
   const likely = new Set(sources.flatMap(({ mentions }) => mentions.flatMap(({ image, isLikely }) => (isLikely ? [image] : []))));
-  const hosts = new Set(needed.map((image) => readReference(image)?.host));
+  const hosts = new Set(needed.map((image) => parseImageReference(image)?.host));
   const refused = new Map<string, Problem>();
   const wanted = [...likely].filter((image) => !needed.includes(image));
   const images = await concurrently(wanted, parallel, (image) =>
     resolve(image).catch((error: unknown) => {
       const [first] = error instanceof ProblemError ? error.problems : [];
       const isTransient = first?.code === 'build.unreachable' || first?.code === 'build.corrupt';
-      if (!first || (isTransient && hosts.has(readReference(image)?.host))) throw error;
+      if (!first || (isTransient && hosts.has(parseImageReference(image)?.host))) throw error;
       refused.set(image, first);
       return [];
     }),
@@ -59,22 +59,22 @@ const kindOf = ({ part }: Source): 'manifest' | 'chart' | 'file' =>
 
 /** The images of a source's pods, plus the bundled images that it mentions elsewhere. */
 const listImages = ({ images, mentions }: Source, bundled: ReadonlySet<string>): string[] => [
-  ...new Set([...images, ...mentions.map(({ image }) => fullName(image)).filter((image) => bundled.has(image))]),
+  ...new Set([...images, ...mentions.map(({ image }) => normalizeImageName(image)).filter((image) => bundled.has(image))]),
 ];
 
 /** A chart lists its images, because only Helm can read it; a manifest is read again at the site. */
-export const partOf = (source: Source, bundled: ReadonlySet<string>): BundlePart =>
+export const toBundlePart = (source: Source, bundled: ReadonlySet<string>): BundlePart =>
   source.part.kind === 'chart' && source.unread === undefined
     ? { ...source.part, images: listImages(source, bundled) }
     : source.part;
 
 /** Summarises the bundled images of each manifest and chart, and those that may be missing. */
-export function summaryOf(
+export function summarizeSources(
   sources: readonly Source[],
   bundled: ReadonlySet<string>,
-  refused: Mentioned['refused'],
+  refused: MentionedImages['refused'],
 ): Omit<BuildSummary, 'unpinned'> {
-  const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(fullName(image)));
+  const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(normalizeImageName(image)));
   const findWarnings = (source: Source): Problem[] => {
     const { part, kinds = [], mentions } = source;
     if (kinds.length > 0 && mentions.length === 0) return [problem('build.operator-images', { source: part.name, kinds })];
@@ -93,6 +93,6 @@ export function summaryOf(
     candidates: sources.flatMap((source) =>
       missing(source).map(({ image, object }) => ({ image, source: source.part.name, object })),
     ),
-    doubts: sources.flatMap((source) => [...source.doubts, ...findWarnings(source)]),
+    doubts: sources.flatMap((source) => [...source.warnings, ...findWarnings(source)]),
   };
 }

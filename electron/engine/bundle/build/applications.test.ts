@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { applicationOf, applicationSchema } from '../../../../shared/components/chosen.ts';
-import { largestText } from '../../../../shared/model/bundle.ts';
-import { imagesOf, podImages } from '../../../../shared/needs/images.ts';
+import { resolveApplication, applicationSchema } from '../../../../shared/components/chosen.ts';
+import { maxManifestLength } from '../../../../shared/model/bundle.ts';
+import { imagesForNode, podImages } from '../../../../shared/needs/images.ts';
 import { explain, ProblemError } from '../../../../shared/problems/problem.ts';
-import { bundleOf, specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestBundle, buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { openBundle } from '../bundle.ts';
 import { readMirror } from '../fetch/mirrors.ts';
 import { type BuildOptions, buildBundle } from './build.ts';
-import { tarOf } from './published.fixture.ts';
+import { buildTar } from './published.fixture.ts';
 import { serveImage, startServer, type TestServer } from './server.fixture.ts';
 
 let dir: string;
@@ -78,10 +78,10 @@ async function build(change: Partial<BuildOptions>) {
   const { parts } = bundle.manifest;
   /** The sample application's images that a worker receives. */
   const onWorker = (application: object) => {
-    const spec = { ...specOf(), applications: [applicationSchema.parse(application)] };
-    const base = bundleOf(specOf());
+    const spec = { ...buildTestSpec(), applications: [applicationSchema.parse(application)] };
+    const base = buildTestBundle(buildTestSpec());
     const podImageList = podImages(spec, { ...base, parts: [...base.parts, ...parts] });
-    return imagesOf({ master: false }, spec, podImageList).filter((name) => name.includes('/shop/'));
+    return imagesForNode({ master: false }, spec, podImageList).filter((name) => name.includes('/shop/'));
   };
   return {
     ...built,
@@ -112,7 +112,7 @@ describe('a manifest', () => {
       doubts: [],
       images: [image('web')],
     });
-    const [applied] = applicationOf(applicationSchema.parse({ kind: 'manifest', file: 'shop.yaml' })).resources({ bundle });
+    const [applied] = resolveApplication(applicationSchema.parse({ kind: 'manifest', file: 'shop.yaml' })).resources({ bundle });
     expect(applied?.kind === 'manifest' && applied.content.match(/^kind: /gm)).toHaveLength(objects);
   });
 
@@ -121,7 +121,7 @@ describe('a manifest', () => {
       'broken.yaml',
       '# a mistake\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  namespace: a\n   name: b\n',
     );
-    const large = await writeInput('large.yaml', Buffer.alloc(largestText + 1, '#'));
+    const large = await writeInput('large.yaml', Buffer.alloc(maxManifestLength + 1, '#'));
     const untagged = await writeInput('untagged.yaml', deployment('', `shop/web@${digest}`));
     expect(await buildProblems({ files: [broken, large, untagged], parallel: 1 })).toMatchObject([
       { code: 'build.manifest-invalid', params: { path: broken, line: 6 } },
@@ -220,7 +220,7 @@ describe.skipIf(process.platform === 'win32')('a chart', () => {
     vi.stubEnv('PATH', dir);
     if (helm !== undefined) await writeFile(join(dir, 'helm'), `#!/bin/sh\n${helm}\n`, { mode: 0o755 });
     const all = Object.entries({ 'Chart.yaml': 'name: shop\nversion: 0.1.0\n', ...files });
-    const archive = await tarOf(Object.fromEntries(all.map(([name, text]) => [`shop/${name}`, Buffer.from(text)])));
+    const archive = await buildTar(Object.fromEntries(all.map(([name, text]) => [`shop/${name}`, Buffer.from(text)])));
     return { charts: [await writeInput('shop.tgz', gzipSync(archive))] };
   }
   const printCommand = (text: string) => `printf %s "---\n# Source: shop/templates/all.yaml\n${text}"`;

@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /** The default number of parallel downloads. */
-export const downloadsAtOnce = 6;
+export const defaultParallelDownloads = 6;
 
 /** The user's cache directory on each operating system. */
 export function downloadsFolder(env: NodeJS.ProcessEnv): string {

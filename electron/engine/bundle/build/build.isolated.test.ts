@@ -4,26 +4,26 @@ import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { findImage, repositoryOf, requirements } from '../../../../shared/bundle/find.ts';
-import { podsOf } from '../../../../shared/bundle/pods.ts';
+import { findImage, repositoryOf, findMissingParts } from '../../../../shared/bundle/find.ts';
+import { findPodRequirements } from '../../../../shared/bundle/pods.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
-import { addOnChoices, choiceOf, networkChoices } from '../../../../shared/components/chosen.ts';
-import { practiceManifests } from '../../../../shared/bundle/practice/network-manifests.ts';
-import { objectsIn } from '../../../../shared/model/text/kubernetes-yaml.ts';
-import { wantedOf } from '../../../../shared/needs/wanted.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { addOnChoices, findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
+import { practiceManifests } from '../../../../shared/bundle/practice/manifests.ts';
+import { parseKubernetesObjects } from '../../../../shared/model/text/kubernetes-yaml.ts';
+import { requiredBundleParts } from '../../../../shared/needs/required-parts.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { openBundle } from '../bundle.ts';
 import { readMirror } from '../fetch/mirrors.ts';
 import { type BuildOptions, buildBundle } from './build.ts';
-import { checksumIn } from './program.ts';
-import { mirrorsTo, publishAll, tarOf } from './published.fixture.ts';
+import { findChecksum } from './binaries.ts';
+import { mirrorsTo, publishAll, buildTar } from './published.fixture.ts';
 import { digestOf, serveImage, serveManifest, startServer, type TestServer } from './server.fixture.ts';
-import { components } from '../../../../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
 import { repositories } from '../../../../shared/catalog/repositories.ts';
 
 vi.mock(import('../../../../shared/catalog/keepalived-image.ts'), async (original) => ({
   ...(await original()),
-  keepalivedImage: (await import('./keepalived-packages.fixture.ts')).small.image,
+  keepalivedImage: (await import('./keepalived-packages.fixture.ts')).smallKeepalived.image,
 }));
 
 let dir: string;
@@ -83,7 +83,7 @@ describe('building a bundle', () => {
     await build();
     const manifest = await verifiedManifest();
     for (const topology of ['external', 'stacked'] as const)
-      expect(requirements(manifest, wantedOf(specOf({ topology })))).toEqual([]);
+      expect(findMissingParts(manifest, requiredBundleParts(buildTestSpec({ topology })))).toEqual([]);
     const runc = manifest.parts.find(({ name }) => name === 'runc');
     expect(runc).toMatchObject({ licence: 'Apache-2.0', installed: { digest: digestOf(Buffer.from('runc 1.4.5')) } });
   });
@@ -91,7 +91,7 @@ describe('building a bundle', () => {
   it('includes the intermediate versions for an upgrade, while a new cluster gets the target version', async () => {
     for (const version of ['1.32.13', '1.33.13']) await publishAll(server, version);
     serveImage(server, 'coreos/etcd', 'v3.5.35', [Buffer.from('etcd')]);
-    const { url, checksum } = components.find(({ name }) => name === 'etcd') ?? expect.unreachable();
+    const { url, checksum } = binaryDownloads.find(({ name }) => name === 'etcd') ?? expect.unreachable();
     const archive = server.files.get(new URL(url('3.6.5', 'amd64')).pathname) ?? expect.unreachable();
     const { pathname } = new URL(url('3.5.35', 'amd64'));
     server.files.set(pathname, archive);
@@ -178,7 +178,7 @@ describe('building a bundle', () => {
     const path = [...server.files.keys()].find((name) => name.endsWith('/kubelet')) ?? '';
     server.files.set(path, Buffer.from('another kubelet'));
     const cni = [...server.files.keys()].find((name) => name.includes('cni-plugins') && name.endsWith('.tgz')) ?? '';
-    const empty = gzipSync(await tarOf({ 'a/README': Buffer.from('x') }));
+    const empty = gzipSync(await buildTar({ 'a/README': Buffer.from('x') }));
     server.files.set(cni, empty).set(`${cni}.sha256`, Buffer.from(digestOf(empty).slice(7)));
     const problems = await problemsOf(build());
     expect(problems).toContainEqual(expect.objectContaining({ code: 'build.corrupt' }));
@@ -188,7 +188,10 @@ describe('building a bundle', () => {
   it('includes additional files and charts', async () => {
     vi.stubEnv('PATH', dir);
     await writeFile(join(dir, 'site.yaml'), 'a: 1\n');
-    await writeFile(join(dir, 'c.tgz'), gzipSync(await tarOf({ 'c/Chart.yaml': Buffer.from('name: ours\nversion: 0.1.0\n') })));
+    await writeFile(
+      join(dir, 'c.tgz'),
+      gzipSync(await buildTar({ 'c/Chart.yaml': Buffer.from('name: ours\nversion: 0.1.0\n') })),
+    );
     await build({ files: [join(dir, 'site.yaml')], charts: [join(dir, 'c.tgz')] });
     const { parts } = await verifiedManifest();
     expect(parts.filter(({ kind }) => kind === 'file' || kind === 'chart')).toMatchObject([
@@ -214,10 +217,10 @@ describe('building a bundle', () => {
   });
 
   it("includes a CNI's published manifest, with the images that it names", async () => {
-    const { published } = choiceOf(networkChoices, 'calico');
+    const { published } = findChoice(networkChoices, 'calico');
     const manifest = practiceManifests['calico-vxlan.yaml'] ?? '';
     server.files.set(new URL(published?.url ?? '').pathname, Buffer.from(manifest));
-    const { images } = podsOf(objectsIn(manifest));
+    const { images } = findPodRequirements(parseKubernetesObjects(manifest));
     for (const image of images)
       serveImage(server, repositoryOf(image).replace('quay.io/', ''), tags.calico, [Buffer.from(image)]);
     await build({ network: 'calico' });
@@ -267,6 +270,6 @@ describe('finding a digest in a checksum file', () => {
     [`${a}  other\n`, 'runc', undefined],
     ['nothing', 'runc', undefined],
   ])('in %j, the digest of %s is %s', (text, name, hex) => {
-    expect(checksumIn(text, name)).toBe(hex && `sha256:${hex}`);
+    expect(findChecksum(text, name)).toBe(hex && `sha256:${hex}`);
   });
 });

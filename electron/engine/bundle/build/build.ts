@@ -1,13 +1,13 @@
 import type { KeyObject } from 'node:crypto';
-import { blobsOf } from '../../../../shared/bundle/blobs.ts';
+import { indexBlobs } from '../../../../shared/bundle/blobs.ts';
 import type { BuildSummary } from '../../../../shared/bundle/build-summary.ts';
-import { readReference, referenceName } from '../../../../shared/bundle/reference.ts';
-import { components } from '../../../../shared/catalog/downloads.ts';
-import { addOnChoices, choiceOf, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
-import { type PublishedImage, publishedImages, publishedOf } from '../../../../shared/needs/published.ts';
-import { newestOf, releaseOf, releases } from '../../../../shared/catalog/releases.ts';
-import { versioned, waypoints } from '../../../../shared/catalog/upgrade-path.ts';
-import { waypointImages, waypointPrograms } from '../../../../shared/needs/waypoints.ts';
+import { parseImageReference, formatImageReference } from '../../../../shared/bundle/reference.ts';
+import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
+import { addOnChoices, findChoice, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
+import { type PublishedImage, publishedImages, selectPublishedImages } from '../../../../shared/needs/published.ts';
+import { latestPatchVersion, findRelease, releases } from '../../../../shared/catalog/releases.ts';
+import { versionedBinaryName, findIntermediateVersions } from '../../../../shared/catalog/upgrade-path.ts';
+import { intermediateImages, listIntermediateBinaries } from '../../../../shared/needs/intermediate-versions.ts';
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
@@ -16,18 +16,18 @@ import { readChecksums } from '../packages/iso/checksums.ts';
 import { openIsoCache } from '../packages/iso/repositories.ts';
 import { type OsPackageRequest, providePackages } from '../packages/provide.ts';
 import { withSignature } from '../signature/signature.ts';
-import { largestDocument } from '../store/store.ts';
-import { documentsFor } from '../write/documents.ts';
+import { maxDocumentBytes } from '../store/store.ts';
+import { buildDocuments } from '../write/documents.ts';
 import { writeBundle } from '../write/write-bundle.ts';
 import { type OnBytes, openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
-import { distinct, partOf, resolveMentioned, summaryOf } from './application-images.ts';
+import { dedupeSources, toBundlePart, resolveMentioned, summarizeSources } from './application-images.ts';
 import { type ImageRequest, provideImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
-import { chartOf, fileOf, publishedFile } from './local-file.ts';
-import { type ProgramRequest, providePrograms } from './program.ts';
+import { loadLocalChart, loadLocalFile, loadPublishedManifest } from './local-file.ts';
+import { type BinaryRequest, provideBinaries } from './binaries.ts';
 
 /** The content of a bundle and where to get it. */
 export interface BuildOptions {
@@ -74,7 +74,7 @@ export interface BuildListener {
   readonly progress: (progress: { readonly done: number; readonly total: number }) => void;
 }
 
-export interface Built extends BuildSummary {
+export interface BuildResult extends BuildSummary {
   /** The file, or its parts. */
   readonly files: readonly string[];
   readonly parts: number;
@@ -90,11 +90,12 @@ export interface Built extends BuildSummary {
  * an interrupted one is resumed. The same inputs give the same bytes.
  * @throws {ProblemError} `build.*`, `bundle.*`, with the problems of all failed downloads
  */
-export async function buildBundle(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<Built> {
+export async function buildBundle(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<BuildResult> {
   const kubernetes = resolveVersion(options.kubernetes);
-  const release = releaseOf(kubernetes);
+  const release = findRelease(kubernetes);
   if (!release) throw unknownVersion(options.kubernetes);
-  const intermediate = options.from === undefined ? { kubernetes: [], etcd: undefined } : waypoints(options.from, kubernetes);
+  const intermediate =
+    options.from === undefined ? { kubernetes: [], etcd: undefined } : findIntermediateVersions(options.from, kubernetes);
   if (!intermediate) throw new ProblemError(problem('build.no-upgrade-path', { from: options.from ?? '', to: kubernetes }));
   const client = httpClient(options.logins, signal, options.proxy);
   const cache = openCache(options.cache);
@@ -105,20 +106,20 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   listener.stage('resolve');
   const { alone = false } = options;
   const addOns = addOnChoices.filter(({ id }) => options.addOns?.includes(id));
-  const cniManifest = alone ? undefined : choiceOf(networkChoices, options.network).published;
+  const cniManifest = alone ? undefined : findChoice(networkChoices, options.network).published;
   const publishedManifests = [...(cniManifest ? [cniManifest] : []), ...addOns.flatMap(({ manifests }) => manifests)];
   const trustedChecksums = await readChecksums(options.programSums ?? []);
   const readers = [
-    ...publishedManifests.map((file) => () => publishedFile(file, { cache, client, mirrors })),
-    ...options.files.map((path) => () => fileOf(path, cache)),
-    ...options.charts.map((path) => () => chartOf(path, kubernetes, cache, signal)),
+    ...publishedManifests.map((file) => () => loadPublishedManifest(file, { cache, client, mirrors })),
+    ...options.files.map((path) => () => loadLocalFile(path, cache)),
+    ...options.charts.map((path) => () => loadLocalChart(path, kubernetes, cache, signal)),
   ];
-  const sources = distinct(await concurrently(readers, parallel, (task) => task()));
+  const sources = dedupeSources(await concurrently(readers, parallel, (task) => task()));
   checkManifestSize(sources.map(({ part }) => part));
   const userImages = [...options.images, ...sources.flatMap((source) => source.images)];
   const published = [
-    ...(alone ? [] : [...publishedImages(release, options.network), ...waypointImages(intermediate)]),
-    ...publishedOf(addOns.flatMap(({ images }) => images)),
+    ...(alone ? [] : [...publishedImages(release, options.network), ...intermediateImages(intermediate)]),
+    ...selectPublishedImages(addOns.flatMap(({ images }) => images)),
   ];
   const resolve = (requests: readonly ImageRequest[], concurrency: number) =>
     concurrently(requests, concurrency, (image) => resolveImage(image, client, mirrors));
@@ -151,22 +152,22 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
       listener.progress({ done: byteCounts.fetched + byteCounts.present, total: byteCounts.total });
     };
   };
-  const chosen = components.filter(({ name, onDemand }) => !onDemand || options.onDemand?.includes(name));
+  const chosen = binaryDownloads.filter(({ name, onDemand }) => !onDemand || options.onDemand?.includes(name));
   const kubernetesArchs = alone ? [] : options.archs;
   const intermediateBinaries = kubernetesArchs.flatMap((arch) =>
-    waypointPrograms(intermediate).flatMap(({ name, version }) =>
-      components.filter((component) => component.name === name).map((component) => ({ component, version, arch })),
+    listIntermediateBinaries(intermediate).flatMap(({ name, version }) =>
+      binaryDownloads.filter((component) => component.name === name).map((component) => ({ component, version, arch })),
     ),
   );
   const binaries = [
     ...kubernetesArchs.flatMap((arch) => chosen.map((component) => ({ component, version: component.version(release), arch }))),
     ...intermediateBinaries,
   ];
-  const unpinnedUrls = new Map<ProgramRequest, string>();
+  const unpinnedUrls = new Map<BinaryRequest, string>();
   const tasks: (() => Promise<readonly BundlePart[]>)[] = [
     // the largest downloads first
     ...binaries.map((program) => async () => {
-      const { parts, unpinnedAt } = await providePrograms(program, {
+      const { parts, unpinnedAt } = await provideBinaries(program, {
         cache,
         client,
         mirrors,
@@ -178,7 +179,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
       const { component, version } = program;
       return parts
         .filter(({ name }) => name === component.name)
-        .map((part) => ({ ...part, name: versioned(part.name, version) }));
+        .map((part) => ({ ...part, name: versionedBinaryName(part.name, version) }));
     }),
     ...images.map((image) => async () => {
       await provideImage(image, cache, client, trackProgress(true));
@@ -192,13 +193,13 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     ),
   ];
   const provided = await concurrently(tasks, parallel, (task) => task()).finally(isos.close);
-  const parts = [...sources.map((source) => partOf(source, bundled)), ...provided.flat()];
+  const parts = [...sources.map((source) => toBundlePart(source, bundled)), ...provided.flat()];
 
   listener.stage('write');
-  const documents = new Map(documentsFor(kubernetes, parts, options.created));
+  const documents = new Map(buildDocuments(kubernetes, parts, options.created));
   const manifest = documents.get('barque.json') ?? Buffer.alloc(0);
   if (options.key) documents.set('barque.json.sig', withSignature(manifest, undefined, options.key, options.out));
-  const listed = blobsOf(bundleManifest.parse(JSON.parse(manifest.toString('utf8'))));
+  const listed = indexBlobs(bundleManifest.parse(JSON.parse(manifest.toString('utf8'))));
   if ('fault' in listed) throw new Error(listed.fault);
   const files = await writeBundle(
     options.out,
@@ -210,7 +211,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     const url = unpinnedUrls.get(program);
     return url === undefined ? [] : [{ program: program.component.name, version: program.version, arch: program.arch, url }];
   });
-  const summary = summaryOf(sources, bundled, mentioned.refused);
+  const summary = summarizeSources(sources, bundled, mentioned.refused);
   const unpinnedNames = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
   const warnings = [
     ...summary.doubts,
@@ -231,7 +232,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
 /** Manifests are stored inline in `barque.json`, which has a size limit; 4 MiB of it are reserved for the other parts. */
 function checkManifestSize(parts: readonly BundlePart[]): void {
   const size = Buffer.byteLength(JSON.stringify(parts));
-  const most = largestDocument - 4 * 1024 ** 2;
+  const most = maxDocumentBytes - 4 * 1024 ** 2;
   const path = parts.flatMap((part) => ('text' in part ? [part.name] : [])).join(' + ');
   if (size > most) throw new ProblemError(problem('build.manifest-too-large', { path, size, most }));
 }
@@ -239,14 +240,14 @@ function checkManifestSize(parts: readonly BundlePart[]): void {
 /** A minor version means its newest patch version. */
 function resolveVersion(requested: string): string {
   const release = releases.find(({ minor }) => requested === `1.${minor}`);
-  return release ? newestOf(release) : requested;
+  return release ? latestPatchVersion(release) : requested;
 }
 
 const unknownVersion = (version: string) =>
-  new ProblemError(problem('build.unknown-version', { version, known: releases.map(newestOf) }));
+  new ProblemError(problem('build.unknown-version', { version, known: releases.map(latestPatchVersion) }));
 
 function imageRequests(images: readonly string[], published: readonly PublishedImage[], archs: readonly Arch[]): ImageRequest[] {
-  const names = new Set(images.map((name) => referenceName(parseReference(name))));
+  const names = new Set(images.map((name) => formatImageReference(parseReference(name))));
   for (const { name } of published) names.delete(name);
   const userImages = [...names].map((name) => ({ name, licence: undefined, from: name }));
   return [...published, ...userImages].flatMap(({ name, licence, from = name }) =>
@@ -255,7 +256,7 @@ function imageRequests(images: readonly string[], published: readonly PublishedI
 }
 
 function parseReference(image: string) {
-  const reference = readReference(image);
+  const reference = parseImageReference(image);
   if (!reference) throw new ProblemError(problem('build.image-name', { image }));
   return reference;
 }

@@ -3,13 +3,18 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { z } from 'zod';
-import { alwaysPulling, kindsWithImages, type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
-import { containersOf, podsOf } from '../../../../shared/bundle/pods.ts';
-import { readRendered } from '../../../../shared/bundle/read-manifest.ts';
+import {
+  findAlwaysPullObjects,
+  findKindsWithImageFields,
+  type ImageMention,
+  findImageMentions,
+} from '../../../../shared/bundle/image-mentions.ts';
+import { containersOf, findPodRequirements } from '../../../../shared/bundle/pods.ts';
+import { readRenderedChart } from '../../../../shared/bundle/read-manifest.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { isMapping, type KubernetesObject } from '../../../../shared/model/text/kubernetes-yaml.ts';
-import { documentsIn, ManifestError } from '../../../../shared/model/text/yaml-documents.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { parseYamlDocuments, ManifestError } from '../../../../shared/model/text/yaml-documents.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 
 // Facts: https://helm.sh/docs/helm/helm_template/, https://kubernetes.io/docs/concepts/containers/images/#imagepullpolicy-defaulting
 
@@ -22,9 +27,9 @@ interface Chart {
 
 interface ChartImages {
   readonly images: readonly string[];
-  readonly mentions: readonly Mention[];
+  readonly mentions: readonly ImageMention[];
   readonly kinds?: readonly string[];
-  readonly doubts: readonly Problem[];
+  readonly warnings: readonly Problem[];
   /** Set if Helm is not installed. */
   readonly unread?: string;
 }
@@ -43,21 +48,21 @@ export async function chartImages(
 ): Promise<ChartImages> {
   const rendered = await renderInAnyNamespace(path, name, kubernetes, signal);
   if ('unread' in rendered)
-    return { images: [], mentions: [], doubts: [problem('build.helm-missing', { chart: name })], unread: rendered.unread };
+    return { images: [], mentions: [], warnings: [problem('build.helm-missing', { chart: name })], unread: rendered.unread };
   const objects = parseRendered(rendered.text, path);
-  const { images, unknown } = podsOf(objects);
+  const { images, unknown } = findPodRequirements(objects);
   const hasDigest = (image: string) => image.includes('@sha256:');
   throwAll(
     unknown.filter((image) => !hasDigest(image)).map((image) => problem('build.image-name', { image }, { evidence: [path] })),
   );
-  const mentions = mentionsIn(objects, images);
+  const mentions = findImageMentions(objects, images);
   const containers = objects.flatMap(containersOf);
   // Nodes have bundled images only by tag and cannot pull, and Barque does not rewrite what Helm applies.
   const pinned = [...containers.map(({ image }) => image).filter(hasDigest), ...mentions.flatMap((one) => one.withDigest ?? [])];
   const alwaysPulledImages = containers
     .filter(({ image, imagePullPolicy: policy }) => (policy ? policy === 'Always' : /(^|\/)[^:/@]+(:latest)?$/.test(image)))
     .map(({ image }) => image);
-  const alwaysPullingResources = alwaysPulling(objects);
+  const alwaysPullingResources = findAlwaysPullObjects(objects);
   const { namespace } = rendered;
   const warnings = [
     ...(namespace === 'default' ? [] : [problem('build.chart-namespace', { chart: name, namespace })]),
@@ -71,7 +76,7 @@ export async function chartImages(
       ? [problem('build.resource-pulls', { source: name, objects: alwaysPullingResources })]
       : []),
   ];
-  return { images, mentions, kinds: kindsWithImages(objects), doubts: warnings };
+  return { images, mentions, kinds: findKindsWithImageFields(objects), warnings };
 }
 
 type Rendered = { readonly text: string; readonly namespace: string } | { readonly unread: string };
@@ -109,7 +114,7 @@ async function render(chart: string, namespace: string, kubernetes: string, sign
     signal.throwIfAborted();
     const { message, stderr, code } = failure.parse(error);
     if (code === 'ENOENT') return { unread: message };
-    const evidence = evidenceOf(stderr || message, 30);
+    const evidence = extractEvidence(stderr || message, 30);
     // warnings come first
     const reason = evidence.find((line) => line.startsWith('Error:')) ?? evidence[0] ?? '';
     throw new ProblemError(problem('build.chart-invalid', { path: chart, where: 'helm template', reason }, { evidence }));
@@ -118,7 +123,7 @@ async function render(chart: string, namespace: string, kubernetes: string, sign
 
 function parseRendered(text: string, path: string): KubernetesObject[] {
   try {
-    return readRendered(text);
+    return readRenderedChart(text);
   } catch (error) {
     if (!(error instanceof ManifestError)) throw error;
     // Helm writes the name of the template above each object
@@ -137,7 +142,7 @@ function findDigestKeys(images: readonly string[], defaults: string): string[] {
     return typeof value === 'string' && digests.some((digest) => value.includes(digest)) ? [path.join('.')] : [];
   };
   try {
-    return documentsIn(defaults).flatMap(({ value }) => search(value, []));
+    return parseYamlDocuments(defaults).flatMap(({ value }) => search(value, []));
   } catch (error) {
     // Helm accepted these values, and the warning is still useful without the keys
     if (error instanceof ManifestError) return [];

@@ -1,19 +1,19 @@
 import { z } from 'zod';
-import { type Reference, referenceName } from '../../../../shared/bundle/reference.ts';
+import { type ImageReference, formatImageReference } from '../../../../shared/bundle/reference.ts';
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
-import type { Cache, OnBytes, Wanted } from '../fetch/cache.ts';
-import { type Client, shown } from '../fetch/client.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import type { Cache, OnBytes, DownloadRequest } from '../fetch/cache.ts';
+import { type Client, redactUrl } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
-import { blobUrl, fetchManifest, type FetchedManifest, type ImageManifest, mediaTypes, repositoryPlace } from './registry.ts';
+import { blobUrl, fetchManifest, type FetchedManifest, type ImageManifest, mediaTypes, repositoryLocation } from './registry.ts';
 
 /** An image to include in a bundle. */
 export interface ImageRequest {
   /** Its name in the bundle. */
   readonly name: string;
-  readonly from: Reference;
+  readonly from: ImageReference;
   readonly arch: Arch;
   readonly licence?: string | undefined;
 }
@@ -22,7 +22,7 @@ export interface ImageRequest {
 export interface ResolvedImage {
   readonly part: ImagePart;
   readonly manifest: Buffer;
-  readonly blobs: readonly (Wanted & { readonly size: number })[];
+  readonly blobs: readonly (DownloadRequest & { readonly size: number })[];
 }
 
 const config = z.object({ architecture: z.string(), os: z.string() });
@@ -38,23 +38,23 @@ export async function resolveImage(
   client: Client,
   mirrors: readonly Mirror[],
 ): Promise<ResolvedImage> {
-  const place = repositoryPlace(from, mirrors);
+  const place = repositoryLocation(from, mirrors);
   const { found, image } = await selectPlatform(
     await fetchManifest(client, place, from.tag),
     arch,
-    referenceName(from),
+    formatImageReference(from),
     (digest) => fetchManifest(client, place, digest),
   );
   const foreign = image.layers.find(({ mediaType }) => /foreign|nondistributable/.test(mediaType));
   if (foreign)
     throw new ProblemError(
-      problem('build.malformed', { url: shown(found.url), reason: `a layer of the type ${foreign.mediaType}` }),
+      problem('build.malformed', { url: redactUrl(found.url), reason: `a layer of the type ${foreign.mediaType}` }),
     );
 
   const { bytes } = await client.document(blobUrl(place, image.config.digest), {}, largestConfig);
-  const platform = config.safeParse(jsonIn(bytes.toString())).data;
+  const platform = config.safeParse(tryParseJson(bytes.toString())).data;
   if (platform?.architecture !== arch || platform.os !== 'linux')
-    throw noPlatform(referenceName(from), arch, [`${platform?.os ?? '?'}/${platform?.architecture ?? '?'}`]);
+    throw noPlatform(formatImageReference(from), arch, [`${platform?.os ?? '?'}/${platform?.architecture ?? '?'}`]);
 
   const sizes = new Map([image.config, ...image.layers].map(({ digest, size }) => [digest, size]));
   const blobs = [...sizes].map(([digest, size]) => ({ digest, size }));
@@ -67,7 +67,7 @@ export async function resolveImage(
       size: found.bytes.length,
       ...(found.mediaType === mediaTypes.dockerManifest && { mediaType: found.mediaType }),
       blobs,
-      source: referenceName(from),
+      source: formatImageReference(from),
       ...(licence !== undefined && { licence }),
     },
     manifest: found.bytes,
@@ -82,7 +82,7 @@ export async function provideImage(
   client: Client,
   onBytes: OnBytes,
 ): Promise<void> {
-  await cache.keep([manifest]);
+  await cache.store([manifest]);
   for (const blob of blobs) await cache.provide(blob, client, onBytes);
 }
 

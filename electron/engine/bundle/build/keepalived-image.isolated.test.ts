@@ -9,13 +9,13 @@ import { openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import { readMirror } from '../fetch/mirrors.ts';
 import { debFiles } from './deb.ts';
-import { debOf, small } from './keepalived-packages.fixture.ts';
+import { buildDeb, smallKeepalived } from './keepalived-packages.fixture.ts';
 import { provideKeepalived } from './keepalived-image.ts';
 import { digestOf, startServer, type TestServer } from './server.fixture.ts';
 
 vi.mock(import('../../../../shared/catalog/keepalived-image.ts'), async (original) => ({
   ...(await original()),
-  keepalivedImage: (await import('./keepalived-packages.fixture.ts')).small.image,
+  keepalivedImage: (await import('./keepalived-packages.fixture.ts')).smallKeepalived.image,
 }));
 
 let dir: string;
@@ -23,7 +23,7 @@ let server: TestServer;
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-keepalived-'));
   server = await startServer();
-  for (const [path, deb] of small.debs) server.files.set(path, deb);
+  for (const [path, deb] of smallKeepalived.debs) server.files.set(path, deb);
 });
 afterEach(async () => {
   await server.close();
@@ -44,14 +44,14 @@ const problemOf = (work: Promise<unknown>) =>
     () => undefined,
     (error: unknown) => (error instanceof ProblemError ? error.problems[0] : error),
   );
-const [first = ''] = small.debs.keys();
+const [first = ''] = smallKeepalived.debs.keys();
 
 describe('the Keepalived image', () => {
   it('contains the files of its packages, a shell, and the system files that Keepalived needs', async () => {
     const part = await buildImage();
     const blob = await readFile(join(dir, 'cache/sha256', part.blobs[1]?.digest.slice(7) ?? ''));
     const layer = gunzipSync(blob);
-    expect(digestOf(layer)).toBe(small.image.contents.amd64.layer);
+    expect(digestOf(layer)).toBe(smallKeepalived.image.contents.amd64.layer);
     const { stdout } = spawnSync('tar', ['--utc', '--numeric-owner', '-tvf', '-'], { input: layer, encoding: 'utf8' });
     for (const line of [
       /^-rwxr-xr-x 0\/0 +\d+ 1970-01-01 00:00 usr\/sbin\/keepalived$/m,
@@ -74,19 +74,19 @@ describe('the Keepalived image', () => {
     expect(await read(part.blobs[0]?.digest)).toMatchObject({
       architecture: 'arm64',
       os: 'linux',
-      rootfs: { diff_ids: [small.image.contents.arm64.layer] },
+      rootfs: { diff_ids: [smallKeepalived.image.contents.arm64.layer] },
     });
   });
 
   it('is reproducible with another cache, and is built only once', async () => {
     const once = await buildImage();
     expect(await buildImage('amd64', cacheAt('other'))).toEqual(once);
-    const { length } = server.asked;
+    const { length } = server.requests;
     expect(await buildImage()).toEqual(once);
-    expect(server.asked).toHaveLength(length);
+    expect(server.requests).toHaveLength(length);
   });
 
-  const inSnapshot = `/archive/debian/${small.image.snapshot}${first.replace('/debian', '')}`;
+  const inSnapshot = `/archive/debian/${smallKeepalived.image.snapshot}${first.replace('/debian', '')}`;
   const refuse = (statuses: Readonly<Record<string, number>>) => {
     server.handler = ({ url = '' }, response) => {
       const status = statuses[url];
@@ -117,7 +117,7 @@ describe('the Keepalived image', () => {
   });
 
   it('is refused if its layer has another digest than in the catalogue', async () => {
-    const { contents } = small.image;
+    const { contents } = smallKeepalived.image;
     const { layer } = contents.amd64;
     contents.amd64.layer = digestOf(Buffer.from('another'));
     expect(await problemOf(buildImage())).toMatchObject({ code: 'build.corrupt', params: { expected: contents.amd64.layer } });
@@ -133,14 +133,14 @@ describe('a Debian package', () => {
   };
 
   it('lists its files by their paths from the root', async () => {
-    expect(await listFiles(await debOf({ 'usr/bin/a': 'A', b: 'x'.repeat(70_000) }))).toEqual([
+    expect(await listFiles(await buildDeb({ 'usr/bin/a': 'A', b: 'x'.repeat(70_000) }))).toEqual([
       'usr/bin/a: A',
       `b: ${'x'.repeat(70_000)}`,
     ]);
   });
 
   it('is refused if it is invalid or truncated', async () => {
-    const deb = await debOf({ a: 'A' });
+    const deb = await buildDeb({ a: 'A' });
     for (const broken of [Buffer.from('not a package'), deb.subarray(0, 100), deb.subarray(0, 300), deb.subarray(0, 1200)])
       expect(await problemOf(listFiles(broken))).toMatchObject({ code: 'build.malformed' });
   });

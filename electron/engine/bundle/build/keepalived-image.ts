@@ -8,11 +8,11 @@ import { type ImagePackage, keepalivedImage, packageUrls } from '../../../../sha
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { type Arch, digest } from '../../../../shared/model/scalars.ts';
 import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import type { Cache, Kept, OnBytes } from '../fetch/cache.ts';
-import { type Client, shown } from '../fetch/client.ts';
-import { type Mirror, placeOfUrl } from '../fetch/mirrors.ts';
+import type { Cache, CachedBlob, OnBytes } from '../fetch/cache.ts';
+import { type Client, redactUrl } from '../fetch/client.ts';
+import { type Mirror, resolveMirrorUrl } from '../fetch/mirrors.ts';
 import { debFiles } from './deb.ts';
 import { gzipped } from './gzip.ts';
 import { keepalivedLayer } from './keepalived-layer.ts';
@@ -36,7 +36,7 @@ export async function provideKeepalived(arch: Arch, deps: Dependencies): Promise
   const { version, contents } = keepalivedImage;
   const { layer: diffId } = contents[arch];
   const layer = await provideLayer(arch, deps);
-  const config = await cache.keep(
+  const config = await cache.store(
     document({
       architecture: arch,
       os: 'linux',
@@ -45,7 +45,7 @@ export async function provideKeepalived(arch: Arch, deps: Dependencies): Promise
       history: [{ created_by: 'barque bundle build' }],
     }),
   );
-  const manifest = await cache.keep(
+  const manifest = await cache.store(
     document({
       schemaVersion: 2,
       mediaType: `${oci}.manifest.v1+json`,
@@ -69,11 +69,11 @@ const document = (value: unknown): Buffer[] => [Buffer.from(JSON.stringify(value
 const layerRecord = z.strictObject({ layer: digest, blob: z.strictObject({ digest, size: z.int().min(0) }) });
 
 /** Builds the compressed layer, or reuses it from the cache. */
-async function provideLayer(arch: Arch, deps: Dependencies): Promise<Kept> {
+async function provideLayer(arch: Arch, deps: Dependencies): Promise<CachedBlob> {
   const { cache, onBytes } = deps;
   const { layer: wanted } = keepalivedImage.contents[arch];
   const path = join(cache.directory, `${wanted.slice('sha256:'.length)}.layer.json`);
-  const recorded = layerRecord.safeParse(jsonIn(await readFile(path, 'utf8').catch(() => ''))).data;
+  const recorded = layerRecord.safeParse(tryParseJson(await readFile(path, 'utf8').catch(() => ''))).data;
   const present = recorded?.layer === wanted ? await cache.find(recorded.blob.digest) : undefined;
   if (present?.size === recorded?.blob.size && present) {
     onBytes(present.size, 'present');
@@ -83,7 +83,7 @@ async function provideLayer(arch: Arch, deps: Dependencies): Promise<Kept> {
   const actual = `sha256:${createHash('sha256').update(layer).digest('hex')}`;
   if (actual !== wanted)
     throw new ProblemError(problem('build.corrupt', { url: `the layer of Keepalived's image, ${actual}`, expected: wanted }));
-  const blob = await cache.keep(gzipped([layer]));
+  const blob = await cache.store(gzipped([layer]));
   await writeDurably(path, JSON.stringify({ layer: wanted, blob }), 0o600);
   return blob;
 }
@@ -100,7 +100,7 @@ async function buildLayer(arch: Arch, deps: Dependencies): Promise<Buffer> {
 
 /** Downloads a package from Debian, or from Debian's archive if it was replaced there. */
 async function fetchPackage(debPackage: ImagePackage, { cache, client, mirrors, onBytes }: Dependencies) {
-  const [current, archived] = packageUrls(debPackage, keepalivedImage.snapshot).map((url) => placeOfUrl(url, mirrors));
+  const [current, archived] = packageUrls(debPackage, keepalivedImage.snapshot).map((url) => resolveMirrorUrl(url, mirrors));
   if (!current || !archived) throw new Error('a package has two addresses');
   const { digest: packageDigest, size } = debPackage;
   await cache.provide({ url: current, digest: packageDigest, size }, client, onBytes).catch(async (error: unknown) => {
@@ -112,11 +112,11 @@ async function fetchPackage(debPackage: ImagePackage, { cache, client, mirrors, 
       if (!failure) throw second;
       const reason = String(failure['reason'] ?? `HTTP ${String(failure['status'])}`);
       throw new ProblemError(
-        problem('build.package-replaced', { url: shown(current), status, snapshot: shown(archived), reason }),
+        problem('build.package-replaced', { url: redactUrl(current), status, snapshot: redactUrl(archived), reason }),
       );
     });
   });
-  return { url: shown(current), content: await buffer(cache.read(packageDigest)) };
+  return { url: redactUrl(current), content: await buffer(cache.read(packageDigest)) };
 }
 
 /** The details of a download that was refused or got no answer; undefined for any other error. */

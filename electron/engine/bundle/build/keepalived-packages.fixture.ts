@@ -36,7 +36,7 @@ const member = (name: string, content: Buffer): Buffer =>
   ]);
 
 /** A Debian package with these files. */
-export async function debOf(files: Readonly<Record<string, string>>): Promise<Buffer> {
+export async function buildDeb(files: Readonly<Record<string, string>>): Promise<Buffer> {
   const entries = Object.entries(files).map(([name, text]) => ({
     name: `./${name}`,
     size: Buffer.byteLength(text),
@@ -58,7 +58,7 @@ async function smallPackages() {
     const layerFiles = new Map<string, Buffer>();
     for (const path of ['usr/sbin/keepalived', 'usr/bin/curl', 'bin/busybox']) {
       const name = path.slice(path.lastIndexOf('/') + 1);
-      const deb = await debOf({ [path]: `${name} for ${arch}`, [`usr/share/doc/${name}/README`]: 'not taken' });
+      const deb = await buildDeb({ [path]: `${name} for ${arch}`, [`usr/share/doc/${name}/README`]: 'not taken' });
       const poolPath = `debian/pool/main/${name}_1_${arch}.deb`;
       debs.set(`/${poolPath}`, deb);
       layerFiles.set(path, Buffer.from(`${name} for ${arch}`));
@@ -70,4 +70,4 @@ async function smallPackages() {
   return { debs, image: { version: '2.2.7', snapshot: '20261130T000000Z', contents } };
 }
 
-export const small = await smallPackages();
+export const smallKeepalived = await smallPackages();

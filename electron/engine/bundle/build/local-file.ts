@@ -4,24 +4,29 @@ import { basename } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { FAILSAFE_SCHEMA, load, YAMLException } from 'js-yaml';
 import { z } from 'zod';
-import { alwaysPulling, kindsWithImages, type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
-import { podsOf } from '../../../../shared/bundle/pods.ts';
+import {
+  findAlwaysPullObjects,
+  findKindsWithImageFields,
+  type ImageMention,
+  findImageMentions,
+} from '../../../../shared/bundle/image-mentions.ts';
+import { findPodRequirements } from '../../../../shared/bundle/pods.ts';
 import { readManifest } from '../../../../shared/bundle/read-manifest.ts';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import type { PublishedFile } from '../../../../shared/components/component.ts';
 import { decodeFile } from '../../../../shared/spec/import/decode-file.ts';
-import { chartPart, type FilePart, filePart, largestText } from '../../../../shared/model/bundle.ts';
+import { chartPart, type FilePart, filePart, maxManifestLength } from '../../../../shared/model/bundle.ts';
 import { isManifestName } from '../../../../shared/model/scalars.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { KubernetesObject } from '../../../../shared/model/text/kubernetes-yaml.ts';
 import { ManifestError } from '../../../../shared/model/text/yaml-documents.ts';
-import { reasonOf } from '../../util/durable-file.ts';
-import type { Cache, Kept } from '../fetch/cache.ts';
-import { type Client, shown } from '../fetch/client.ts';
-import { type Mirror, placeOfUrl } from '../fetch/mirrors.ts';
+import { fsErrorReason } from '../../util/durable-file.ts';
+import type { Cache, CachedBlob } from '../fetch/cache.ts';
+import { type Client, redactUrl } from '../fetch/client.ts';
+import { type Mirror, resolveMirrorUrl } from '../fetch/mirrors.ts';
 import { chartImages } from './chart-images.ts';
 import { gunzipped } from './gzip.ts';
-import { isHere } from './program.ts';
+import { isLoopbackUrl } from './binaries.ts';
 import { untar } from './untar.ts';
 
 /** A file or a chart for the bundle, and what was found in it. */
@@ -30,10 +35,10 @@ export interface Source {
   /** The images of its pods. */
   readonly images: readonly string[];
   /** The images that it mentions outside of pod specs. */
-  readonly mentions: readonly Mention[];
+  readonly mentions: readonly ImageMention[];
   /** The kinds of its CRDs and custom resources that have an image field. */
   readonly kinds?: readonly string[];
-  readonly doubts: readonly Problem[];
+  readonly warnings: readonly Problem[];
   /** Why the images of a chart are not known. */
   readonly unread?: string;
 }
@@ -48,7 +53,7 @@ const chartFile = z.object({ name: z.string(), version: z.string() });
 const maxChartFileBytes = 4 * 1024 * 1024;
 
 /** Adds a local file to the bundle. @throws {ProblemError} `build.*` */
-export async function fileOf(path: string, cache: Cache): Promise<Source> {
+export async function loadLocalFile(path: string, cache: Cache): Promise<Source> {
   const { data: part } = filePart.safeParse({
     kind: 'file',
     name: basename(path),
@@ -57,31 +62,34 @@ export async function fileOf(path: string, cache: Cache): Promise<Source> {
   });
   if (!part) throw unreadable(path, 'its name has characters that a part cannot have');
   if (isManifestName(part.name)) return await withText(part, path, cache);
-  const head = part.size > largestText ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
+  const head = part.size > maxManifestLength ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
   const isMisnamed = !head.includes('\0') && /^apiVersion: /m.test(head) && /^metadata:/m.test(head);
   return plain(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
 }
 
-const plain = (part: FilePart, warnings: readonly Problem[]): Source => ({ part, images: [], mentions: [], doubts: warnings });
+const plain = (part: FilePart, warnings: readonly Problem[]): Source => ({ part, images: [], mentions: [], warnings });
 
 /**
  * Adds a component's upstream manifest. It must match the catalogue's digest, unless it comes from a loopback mirror.
  * @throws {ProblemError} `build.*`
  */
-export async function publishedFile({ url, licence }: PublishedFile, { cache, client, mirrors }: Dependencies): Promise<Source> {
+export async function loadPublishedManifest(
+  { url, licence }: PublishedFile,
+  { cache, client, mirrors }: Dependencies,
+): Promise<Source> {
   const digest = pinnedDigest(url);
   if (digest === undefined) throw new Error(`the catalogue has no digest of ${url}`);
-  const place = placeOfUrl(url, mirrors);
+  const place = resolveMirrorUrl(url, mirrors);
   const download = async function* () {
     yield (await client.document(place)).bytes;
   };
-  const blob = isHere(place) ? await cache.keep(download()) : await cache.provide({ url: place, digest }, client);
+  const blob = isLoopbackUrl(place) ? await cache.store(download()) : await cache.provide({ url: place, digest }, client);
   const name = url.slice(url.lastIndexOf('/') + 1);
-  const source = await withText({ kind: 'file', name, arch: 'any', ...blob, licence, source: url }, shown(place), cache);
+  const source = await withText({ kind: 'file', name, arch: 'any', ...blob, licence, source: url }, redactUrl(place), cache);
   if (!('text' in source.part))
-    throw new ProblemError(problem('build.malformed', { url: shown(place), reason: 'it has no Kubernetes objects' }));
+    throw new ProblemError(problem('build.malformed', { url: redactUrl(place), reason: 'it has no Kubernetes objects' }));
   // the component declares its other images itself
-  return { ...source, mentions: [], kinds: [], doubts: source.doubts.filter(({ code }) => code !== 'build.resource-pulls') };
+  return { ...source, mentions: [], kinds: [], warnings: source.warnings.filter(({ code }) => code !== 'build.resource-pulls') };
 }
 
 /**
@@ -89,20 +97,20 @@ export async function publishedFile({ url, licence }: PublishedFile, { cache, cl
  * @throws {ProblemError} `build.*`
  */
 async function withText(part: FilePart, path: string, cache: Cache): Promise<Source> {
-  if (part.size > largestText)
-    throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: largestText }));
+  if (part.size > maxManifestLength)
+    throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: maxManifestLength }));
   const decoded = decodeFile(await buffer(cache.read(part.digest)));
   if (!('text' in decoded))
     throw new ProblemError(problem('build.manifest-invalid', { path, line: 1, reason: 'it is not text' }));
   const { text, encoding } = decoded;
   const objects = parseObjects(text, path);
   if (objects.length === 0) return plain(part, [problem('build.plain-file', { file: part.name, why: 'content' })]);
-  const { images, unknown } = podsOf(objects);
+  const { images, unknown } = findPodRequirements(objects);
   const findLine = (image: string) => text.split('\n').findIndex((line) => /image/.test(line) && line.includes(image)) + 1;
   throwAll(unknown.map((image) => problem('build.image-name', { image }, { evidence: [`${path}:${findLine(image) || 1}`] })));
-  const mentions = mentionsIn(objects, images);
+  const mentions = findImageMentions(objects, images);
   const pinned = mentions.flatMap(({ withDigest }) => withDigest ?? []);
-  const alwaysPullingResources = alwaysPulling(objects);
+  const alwaysPullingResources = findAlwaysPullObjects(objects);
   const warnings = [
     ...(encoding === 'GB18030' || text.includes('\uFFFD')
       ? [problem('build.manifest-encoding', { file: part.name, encoding })]
@@ -112,7 +120,7 @@ async function withText(part: FilePart, path: string, cache: Cache): Promise<Sou
       ? [problem('build.resource-pulls', { source: part.name, objects: alwaysPullingResources })]
       : []),
   ];
-  return { part: { ...part, text }, images, mentions, kinds: kindsWithImages(objects), doubts: warnings };
+  return { part: { ...part, text }, images, mentions, kinds: findKindsWithImageFields(objects), warnings };
 }
 
 function parseObjects(text: string, path: string): KubernetesObject[] {
@@ -125,7 +133,7 @@ function parseObjects(text: string, path: string): KubernetesObject[] {
 }
 
 /** Adds a local Helm chart, with the name and version in its Chart.yaml. @throws {ProblemError} `build.*` */
-export async function chartOf(path: string, kubernetes: string, cache: Cache, signal: AbortSignal): Promise<Source> {
+export async function loadLocalChart(path: string, kubernetes: string, cache: Cache, signal: AbortSignal): Promise<Source> {
   const blob = await cacheLocalFile(path, cache, 'it is a folder; pack a chart with helm package');
   const texts = new Map<string, string>();
   for await (const { name, size, content } of untar(gunzipped(cache.read(blob.digest), path), path)) {
@@ -150,19 +158,19 @@ function parseChartYaml(text: string, path: string): unknown {
   }
 }
 
-async function cacheLocalFile(path: string, cache: Cache, folderReason = 'not a file'): Promise<Kept> {
+async function cacheLocalFile(path: string, cache: Cache, folderReason = 'not a file'): Promise<CachedBlob> {
   const stats = await stat(path).catch((error: unknown) => {
-    throw unreadable(path, reasonOf(error));
+    throw unreadable(path, fsErrorReason(error));
   });
   if (!stats.isFile()) throw unreadable(path, stats.isDirectory() ? folderReason : 'not a file');
   async function* content() {
     try {
       for await (const chunk of createReadStream(path)) if (Buffer.isBuffer(chunk)) yield chunk;
     } catch (error) {
-      throw unreadable(path, reasonOf(error));
+      throw unreadable(path, fsErrorReason(error));
     }
   }
-  return await cache.keep(content());
+  return await cache.store(content());
 }
 
 const unreadable = (path: string, reason: string) => new ProblemError(problem('build.file-unreadable', { path, reason }));

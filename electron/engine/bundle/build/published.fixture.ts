@@ -1,10 +1,10 @@
 import { gzipSync } from 'node:zlib';
 import { repositoryOf } from '../../../../shared/bundle/find.ts';
-import { components } from '../../../../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
 import { publishedImages } from '../../../../shared/needs/published.ts';
-import { releaseOf } from '../../../../shared/catalog/releases.ts';
+import { findRelease } from '../../../../shared/catalog/releases.ts';
 import { tarStream } from '../../util/tar.ts';
-import { small } from './keepalived-packages.fixture.ts';
+import { smallKeepalived } from './keepalived-packages.fixture.ts';
 import { digestOf, serveImage, type TestServer } from './server.fixture.ts';
 
 /** Mirror rules that send every download to one server. */
@@ -22,7 +22,7 @@ export const mirrorsTo = ({ host }: Pick<TestServer, 'host'>): string[] =>
     'snapshot.debian.org',
   ].map((from) => `${from}=http://${host}`);
 
-export async function tarOf(files: Readonly<Record<string, Buffer>>): Promise<Buffer> {
+export async function buildTar(files: Readonly<Record<string, Buffer>>): Promise<Buffer> {
   const entries = Object.entries(files).map(([name, content]) => ({
     name,
     size: content.length,
@@ -40,21 +40,21 @@ export async function tarOf(files: Readonly<Record<string, Buffer>>): Promise<Bu
  * catalogue's `keepalivedImage` with `small.image`, because its digests are those of Debian's real packages.
  */
 export async function publishAll(server: TestServer, kubernetes: string): Promise<void> {
-  const release = releaseOf(kubernetes);
+  const release = findRelease(kubernetes);
   if (!release) throw new Error('the version is not in the catalogue');
   const shared = Buffer.alloc(50_000, 'shared layer');
-  for (const [path, deb] of small.debs) server.files.set(path, deb);
+  for (const [path, deb] of smallKeepalived.debs) server.files.set(path, deb);
   for (const { name: from } of publishedImages(release, 'flannel')) {
     const { pathname } = new URL(`http://${repositoryOf(from)}`);
     serveImage(server, pathname.slice(1), from.slice(repositoryOf(from).length + 1), [shared, Buffer.from(from)]);
   }
-  for (const { programs, url, checksum, version, name } of components) {
+  for (const { programs, url, checksum, version, name } of binaryDownloads) {
     const componentVersion = version(release);
     const content =
       programs === 'itself'
         ? Buffer.from(`${name} ${componentVersion}`)
         : gzipSync(
-            await tarOf(
+            await buildTar(
               Object.fromEntries([
                 ['release/LICENSE', Buffer.from('licence')],
                 ...Object.values(programs).map(

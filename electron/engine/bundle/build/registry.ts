@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import type { Reference } from '../../../../shared/bundle/reference.ts';
+import type { ImageReference } from '../../../../shared/bundle/reference.ts';
 import { digest } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
-import { type Client, shown } from '../fetch/client.ts';
-import { type Mirror, type Place, placeOf } from '../fetch/mirrors.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import { type Client, redactUrl } from '../fetch/client.ts';
+import { type Mirror, type DownloadLocation, resolveMirror } from '../fetch/mirrors.ts';
 
 // Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md, image-spec v1.1.0,
 // https://distribution.github.io/distribution/spec/manifest-v2-2/
@@ -53,29 +53,33 @@ export interface FetchedManifest {
 const hosts: Readonly<Record<string, string>> = { 'docker.io': 'registry-1.docker.io' };
 
 /** Where to download an image. */
-export function repositoryPlace({ host, repository }: Reference, mirrors: readonly Mirror[]): Place {
-  const place = placeOf(host, repository, mirrors);
+export function repositoryLocation({ host, repository }: ImageReference, mirrors: readonly Mirror[]): DownloadLocation {
+  const place = resolveMirror(host, repository, mirrors);
   return { ...place, host: hosts[place.host] ?? place.host };
 }
 
-export const blobUrl = ({ scheme, host, path }: Place, blob: string): URL =>
+export const blobUrl = ({ scheme, host, path }: DownloadLocation, blob: string): URL =>
   new URL(`${scheme}://${host}/v2/${path}/blobs/${blob}`);
 
 /**
  * Downloads a manifest by tag or digest.
  * @throws {ProblemError} `build.corrupt` if the digest is wrong, `build.malformed`, and those of the client
  */
-export async function fetchManifest(client: Client, { scheme, host, path }: Place, reference: string): Promise<FetchedManifest> {
+export async function fetchManifest(
+  client: Client,
+  { scheme, host, path }: DownloadLocation,
+  reference: string,
+): Promise<FetchedManifest> {
   const url = new URL(`${scheme}://${host}/v2/${path}/manifests/${reference}`);
   const { bytes, headers } = await client.document(url, { accept }, maxManifestBytes);
   const found = `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
   if (reference.startsWith('sha256:') && reference !== found)
-    throw new ProblemError(problem('build.corrupt', { url: shown(url), expected: reference }));
-  const value = jsonIn(bytes.toString());
+    throw new ProblemError(problem('build.corrupt', { url: redactUrl(url), expected: reference }));
+  const value = tryParseJson(bytes.toString());
   const declaredType = z.object({ mediaType: z.string() }).safeParse(value).data?.mediaType;
   // the media type is in the document, or else in the response header
   const mediaType = declaredType ?? headers['content-type']?.split(';')[0]?.trim() ?? '';
-  const malformed = (reason: string) => new ProblemError(problem('build.malformed', { url: shown(url), reason }));
+  const malformed = (reason: string) => new ProblemError(problem('build.malformed', { url: redactUrl(url), reason }));
   const isIndex = mediaType === mediaTypes.ociIndex || mediaType === mediaTypes.dockerList;
   if (!isIndex && mediaType !== mediaTypes.ociManifest && mediaType !== mediaTypes.dockerManifest)
     throw malformed(`a manifest of the type ${JSON.stringify(mediaType).slice(0, 100)}`);

@@ -15,7 +15,7 @@ export interface TestServer {
   /** Bytes of content that were sent, by path. */
   readonly sent: Map<string, number>;
   /** Every request in order: `GET /path`. */
-  readonly asked: string[];
+  readonly requests: string[];
   /** Breaks the connection after this many bytes of a path, once. */
   readonly cutAfter: Map<string, number>;
   /** Handles the request instead if it returns true. */
@@ -27,11 +27,11 @@ export async function startServer(): Promise<TestServer> {
   const files = new Map<string, Buffer>();
   const types = new Map<string, string>();
   const sent = new Map<string, number>();
-  const asked: string[] = [];
+  const requests: string[] = [];
   const cutAfter = new Map<string, number>();
   const server = createServer((request, response) => {
     const path = (request.url ?? '').split('?')[0] ?? '';
-    asked.push(`${request.method ?? ''} ${request.url ?? ''}`);
+    requests.push(`${request.method ?? ''} ${request.url ?? ''}`);
     if (testServer.handler?.(request, response)) return;
     const content = files.get(path);
     if (!content) {
@@ -62,7 +62,7 @@ export async function startServer(): Promise<TestServer> {
     files,
     types,
     sent,
-    asked,
+    requests,
     cutAfter,
     handler: undefined,
     close: () =>

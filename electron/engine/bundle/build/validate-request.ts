@@ -1,4 +1,4 @@
-import { componentsNamed, type KnownHost, unmetRequirements } from '../../../../shared/needs/requirements.ts';
+import { findComponents, type KnownHost, unmetRequirements } from '../../../../shared/needs/requirements.ts';
 import { throwAll } from '../../../../shared/problems/problem.ts';
 import type { BuildOptions } from './build.ts';
 
@@ -11,5 +11,5 @@ export function validateRequest(
   { kubernetes, network, addOns, alone }: Pick<BuildOptions, 'kubernetes' | 'network' | 'addOns' | 'alone'>,
   hosts: readonly KnownHost[] = [],
 ): void {
-  throwAll(unmetRequirements(componentsNamed(alone === true ? undefined : network, addOns), kubernetes, hosts));
+  throwAll(unmetRequirements(findComponents(alone === true ? undefined : network, addOns), kubernetes, hosts));
 }

@@ -3,11 +3,11 @@ import { createReadStream } from 'node:fs';
 import { type FileHandle, mkdir, open, rm, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { codeOf, reasonOf, renamed } from '../../util/durable-file.ts';
-import { type Client, shown, unreachable } from './client.ts';
+import { errnoCode, fsErrorReason, renameWithRetry } from '../../util/durable-file.ts';
+import { type Client, redactUrl, unreachable } from './client.ts';
 
 /** A download: its address and its expected digest. */
-export interface Wanted {
+export interface DownloadRequest {
   readonly url: URL;
   readonly digest: string;
   /** The size in bytes; if it is unknown, `limit` is the largest allowed. */
@@ -24,15 +24,15 @@ export type OnBytes = (bytes: number, kind: 'fetched' | 'present' | 'expected') 
 /** A cache of downloads by digest. Finished downloads are reused, interrupted ones resumed. */
 export interface Cache {
   /** Downloads a file unless the cache has it. @throws {ProblemError} `build.*`, `bundle.unwritable` */
-  readonly provide: (wanted: Wanted, client: Client, onBytes?: OnBytes) => Promise<Kept>;
+  readonly provide: (wanted: DownloadRequest, client: Client, onBytes?: OnBytes) => Promise<CachedBlob>;
   /** Stores locally produced content, such as a binary extracted from an archive. */
-  readonly keep: (content: AsyncIterable<Buffer> | Iterable<Buffer>) => Promise<Kept>;
+  readonly store: (content: AsyncIterable<Buffer> | Iterable<Buffer>) => Promise<CachedBlob>;
   /** The digest and size of a cached file; undefined if there is none. */
-  readonly find: (digest: string) => Promise<Kept | undefined>;
+  readonly find: (digest: string) => Promise<CachedBlob | undefined>;
   readonly read: (digest: string) => AsyncIterable<Buffer>;
   readonly directory: string;
 }
-export interface Kept {
+export interface CachedBlob {
   readonly digest: string;
   readonly size: number;
 }
@@ -48,7 +48,7 @@ export function openCache(directory: string): Cache {
   const partial = join(directory, 'partial');
   const pathOf = (digest: string) => join(blobs, digest.slice('sha256:'.length));
   const directoriesReady = makeDirectories();
-  const pending = new Map<string, Promise<Kept>>();
+  const pending = new Map<string, Promise<CachedBlob>>();
 
   async function makeDirectories() {
     try {
@@ -65,7 +65,7 @@ export function openCache(directory: string): Cache {
     return found?.isFile() ? { digest, size: found.size } : undefined;
   };
 
-  async function download(wanted: Wanted, client: Client, onBytes: OnBytes): Promise<Kept> {
+  async function download(wanted: DownloadRequest, client: Client, onBytes: OnBytes): Promise<CachedBlob> {
     await directoriesReady;
     const { digest } = wanted;
     const cached = await find(digest);
@@ -79,7 +79,7 @@ export function openCache(directory: string): Cache {
       (await downloadWithRetry(partialPath, wanted, client, onBytes)) ??
       (await downloadWithRetry(partialPath, wanted, client, onBytes));
     if (blob) return blob;
-    throw new ProblemError(problem('build.corrupt', { url: shown(wanted.url), expected: digest }));
+    throw new ProblemError(problem('build.corrupt', { url: redactUrl(wanted.url), expected: digest }));
   }
 
   /**
@@ -88,10 +88,10 @@ export function openCache(directory: string): Cache {
    */
   async function downloadWithRetry(
     partialPath: string,
-    wanted: Wanted,
+    wanted: DownloadRequest,
     client: Client,
     onBytes: OnBytes,
-  ): Promise<Kept | undefined> {
+  ): Promise<CachedBlob | undefined> {
     for (let attempt = 1; ; attempt++) {
       const progressKinds = new Set<string>();
       try {
@@ -110,10 +110,10 @@ export function openCache(directory: string): Cache {
   /** Downloads the missing part of a file. Undefined if the result has a wrong digest; the partial file is deleted then. */
   async function downloadRemainder(
     partialPath: string,
-    wanted: Wanted,
+    wanted: DownloadRequest,
     client: Client,
     onBytes: OnBytes,
-  ): Promise<Kept | undefined> {
+  ): Promise<CachedBlob | undefined> {
     const { url, digest, headers } = wanted;
     const maxBytes = wanted.size ?? maxFileBytes;
     const file = await open(partialPath, 'a+', 0o600).catch((error: unknown) => {
@@ -162,7 +162,7 @@ export function openCache(directory: string): Cache {
       }
       await file.sync();
       const digestMatches = `sha256:${hash.digest('hex')}` === digest;
-      if (digestMatches) await renamed(partialPath, pathOf(digest));
+      if (digestMatches) await renameWithRetry(partialPath, pathOf(digest));
       else {
         await rm(partialPath, { force: true });
         onBytes(-size, 'fetched');
@@ -186,7 +186,7 @@ export function openCache(directory: string): Cache {
       started.catch(() => pending.delete(digest));
       return started;
     },
-    keep: async (content) => {
+    store: async (content) => {
       await directoriesReady;
       const partialPath = join(partial, `made-${randomUUID()}`);
       const file = await open(partialPath, 'wx', 0o600).catch((error: unknown) => {
@@ -203,12 +203,12 @@ export function openCache(directory: string): Cache {
         await file.sync();
       } catch (error) {
         await rm(partialPath, { force: true });
-        throw codeOf(error) === undefined ? error : unwritable(partialPath, error);
+        throw errnoCode(error) === undefined ? error : unwritable(partialPath, error);
       } finally {
         await file.close();
       }
       const digest = `sha256:${hash.digest('hex')}`;
-      await renamed(partialPath, pathOf(digest));
+      await renameWithRetry(partialPath, pathOf(digest));
       return { digest, size };
     },
     async *read(digest) {
@@ -235,4 +235,4 @@ const isRefusedRange = (error: unknown): boolean =>
   error instanceof ProblemError && error.problems[0].code === 'build.refused' && error.problems[0].params['status'] === 416;
 
 const unwritable = (path: string, error: unknown): ProblemError =>
-  error instanceof ProblemError ? error : new ProblemError(problem('bundle.unwritable', { path, reason: reasonOf(error) }));
+  error instanceof ProblemError ? error : new ProblemError(problem('bundle.unwritable', { path, reason: fsErrorReason(error) }));

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
-import { codeOf } from '../../util/durable-file.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import { errnoCode } from '../../util/durable-file.ts';
 import type { Login } from './credentials.ts';
-import { type Answer, get } from './request.ts';
+import { type HttpResponse, get } from './request.ts';
 import { ProxyError } from './tunnel.ts';
 
 /** An HTTP client that logs in where necessary. */
@@ -14,14 +14,14 @@ export interface Client {
    * temporary errors.
    * @throws {ProblemError} `build.unreachable`, `build.refused`, `build.login`
    */
-  readonly fetch: (url: URL, headers?: Readonly<Record<string, string>>) => Promise<Answer>;
+  readonly fetch: (url: URL, headers?: Readonly<Record<string, string>>) => Promise<HttpResponse>;
   /** Reads a small document completely. @throws {ProblemError} also `build.malformed` if it is too large */
   readonly document: (url: URL, headers?: Readonly<Record<string, string>>, limit?: number) => Promise<Document>;
   readonly signal: AbortSignal;
 }
 export interface Document {
   readonly bytes: Buffer;
-  readonly headers: Answer['headers'];
+  readonly headers: HttpResponse['headers'];
 }
 
 const maxAttempts = 4;
@@ -45,7 +45,7 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
   /** The authorization that each host accepted last, for the next request. */
   const authorizations = new Map<string, string>();
 
-  async function fetchOnce(start: URL, headers: Readonly<Record<string, string>>): Promise<Answer> {
+  async function fetchOnce(start: URL, headers: Readonly<Record<string, string>>): Promise<HttpResponse> {
     let url = start;
     let challenged = false;
     for (let hops = 0; hops <= maxRedirects;) {
@@ -120,9 +120,10 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
     const bytes = await readBody(response, realm, 1024 * 1024);
     if (response.status === 429 || response.status >= 500) throw refused(realm, response.status);
     if (response.status !== 200) throw noLogin(registry);
-    const { data } = token.safeParse(jsonIn(bytes.toString()));
+    const { data } = token.safeParse(tryParseJson(bytes.toString()));
     const found = data?.token ?? data?.access_token;
-    if (found === undefined) throw new ProblemError(problem('build.malformed', { url: shown(realm), reason: 'no token in it' }));
+    if (found === undefined)
+      throw new ProblemError(problem('build.malformed', { url: redactUrl(realm), reason: 'no token in it' }));
     return found;
   }
 
@@ -135,17 +136,17 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
         const problems = error instanceof ProblemError ? error.problems : undefined;
         const status = problems?.[0].code === 'build.refused' ? Number(problems[0].params['status']) : 0;
         const isTransient = problems === undefined || status === 429 || (status >= 500 && status !== 501);
-        const attemptLimit = codeOf(error) === 'ETIMEDOUT' ? attemptsAfterTimeout : maxAttempts;
+        const attemptLimit = errnoCode(error) === 'ETIMEDOUT' ? attemptsAfterTimeout : maxAttempts;
         if (!isTransient || attempt >= attemptLimit) throw unreachable(url, error);
         await sleep(250 * 2 ** attempt, undefined, { signal });
       }
     }
   };
-  return clientBy(fetch, signal);
+  return clientFromFetch(fetch, signal);
 }
 
 /** Wraps a fetch function as a client. */
-export const clientBy = (fetch: Client['fetch'], signal: AbortSignal): Client => ({
+export const clientFromFetch = (fetch: Client['fetch'], signal: AbortSignal): Client => ({
   signal,
   fetch,
   document: async (url, headers, limit = maxDocumentBytes) => {
@@ -154,7 +155,7 @@ export const clientBy = (fetch: Client['fetch'], signal: AbortSignal): Client =>
   },
 });
 
-async function readBody({ body }: Answer, url: URL, limit: number): Promise<Buffer> {
+async function readBody({ body }: HttpResponse, url: URL, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {
@@ -162,7 +163,7 @@ async function readBody({ body }: Answer, url: URL, limit: number): Promise<Buff
       if (!Buffer.isBuffer(chunk)) continue;
       size += chunk.length;
       if (size > limit)
-        throw new ProblemError(problem('build.malformed', { url: shown(url), reason: `more than ${limit} bytes` }));
+        throw new ProblemError(problem('build.malformed', { url: redactUrl(url), reason: `more than ${limit} bytes` }));
       chunks.push(chunk);
     }
   } catch (error) {
@@ -172,16 +173,16 @@ async function readBody({ body }: Answer, url: URL, limit: number): Promise<Buff
 }
 
 /** A URL for error messages, without the query: that of a signed link may be secret. */
-export const shown = ({ protocol, host, pathname }: URL): string => `${protocol}//${host}${pathname}`;
+export const redactUrl = ({ protocol, host, pathname }: URL): string => `${protocol}//${host}${pathname}`;
 
 /** Turns a connection error into a problem; problems stay unchanged. */
 export const unreachable = (url: URL, error: unknown): ProblemError => {
   if (error instanceof ProblemError) return error;
   const reason =
-    error instanceof ProxyError ? error.message : (codeOf(error) ?? (error instanceof Error ? error.message : String(error)));
-  return new ProblemError(problem('build.unreachable', { url: shown(url), reason }));
+    error instanceof ProxyError ? error.message : (errnoCode(error) ?? (error instanceof Error ? error.message : String(error)));
+  return new ProblemError(problem('build.unreachable', { url: redactUrl(url), reason }));
 };
 
-const refused = (url: URL, status: number) => new ProblemError(problem('build.refused', { url: shown(url), status }));
+const refused = (url: URL, status: number) => new ProblemError(problem('build.refused', { url: redactUrl(url), status }));
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const parameter = (challenge: string, name: string) => new RegExp(`[ ,]${name}="([^"]*)"`, 'i').exec(challenge)?.[1];

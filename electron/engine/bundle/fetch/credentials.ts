@@ -2,8 +2,8 @@ import { open } from 'node:fs/promises';
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { refuseUnlessOwnerOnly } from '../../secrets/owner-only.ts';
-import { reasonOf } from '../../util/durable-file.ts';
+import { requireOwnerOnly } from '../../secrets/owner-only.ts';
+import { fsErrorReason } from '../../util/durable-file.ts';
 
 const login = z.union([
   z.strictObject({ user: z.string().min(1), password: z.string() }),
@@ -21,12 +21,12 @@ const maxFileBytes = 1024 * 1024;
 export async function readCredentials(path: string): Promise<ReadonlyMap<string, Login>> {
   const invalid = (reason: string) => new ProblemError(problem('secrets.invalid', { source: path, reason }));
   const file = await open(path, 'r').catch((error: unknown) => {
-    throw invalid(reasonOf(error));
+    throw invalid(fsErrorReason(error));
   });
   try {
     const stats = await file.stat();
     if (!stats.isFile() || stats.size > maxFileBytes) throw invalid('not a file of logins');
-    refuseUnlessOwnerOnly(path, stats);
+    requireOwnerOnly(path, stats);
     let value: unknown;
     try {
       // values are always text: 0123 stays 0123

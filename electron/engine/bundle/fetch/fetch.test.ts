@@ -7,9 +7,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { digestOf, type Handler, startServer, type TestServer } from '../build/server.fixture.ts';
 import { openCache } from './cache.ts';
-import { clientBy, httpClient, unreachable } from './client.ts';
+import { clientFromFetch, httpClient, unreachable } from './client.ts';
 import { readCredentials } from './credentials.ts';
-import { placeOf, placeOfUrl, readMirror } from './mirrors.ts';
+import { resolveMirror, resolveMirrorUrl, readMirror } from './mirrors.ts';
 import { proxyFor } from './proxy.ts';
 import { get } from './request.ts';
 
@@ -97,7 +97,7 @@ describe('the download cache', () => {
 
   it("adds no retries to the client's own if no data arrives", async () => {
     let requests = 0;
-    const blocked = clientBy((address) => {
+    const blocked = clientFromFetch((address) => {
       requests++;
       return Promise.reject(unreachable(address, new Error('blocked')));
     }, signal);
@@ -155,7 +155,7 @@ describe('downloading', () => {
     };
     const authenticated = client({ [server.host]: { user: 'u', password: 'p' } });
     for (const name of ['a', 'b', 'c']) await authenticated.document(url(`/v2/pause/manifests/${name}`));
-    expect(server.asked.filter((line) => line.includes('/token'))).toHaveLength(1);
+    expect(server.requests.filter((line) => line.includes('/token'))).toHaveLength(1);
     expect(await problemsOf(client().document(url('/v2/pause/manifests/a')))).toMatchObject([
       { code: 'build.login', params: { known: 'no' } },
     ]);
@@ -173,7 +173,7 @@ describe('downloading', () => {
     await anonymous.document(url('/v2/pause/manifests/a'));
     valid = 2;
     await anonymous.document(url('/v2/pause/blobs/b'));
-    expect(server.asked.filter((line) => line.includes('/token'))).toHaveLength(2);
+    expect(server.requests.filter((line) => line.includes('/token'))).toHaveLength(2);
   });
 
   it("never sends one registry's token to another", async () => {
@@ -218,7 +218,7 @@ describe('downloading', () => {
     expect(await problemsOf(client().document(url('/a?secret=1')))).toEqual([
       { code, params: { url: `http://${server.host}/a`, status } },
     ]);
-    expect(server.asked).toHaveLength(1);
+    expect(server.requests).toHaveLength(1);
   });
 
   it('tries again after temporary errors', async () => {
@@ -244,16 +244,18 @@ describe('mirrors', () => {
       readMirror,
     );
     const at = (host: string, path: string) => {
-      const { scheme, host: to, path: rest } = placeOf(host, path, mirrors);
+      const { scheme, host: to, path: rest } = resolveMirror(host, path, mirrors);
       return `${scheme}://${to}/${rest}`;
     };
     expect(at('registry.k8s.io', 'pause')).toBe('https://mirror.example.com:5000/k8s/pause');
     expect(at('registry.k8s.io', 'coredns/coredns')).toBe('http://10.0.0.1/dns/coredns');
     expect(
-      placeOf('registry.k8s.io', 'coredns/coredns', [readMirror('registry.k8s.io=registry.aliyuncs.com/google_containers')]),
+      resolveMirror('registry.k8s.io', 'coredns/coredns', [
+        readMirror('registry.k8s.io=registry.aliyuncs.com/google_containers'),
+      ]),
     ).toMatchObject({ path: 'google_containers/coredns' });
     expect(at('registry.k8s.io.evil', 'pause')).toBe('https://registry.k8s.io.evil/pause');
-    expect(placeOfUrl('https://dl.k8s.io/a?b=c', [readMirror('dl.k8s.io=http://127.0.0.1:8080')]).href).toBe(
+    expect(resolveMirrorUrl('https://dl.k8s.io/a?b=c', [readMirror('dl.k8s.io=http://127.0.0.1:8080')]).href).toBe(
       'http://127.0.0.1:8080/a?b=c',
     );
   });

@@ -1,4 +1,4 @@
-import { mirrorRule, withChinaMirrors } from '../../../../shared/catalog/china-mirrors.ts';
+import { mirrorRule, withChinaMirrors } from '../../../../shared/catalog/mirrors.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
 /** A rule to download from another host (and path). */
@@ -11,7 +11,7 @@ export interface Mirror {
 }
 
 /** The address of a download. */
-export interface Place {
+export interface DownloadLocation {
   readonly scheme: 'https' | 'http';
   readonly host: string;
   /** Without a leading slash. */
@@ -32,7 +32,12 @@ export function readMirrors(rules: readonly string[]): Mirror[] {
 }
 
 /** Where to download a path of a host: from the mirror with the most specific rule, or from the host itself. */
-export function placeOf(host: string, path: string, mirrors: readonly Mirror[], scheme: Place['scheme'] = 'https'): Place {
+export function resolveMirror(
+  host: string,
+  path: string,
+  mirrors: readonly Mirror[],
+  scheme: DownloadLocation['scheme'] = 'https',
+): DownloadLocation {
   const whole = `${host}/${path}`;
   const [rule] = mirrors
     .filter(({ from }) => whole === from || whole.startsWith(`${from}/`))
@@ -47,8 +52,8 @@ const pathOnMirror = ({ to }: Mirror, path: string): string =>
   /\.aliyuncs\.com\/google_containers$/.test(to) ? path.replace(/^\/coredns\/coredns\b/, '/coredns') : path;
 
 /** Applies mirror rules to a URL. */
-export function placeOfUrl(url: string, mirrors: readonly Mirror[]): URL {
+export function resolveMirrorUrl(url: string, mirrors: readonly Mirror[]): URL {
   const { host, pathname, search, protocol } = new URL(url);
-  const place = placeOf(host, pathname.slice(1), mirrors, protocol === 'http:' ? 'http' : 'https');
+  const place = resolveMirror(host, pathname.slice(1), mirrors, protocol === 'http:' ? 'http' : 'https');
   return new URL(`${place.scheme}://${place.host}/${place.path}${search}`);
 }

@@ -3,9 +3,9 @@ import { request as requestHttps } from 'node:https';
 import type { Readable } from 'node:stream';
 import tls from 'node:tls';
 import { isSocks, proxyFor, proxyLogin } from './proxy.ts';
-import { connectMs, connectThrough, slowLines } from './tunnel.ts';
+import { connectTimeoutMs, connectThrough, highLatencyOptions } from './tunnel.ts';
 
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   /** Has to be read to its end or destroyed. */
@@ -20,11 +20,15 @@ const idleTimeoutMs = 60_000;
  * Sends one GET request, through a proxy if the environment names one. Redirects are returned, not followed.
  * @throws any connection error; {ProblemError} `build.proxy-invalid`
  */
-export const get = (url: URL, headers: Headers, signal: AbortSignal, env: NodeJS.ProcessEnv = process.env): Promise<Answer> =>
-  send(url, headers, undefined, signal, env);
+export const get = (
+  url: URL,
+  headers: Headers,
+  signal: AbortSignal,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<HttpResponse> => send(url, headers, undefined, signal, env);
 
 /** Like `get`, for a POST request with a JSON body. */
-export const post = (url: URL, json: string, signal: AbortSignal): Promise<Answer> =>
+export const post = (url: URL, json: string, signal: AbortSignal): Promise<HttpResponse> =>
   send(url, { 'content-type': 'application/json' }, json, signal, process.env);
 
 const timedOut = (): Error => Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' });
@@ -35,7 +39,7 @@ async function send(
   json: string | undefined,
   signal: AbortSignal,
   env: NodeJS.ProcessEnv,
-): Promise<Answer> {
+): Promise<HttpResponse> {
   trustSystemCAs();
   const isSecure = url.protocol === 'https:';
   const proxy = proxyFor(url, env);
@@ -48,14 +52,14 @@ async function send(
       headers: { host: url.host, 'user-agent': 'barque', ...headers, ...(isForwarded && proxyLogin(proxy)) },
       signal,
       timeout: idleTimeoutMs,
-      ...slowLines,
+      ...highLatencyOptions,
       ...(proxySocket && { createConnection: () => proxySocket }),
       ...(isForwarded && { path: `${url.origin}${url.pathname}${url.search}` }),
     });
     // the option does not reach a connection that was made here
     if (proxySocket) request.setTimeout(idleTimeoutMs);
     // the request is only written once the connection and its TLS are there
-    const connecting = setTimeout(() => request.destroy(timedOut()), connectMs);
+    const connecting = setTimeout(() => request.destroy(timedOut()), connectTimeoutMs);
     for (const event of ['finish', 'response', 'close']) request.once(event, () => clearTimeout(connecting));
     request.once('timeout', () => request.destroy(timedOut()));
     request.on('error', reject);

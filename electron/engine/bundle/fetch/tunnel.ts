@@ -2,14 +2,14 @@ import { request } from 'node:http';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectTls } from 'node:tls';
-import { codeOf } from '../../util/durable-file.ts';
+import { errnoCode } from '../../util/durable-file.ts';
 import { onAbort } from '../../ssh/abort.ts';
 import { isSocks, proxyLogin } from './proxy.ts';
 
 /** The time limit for a connection, with its TLS handshake or the proxy's answer. */
-export const connectMs = 20_000;
+export const connectTimeoutMs = 20_000;
 /** Node gives each address of a name but the last 250 ms, which is less than the round trip to a distant server. */
-export const slowLines = { autoSelectFamilyAttemptTimeout: 3000 } as const;
+export const highLatencyOptions = { autoSelectFamilyAttemptTimeout: 3000 } as const;
 
 /** A failure of the proxy. The message names the proxy, and never the requested address or a login. */
 export class ProxyError extends Error {
@@ -35,17 +35,17 @@ const tlsTarget = (host: string): { host: string; servername?: string } => (isIP
  * @throws {ProxyError} or the signal's reason
  */
 export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal): Promise<Socket> {
-  const to = { ...tlsTarget(hostOf(proxy)), port: portOf(proxy), ...slowLines };
+  const to = { ...tlsTarget(hostOf(proxy)), port: portOf(proxy), ...highLatencyOptions };
   const isSecure = proxy.protocol === 'https:';
   const socket = isSecure ? connectTls(to) : connectTcp(to);
   let timer: NodeJS.Timeout | undefined;
   let stop: (() => void) | undefined;
   try {
     await new Promise<void>((resolve, reject) => {
-      timer = setTimeout(() => reject(new ProxyError(proxy, 'does not answer', 'ETIMEDOUT')), connectMs);
+      timer = setTimeout(() => reject(new ProxyError(proxy, 'does not answer', 'ETIMEDOUT')), connectTimeoutMs);
       stop = onAbort(signal, reject);
       socket.on('error', (error) =>
-        reject(new ProxyError(proxy, `cannot be reached (${codeOf(error) ?? 'EPROTO'})`, codeOf(error))),
+        reject(new ProxyError(proxy, `cannot be reached (${errnoCode(error) ?? 'EPROTO'})`, errnoCode(error))),
       );
       socket.once('close', () => reject(new ProxyError(proxy, 'closes the connection')));
       socket.once(isSecure ? 'secureConnect' : 'connect', () => {

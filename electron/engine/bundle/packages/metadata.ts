@@ -4,27 +4,27 @@ import { StringDecoder } from 'node:string_decoder';
 import { setImmediate } from 'node:timers/promises';
 import type { PublicKey } from 'openpgp';
 import {
-  debianPackages,
-  isOfSuite,
-  releaseComponents,
-  releaseFiles,
-  releaseTimes,
+  parseDebianPackages,
+  isReleaseOfSuite,
+  parseReleaseComponents,
+  parseReleaseFiles,
+  parseReleaseTimes,
 } from '../../../../shared/bundle/packages/debian.ts';
 import type { RepositoryPackage } from '../../../../shared/bundle/packages/resolve.ts';
-import { primaryOf, rpmPackageReader } from '../../../../shared/bundle/packages/rpm.ts';
+import { parseRepomd, rpmPackageReader } from '../../../../shared/bundle/packages/rpm.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { endOfSupport } from '../../../../shared/catalog/systems/debian.ts';
 import { gunzipped } from '../build/gzip.ts';
 import { unxz } from '../build/xz.ts';
 import type { Cache, OnBytes } from '../fetch/cache.ts';
-import { shown } from '../fetch/client.ts';
+import { redactUrl } from '../fetch/client.ts';
 import type { Origin } from './origin.ts';
 import { refuseOutdated, wasSigned } from './outdated.ts';
-import { clearText, isWeak, verifyDetached, untrusted } from './signature.ts';
+import { verifyClearSigned, isWeak, verifyDetached, untrusted } from './signature.ts';
 
 /** What is needed to read a repository's metadata. */
-export interface Reading {
+export interface MetadataContext {
   readonly cache: Cache;
   readonly keys: PublicKey[];
   readonly onBytes: OnBytes;
@@ -41,26 +41,26 @@ const maxPackages = 500_000;
  * @param components the components to read; by default all that the Release file has for this architecture
  * @throws {ProblemError} `build.repository-untrusted`, `build.iso-unproven`, `build.malformed`, and those of downloads
  */
-export async function debianRepository(
+export async function readDebianRepository(
   origin: Origin,
   { suite, components }: { readonly suite: string; readonly components?: readonly string[] },
   arch: Arch,
-  { cache, keys, onBytes }: Reading,
+  { cache, keys, onBytes }: MetadataContext,
 ): Promise<RepositoryPackage[]> {
   const suitePath = (path: string) => `dists/${suite}/${path}`;
   const release = await verifiedRelease(origin, suitePath, keys);
-  const where = shown(origin.url(suitePath('Release')));
+  const where = redactUrl(origin.url(suitePath('Release')));
   // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
-    if (!isOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
-    const { made, until } = releaseTimes(release);
+    if (!isReleaseOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
+    const { made, until } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
     const isLast = until !== undefined && until >= (endOfSupport(suite) ?? Infinity);
     await refuseOutdated(cache.directory, `${origin.base} ${suite}`, { made, until: isLast ? undefined : until }, where);
   }
-  const files = releaseFiles(release);
+  const files = parseReleaseFiles(release);
   const all: RepositoryPackage[] = [];
-  for (const component of components ?? releaseComponents(release)) {
+  for (const component of components ?? parseReleaseComponents(release)) {
     const plain = `${component}/binary-${arch}/Packages`;
     // the uncompressed list is named even if it does not exist
     const path = [`${plain}.gz`, `${plain}.xz`].find((name) => files.has(name)) ?? plain;
@@ -69,8 +69,8 @@ export async function debianRepository(
     if (!file) throw untrusted(where, `it does not name ${plain}.gz`);
     const url = origin.url(suitePath(path));
     await cache.provide({ url, ...file }, origin.client, onBytes);
-    const list = await buffer(decompressed(path, cache.read(file.digest), shown(url), maxMetadataBytes));
-    for (const one of debianPackages(list.toString('utf8'))) all.push(one);
+    const list = await buffer(decompressed(path, cache.read(file.digest), redactUrl(url), maxMetadataBytes));
+    for (const one of parseDebianPackages(list.toString('utf8'))) all.push(one);
   }
   return all;
 }
@@ -82,16 +82,16 @@ export async function debianRepository(
 async function verifiedRelease(origin: Origin, suitePath: (path: string) => string, keys: PublicKey[]): Promise<string> {
   const [inline, plain, signature] = [suitePath('InRelease'), suitePath('Release'), suitePath('Release.gpg')];
   const read = async (path: string) => (await origin.client.document(origin.url(path))).bytes;
-  if (origin.isProven && (await origin.has(plain))) return (await read(plain)).toString('utf8');
-  if (await origin.has(inline)) return await clearText(await read(inline), keys, shown(origin.url(inline)));
-  if (!(await origin.has(signature))) throw origin.unproven(signature);
+  if (origin.isChecksumVerified && (await origin.has(plain))) return (await read(plain)).toString('utf8');
+  if (await origin.has(inline)) return await verifyClearSigned(await read(inline), keys, redactUrl(origin.url(inline)));
+  if (!(await origin.has(signature))) throw origin.unverifiedError(signature);
   const release = await read(plain);
-  await verifyDetached(release, await read(signature), keys, shown(origin.url(plain)));
+  await verifyDetached(release, await read(signature), keys, redactUrl(origin.url(plain)));
   return release.toString('utf8');
 }
 
 /** A package of a repository. */
-export interface Listed extends RepositoryPackage {
+export interface ListedPackage extends RepositoryPackage {
   /** Its repository metadata is unsigned, so the package's own signature must be verified. */
   readonly needsSignature?: true;
 }
@@ -100,29 +100,29 @@ export interface Listed extends RepositoryPackage {
  * The packages of an rpm repository, from the list in its repomd.xml. Many repositories sign only their packages.
  * @throws {ProblemError} `build.repository-untrusted`, `build.iso-unproven`, `build.malformed`, and those of downloads
  */
-export async function rpmRepository(origin: Origin, { cache, keys, onBytes }: Reading): Promise<Listed[]> {
+export async function readRpmRepository(origin: Origin, { cache, keys, onBytes }: MetadataContext): Promise<ListedPackage[]> {
   const [index, asc] = ['repodata/repomd.xml', 'repodata/repomd.xml.asc'];
   const read = async (path: string) => (await origin.client.document(origin.url(path))).bytes;
-  const indexUrl = shown(origin.url(index));
+  const indexUrl = redactUrl(origin.url(index));
   const bytes = await read(index);
-  const signature = !origin.isProven && (await origin.has(asc)) ? await read(asc) : undefined;
+  const signature = !origin.isChecksumVerified && (await origin.has(asc)) ? await read(asc) : undefined;
   const isSigned = signature !== undefined && !isWeak(signature);
   if (isSigned) await verifyDetached(bytes, signature, keys, indexUrl);
-  else if (!origin.isProven) {
-    if (origin.isLocal || keys.length === 0) throw origin.unproven(asc);
+  else if (!origin.isChecksumVerified) {
+    if (origin.isLocal || keys.length === 0) throw origin.unverifiedError(asc);
     // a mirror must not get rid of the signature by hiding it
     if (await wasSigned(cache.directory, origin.base))
       throw untrusted(indexUrl, 'it has no signature, but had one in an earlier build');
   }
-  const primary = parseXml(() => primaryOf(bytes.toString('utf8')), indexUrl);
+  const primary = parseXml(() => parseRepomd(bytes.toString('utf8')), indexUrl);
   if (!primary) throw untrusted(indexUrl, 'it names no primary.xml with a SHA-256');
   if (isSigned && !origin.isLocal)
     await refuseOutdated(cache.directory, origin.base, { made: primary.made, until: undefined }, indexUrl);
   const url = origin.url(primary.path);
   await cache.provide({ url, ...primary }, origin.client, onBytes);
-  const content = decompressed(primary.path, cache.read(primary.digest), shown(url), maxStreamedBytes);
-  const packages = await parseRpmPackages(content, shown(url), origin.client.signal);
-  return isSigned || origin.isProven ? packages : packages.map((one) => ({ ...one, needsSignature: true }));
+  const content = decompressed(primary.path, cache.read(primary.digest), redactUrl(url), maxStreamedBytes);
+  const packages = await parseRpmPackages(content, redactUrl(url), origin.client.signal);
+  return isSigned || origin.isChecksumVerified ? packages : packages.map((one) => ({ ...one, needsSignature: true }));
 }
 
 /** Reads primary.xml in slices, between which progress is shown and the build can be cancelled. */

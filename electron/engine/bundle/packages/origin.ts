@@ -1,6 +1,6 @@
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { type Client, shown } from '../fetch/client.ts';
-import { type Mirror, placeOfUrl } from '../fetch/mirrors.ts';
+import { type Client, redactUrl } from '../fetch/client.ts';
+import { type Mirror, resolveMirrorUrl } from '../fetch/mirrors.ts';
 import { untrusted } from './signature.ts';
 
 /** The source of a repository: the network or an ISO image. */
@@ -12,25 +12,25 @@ export interface Origin {
   /** Whether it is on the operator's machine, so that nothing has to be downloaded. */
   readonly isLocal: boolean;
   /** Whether the whole source was verified with a checksum from the operator, so that its metadata need not be signed. */
-  readonly isProven: boolean;
+  readonly isChecksumVerified: boolean;
   /** Whether a path exists; for the network this is only known after a request. */
   readonly has: (path: string) => Promise<boolean>;
   /**
    * The error to throw if neither a signature nor a checksum authenticates the source.
    * @param missingSignature the path of the signature file
    */
-  readonly unproven: (missingSignature: string) => ProblemError;
+  readonly unverifiedError: (missingSignature: string) => ProblemError;
 }
 
 /** A repository on the network, possibly through a mirror. */
 export function webOrigin(base: string, client: Client, mirrors: readonly Mirror[]): Origin {
-  const url = (path: string) => placeOfUrl(`${base}/${path}`, mirrors);
+  const url = (path: string) => resolveMirrorUrl(`${base}/${path}`, mirrors);
   return {
     base,
     url,
     client,
     isLocal: false,
-    isProven: false,
+    isChecksumVerified: false,
     has: async (path) => {
       try {
         await client.document(url(path));
@@ -40,6 +40,6 @@ export function webOrigin(base: string, client: Client, mirrors: readonly Mirror
         throw error;
       }
     },
-    unproven: (missingSignature) => untrusted(shown(url(missingSignature)), 'no signature'),
+    unverifiedError: (missingSignature) => untrusted(redactUrl(url(missingSignature)), 'no signature'),
   };
 }

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { releaseTimes } from '../../../../shared/bundle/packages/debian.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
+import type { parseReleaseTimes } from '../../../../shared/bundle/packages/debian.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import { makeDirectory, writeDurably } from '../../util/durable-file.ts';
 import { untrusted } from './signature.ts';
 
@@ -11,7 +11,7 @@ const releaseDates = z.record(z.string(), z.number());
 
 const datesPath = (directory: string): string => join(directory, 'repositories.json');
 const readReleaseDates = async (directory: string): Promise<z.infer<typeof releaseDates>> =>
-  releaseDates.safeParse(jsonIn(await readFile(datesPath(directory), 'utf8').catch(() => ''))).data ?? {};
+  releaseDates.safeParse(tryParseJson(await readFile(datesPath(directory), 'utf8').catch(() => ''))).data ?? {};
 
 /** Whether an earlier build has seen signed metadata of a repository. */
 export const wasSigned = async (directory: string, repository: string): Promise<boolean> =>
@@ -29,7 +29,7 @@ const MAX_MIRROR_LAG_MS = 7 * 24 * 3600_000;
 export async function refuseOutdated(
   directory: string,
   repository: string,
-  { made, until }: ReturnType<typeof releaseTimes>,
+  { made, until }: ReturnType<typeof parseReleaseTimes>,
   where: string,
 ): Promise<void> {
   const day = (time: number) => new Date(time).toISOString().slice(0, 10);

@@ -20,7 +20,7 @@ import { httpClient } from '../fetch/client.ts';
 import { openIsoCache } from './iso/repositories.ts';
 import { type OsPackageRequest, providePackages } from './provide.ts';
 import { verifyRpm } from './rpm-signature.ts';
-import { oldSigner, rpmOf } from './signed.fixture.ts';
+import { createV3Signer, buildRpm } from './signed.fixture.ts';
 
 let dir: string;
 let server: TestServer;
@@ -221,7 +221,7 @@ describe('packages', () => {
   });
 });
 
-const v3Signer = await oldSigner();
+const v3Signer = await createV3Signer();
 const asc = '/x86_64/repodata/repomd.xml.asc';
 const reasonOf = (work: Promise<unknown>) =>
   work.then(
@@ -251,9 +251,9 @@ describe('metadata with a signature of version 3, as CentOS 7 has', () => {
 
   it('counts as unsigned if the signature uses SHA-1', async () => {
     await trustV3Key();
-    await publish((index) => v3Signer.sign(index, 'sha1'), await rpmOf('app', {}));
+    await publish((index) => v3Signer.sign(index, 'sha1'), await buildRpm('app', {}));
     expect(await reasonOf(provide(rpms()))).toBe('no signature');
-    await publish((index) => v3Signer.sign(index, 'sha1'), await rpmOf('app', { all: v3Signer.sign }));
+    await publish((index) => v3Signer.sign(index, 'sha1'), await buildRpm('app', { all: v3Signer.sign }));
     expect(await reasonOf(provide(rpms()))).toBe('accepted');
   });
 });
@@ -273,24 +273,32 @@ describe('an rpm repository without signed metadata', () => {
   }
 
   it.each([
-    ['a signed header', () => rpmOf('app', { header: signV4 }), 'accepted'],
-    ['a header with a signature of version 3', () => rpmOf('app', { header: v3Signer.sign }), 'accepted'],
+    ['a signed header', () => buildRpm('app', { header: signV4 }), 'accepted'],
+    ['a header with a signature of version 3', () => buildRpm('app', { header: v3Signer.sign }), 'accepted'],
     [
       'a signature of header and payload, and no digest',
-      () => rpmOf('app', { header: v3Signer.sign, all: v3Signer.sign }, false),
+      () => buildRpm('app', { header: v3Signer.sign, all: v3Signer.sign }, false),
       'accepted',
     ],
     [
       'a signed header without a digest',
-      () => rpmOf('app', { header: signV4 }, false),
+      () => buildRpm('app', { header: signV4 }, false),
       'its signature does not cover its content',
     ],
-    ['a changed payload', () => changed(rpmOf('app', { header: signV4 }), 'payload'), 'its signature does not cover its content'],
-    ['a changed payload and both signatures', () => changed(rpmOf('app', { header: signV4, all: signV4 }), 'payload'), invalid],
-    ['a changed header', () => changed(rpmOf('aqp', { header: signV4 }), 'qp\0'), invalid],
-    ['SHA-1', () => rpmOf('app', { header: (bytes) => v3Signer.sign(bytes, 'sha1') }), 'its signature uses SHA-1 or MD5'],
-    ['another name', () => rpmOf('telnet-server', { header: signV4 }), 'it is not the package app'],
-    ['no signature', () => rpmOf('app', {}), 'no signature'],
+    [
+      'a changed payload',
+      () => changed(buildRpm('app', { header: signV4 }), 'payload'),
+      'its signature does not cover its content',
+    ],
+    [
+      'a changed payload and both signatures',
+      () => changed(buildRpm('app', { header: signV4, all: signV4 }), 'payload'),
+      invalid,
+    ],
+    ['a changed header', () => changed(buildRpm('aqp', { header: signV4 }), 'qp\0'), invalid],
+    ['SHA-1', () => buildRpm('app', { header: (bytes) => v3Signer.sign(bytes, 'sha1') }), 'its signature uses SHA-1 or MD5'],
+    ['another name', () => buildRpm('telnet-server', { header: signV4 }), 'it is not the package app'],
+    ['no signature', () => buildRpm('app', {}), 'no signature'],
   ])("checks the package's own signature: %s", async (_, rpm, verdict) => {
     expect(await verifyPackage(await rpm())).toBe(verdict);
   });
@@ -300,23 +308,23 @@ describe('an rpm repository without signed metadata', () => {
     const { privateKey } = await generateKey({ userIDs, date, format: 'object' });
     const signed = async (bytes: Buffer) => await signV4(bytes, { signingKeys: privateKey, date });
     const renewed = await reformatKey({ privateKey, userIDs, date: new Date('2023-01-01'), format: 'armored' });
-    expect(await verifyPackage(await rpmOf('app', { header: signed }), renewed.publicKey)).toBe('accepted');
+    expect(await verifyPackage(await buildRpm('app', { header: signed }), renewed.publicKey)).toBe('accepted');
   });
 
   it('is refused if an unknown key signed the package', async () => {
-    expect(await verifyPackage(await rpmOf('app', { header: signV4 }), v3Signer.publicKey)).toBe(invalid);
+    expect(await verifyPackage(await buildRpm('app', { header: signV4 }), v3Signer.publicKey)).toBe(invalid);
   });
 
   it('is refused if an earlier build has seen it signed', async () => {
     await publishRpms(undefined, '<timestamp>1700000000</timestamp>');
     await provide(rpms());
-    expect(await verifyPackage(await rpmOf('app', { header: signV4 }))).toBe(
+    expect(await verifyPackage(await buildRpm('app', { header: signV4 }))).toBe(
       'it has no signature, but had one in an earlier build',
     );
   });
 
   it('reports a problem instead of crashing on a truncated or corrupted package', async () => {
-    const rpm = await rpmOf('app', { header: v3Signer.sign });
+    const rpm = await buildRpm('app', { header: v3Signer.sign });
     const keys = (await readKeys({ armoredKeys: v3Signer.publicKey })).map((one) => one.toPublic());
     const header = rpm.lastIndexOf(Buffer.from('8eade801', 'hex'));
     for (let at = 0; at < rpm.length; at++)

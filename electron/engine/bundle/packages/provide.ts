@@ -10,7 +10,7 @@ import type { Client } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
 import { readChecksums } from './iso/checksums.ts';
 import type { IsoRepository, IsoCache } from './iso/repositories.ts';
-import { debianRepository, type Listed, type Reading, rpmRepository } from './metadata.ts';
+import { readDebianRepository, type ListedPackage, type MetadataContext, readRpmRepository } from './metadata.ts';
 import { type Origin, webOrigin } from './origin.ts';
 import { verifyRpm } from './rpm-signature.ts';
 import { readRepositoryKeys, untrusted } from './signature.ts';
@@ -39,7 +39,7 @@ interface Dependencies {
 const maxSignedBytes = 1024 ** 3;
 
 /** A package with the source that it comes from. */
-type SourcedPackage = Listed & { readonly origin: Origin };
+type SourcedPackage = ListedPackage & { readonly origin: Origin };
 /** A repository on the network or in an ISO image; of an image all components are used. */
 type Repository = IsoRepository & { readonly components?: readonly string[] };
 
@@ -55,11 +55,11 @@ export async function providePackages(request: OsPackageRequest, deps: Dependenc
   const available: SourcedPackage[] = [];
   for (const repository of repositories) {
     const { origin } = repository;
-    const context: Reading = { cache, keys, onBytes: progressFor(origin, onBytes) };
+    const context: MetadataContext = { cache, keys, onBytes: progressFor(origin, onBytes) };
     const packages =
       repository.kind === 'deb'
-        ? await debianRepository(origin, repository, arch, context)
-        : await rpmRepository(origin, context);
+        ? await readDebianRepository(origin, repository, arch, context)
+        : await readRpmRepository(origin, context);
     for (const pkg of packages) if (pkg.arch === arch || pkg.arch === 'any') available.push({ ...pkg, origin });
   }
   const isDebian = repositories.some(({ kind }) => kind === 'deb');

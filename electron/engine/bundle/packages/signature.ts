@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createMessage, type PublicKey, readCleartextMessage, readKeys, readSignature, verify } from 'openpgp';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { reasonOf } from '../../util/durable-file.ts';
+import { fsErrorReason } from '../../util/durable-file.ts';
 import { packetBody, verifiesV3 } from './v3-signature.ts';
 
 const maxKeyFileBytes = 8 * 1024 * 1024;
@@ -19,7 +19,7 @@ export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
       : [await readKeys({ binaryKeys: bytes })];
     return keys.flat().map((key) => key.toPublic());
   } catch (error) {
-    throw untrusted(path, error instanceof Error && 'syscall' in error ? reasonOf(error) : 'no OpenPGP keys in it');
+    throw untrusted(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'no OpenPGP keys in it');
   }
 }
 
@@ -27,7 +27,7 @@ export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
  * The text of a clear-signed document, if it has a valid signature of one of the keys.
  * @throws {ProblemError} `build.repository-untrusted`
  */
-export async function clearText(document: Buffer, keys: PublicKey[], where: string): Promise<string> {
+export async function verifyClearSigned(document: Buffer, keys: PublicKey[], where: string): Promise<string> {
   try {
     const message = await readCleartextMessage({ cleartextMessage: document.toString('utf8') });
     const { data } = await verify({ message, verificationKeys: keys, expectSigned: true });

@@ -9,13 +9,13 @@ const base64 = (value: bigint): string => {
   return Buffer.from(hex.length % 2 ? `0${hex}` : hex, 'hex').toString('base64url');
 };
 
-export interface OldSigner {
+export interface V3Signer {
   readonly publicKey: string;
   readonly sign: (document: Buffer, hash?: 'sha1' | 'sha256') => Buffer;
 }
 
 /** An RSA key that makes OpenPGP signatures of version 3. */
-export async function oldSigner(): Promise<OldSigner> {
+export async function createV3Signer(): Promise<V3Signer> {
   const { privateKey, publicKey } = await generateKey({
     type: 'rsa',
     rsaBits: 2048,
@@ -63,7 +63,7 @@ function encodeHeader(entries: readonly Entry[]): Buffer {
 }
 
 /** An rpm package, with signatures of its header, or of its header and payload. */
-export async function rpmOf(name: string, signers: { header?: Sign; all?: Sign }, hasDigest = true): Promise<Buffer> {
+export async function buildRpm(name: string, signers: { header?: Sign; all?: Sign }, hasDigest = true): Promise<Buffer> {
   const payload = Buffer.from('payload');
   const digest: Entry = [5092, createHash('sha256').update(payload).digest('hex')];
   const header = encodeHeader([[1000, name], ...(hasDigest ? [digest] : [])]);

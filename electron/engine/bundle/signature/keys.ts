@@ -1,8 +1,8 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { open, readFile } from 'node:fs/promises';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { refuseUnlessOwnerOnly } from '../../secrets/owner-only.ts';
-import { reasonOf, writeDurably } from '../../util/durable-file.ts';
+import { requireOwnerOnly } from '../../secrets/owner-only.ts';
+import { fsErrorReason, writeDurably } from '../../util/durable-file.ts';
 
 /** A public key as text: `ed25519:` and its 32 bytes in base64url. */
 export type PublicKey = string;
@@ -20,7 +20,7 @@ export function publicKeyOf(key: KeyObject): PublicKey {
 }
 
 /** Parses a public key. `isPublicKey` must have accepted the text. */
-export const keyOf = (text: PublicKey): KeyObject =>
+export const parsePublicKey = (text: PublicKey): KeyObject =>
   createPublicKey({
     key: Buffer.concat([prefix, Buffer.from(text.slice('ed25519:'.length), 'base64url')]),
     format: 'der',
@@ -30,7 +30,9 @@ export const keyOf = (text: PublicKey): KeyObject =>
 /**
  * Creates a key pair: `NAME.key`, readable only for its owner (PKCS #8, PEM), and `NAME.pub` for others. @throws {ProblemError}
  */
-export async function makeKeys(name: string): Promise<{ readonly publicKey: PublicKey; readonly files: readonly string[] }> {
+export async function createSigningKeys(
+  name: string,
+): Promise<{ readonly publicKey: PublicKey; readonly files: readonly string[] }> {
   const { privateKey } = generateKeyPairSync('ed25519');
   const publicKey = publicKeyOf(privateKey);
   const files = [`${name}.key`, `${name}.pub`] as const;
@@ -52,7 +54,7 @@ export async function readPrivateKey(path: string): Promise<KeyObject> {
     try {
       const stats = await file.stat();
       if (!stats.isFile() || stats.size > maxFileBytes) throw unusable(path, 'not a key');
-      refuseUnlessOwnerOnly(path, stats);
+      requireOwnerOnly(path, stats);
       const key = createPrivateKey(await file.readFile('utf8'));
       if (key.asymmetricKeyType !== 'ed25519') throw unusable(path, `a key of ${key.asymmetricKeyType ?? 'an unknown kind'}`);
       return key;
@@ -62,20 +64,20 @@ export async function readPrivateKey(path: string): Promise<KeyObject> {
   } catch (error) {
     if (error instanceof ProblemError) throw error;
     // the parser's message could contain parts of the file
-    throw unusable(path, error instanceof Error && 'syscall' in error ? reasonOf(error) : 'not a private key');
+    throw unusable(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'not a private key');
   }
 }
 
 /** The public keys in a file: one on each line, optionally followed by a name; `#` begins a comment. @throws {ProblemError} */
 export async function readPublicKeys(path: string): Promise<PublicKey[]> {
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
-    throw unusable(path, reasonOf(error));
+    throw unusable(path, fsErrorReason(error));
   });
-  return publicKeysIn(text, path);
+  return parsePublicKeys(text, path);
 }
 
 /** @throws {ProblemError} `bundle.key-unusable` if a line is not a key */
-export function publicKeysIn(text: string, path: string): PublicKey[] {
+export function parsePublicKeys(text: string, path: string): PublicKey[] {
   return text
     .slice(0, maxFileBytes)
     .split('\n')

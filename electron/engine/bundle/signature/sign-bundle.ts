@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto';
-import { digestsIn } from '../../../../shared/bundle/blobs.ts';
-import { openStored } from '../bundle.ts';
+import { listBlobDigests } from '../../../../shared/bundle/blobs.ts';
+import { openBundleWithStore } from '../bundle.ts';
 import { withSignature } from './signature.ts';
 
 /**
@@ -10,9 +10,9 @@ import { withSignature } from './signature.ts';
  * @throws {ProblemError} `bundle.*`
  */
 export async function signBundle(path: string, key: KeyObject, signal: AbortSignal): Promise<void> {
-  const { bundle, store, manifest } = await openStored(path, signal);
+  const { bundle, store, manifest } = await openBundleWithStore(path, signal);
   try {
-    await bundle.verify(digestsIn(bundle.manifest), { signal });
+    await bundle.verify(listBlobDigests(bundle.manifest), { signal });
     const place = store.placeOf('barque.json.sig');
     await store.writeSignatures(withSignature(manifest, await store.document('barque.json.sig', signal), key, place));
   } finally {

@@ -1,8 +1,8 @@
 import { type KeyObject, sign, verify } from 'node:crypto';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
-import { isPublicKey, keyOf, type PublicKey, publicKeyOf } from './keys.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import { isPublicKey, parsePublicKey, type PublicKey, publicKeyOf } from './keys.ts';
 
 /** The fixed size of `barque.json.sig` in bytes, so that a bundle in one file can be signed in place. */
 export const signatureSize = 4096;
@@ -25,7 +25,7 @@ type Signatures = z.infer<typeof signatures>;
 export const noSignatures = (): Buffer => serialize({ schema: 'barque-signature/v1', signatures: [] });
 
 /** Signatures, padded to the fixed size. @throws {ProblemError} `bundle.manifest-invalid` */
-export const padded = (existing: Buffer | undefined, path: string): Buffer => serialize(parseSignatures(existing, path));
+export const padSignatures = (existing: Buffer | undefined, path: string): Buffer => serialize(parseSignatures(existing, path));
 
 /** Adds a key's signature of a manifest to the existing ones. @param path of the signatures, for errors */
 export function withSignature(manifest: Buffer, existing: Buffer | undefined, key: KeyObject, path: string): Buffer {
@@ -41,17 +41,17 @@ export function withSignature(manifest: Buffer, existing: Buffer | undefined, ke
  * The keys that signed a manifest; empty if it is not signed.
  * @throws {ProblemError} `bundle.signature-wrong` if a signature does not match, because the manifest was changed
  */
-export function signersOf(manifest: Buffer, existing: Buffer | undefined, path: string): PublicKey[] {
+export function verifySigners(manifest: Buffer, existing: Buffer | undefined, path: string): PublicKey[] {
   const { signatures: all } = parseSignatures(existing, path);
   for (const { key, signature } of all)
-    if (!verify(null, manifest, keyOf(key), Buffer.from(signature, 'base64')))
+    if (!verify(null, manifest, parsePublicKey(key), Buffer.from(signature, 'base64')))
       throw new ProblemError(problem('bundle.signature-wrong', { path, key }));
   return all.map(({ key }) => key);
 }
 
 function parseSignatures(bytes: Buffer | undefined, path: string): Signatures {
   if (!bytes) return { schema: 'barque-signature/v1', signatures: [] };
-  const { data } = signatures.safeParse(jsonIn(bytes.toString('utf8', 0, signatureSize)));
+  const { data } = signatures.safeParse(tryParseJson(bytes.toString('utf8', 0, signatureSize)));
   if (data) return data;
   throw new ProblemError(problem('bundle.manifest-invalid', { path, issues: ['not a list of signatures'] }));
 }

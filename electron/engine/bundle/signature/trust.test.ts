@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
-import { makeKeys, readPrivateKey, readPublicKeys, publicKeyOf } from './keys.ts';
-import { distrustKey, signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf, unsignedAllowed } from './trust.ts';
+import { createSigningKeys, readPrivateKey, readPublicKeys, publicKeyOf } from './keys.ts';
+import { distrustKey, signatureFindings, trustedKeys, trustedKeysFile, trustKeysFromFile, unsignedAllowed } from './trust.ts';
 
 let dir: string;
 beforeEach(async () => {
@@ -17,12 +17,12 @@ afterEach(async () => {
 });
 
 it('creates a private key for its owner and a public one, and never overwrites a key', async () => {
-  const { publicKey, files } = await makeKeys(join(dir, 'site'));
+  const { publicKey, files } = await createSigningKeys(join(dir, 'site'));
   expect(files.map((file) => file.slice(dir.length + 1))).toEqual(['site.key', 'site.pub']);
   expect((await stat(join(dir, 'site.key'))).mode & 0o777).toBe(0o600);
   expect(publicKeyOf(await readPrivateKey(join(dir, 'site.key')))).toBe(publicKey);
   expect(await readPublicKeys(join(dir, 'site.pub'))).toEqual([publicKey]);
-  await expect(makeKeys(join(dir, 'site'))).rejects.toThrow('bundle.key-unusable');
+  await expect(createSigningKeys(join(dir, 'site'))).rejects.toThrow('bundle.key-unusable');
   await chmod(join(dir, 'site.key'), 0o644);
   await expect(readPrivateKey(join(dir, 'site.key'))).rejects.toThrow('secrets.file-mode');
 });
@@ -30,9 +30,9 @@ it('creates a private key for its owner and a public one, and never overwrites a
 it('keeps trusted keys in a list without duplicates', async () => {
   const list = join(dir, 'config', 'trusted-keys');
   expect(await trustedKeys(list)).toEqual([]);
-  const { publicKey } = await makeKeys(join(dir, 'a'));
-  expect(await trustKeysOf(join(dir, 'a.pub'), list)).toEqual([publicKey]);
-  expect(await trustKeysOf(join(dir, 'a.pub'), list)).toEqual([]);
+  const { publicKey } = await createSigningKeys(join(dir, 'a'));
+  expect(await trustKeysFromFile(join(dir, 'a.pub'), list)).toEqual([publicKey]);
+  expect(await trustKeysFromFile(join(dir, 'a.pub'), list)).toEqual([]);
   expect(await trustedKeys(list)).toEqual([publicKey]);
   expect(await readFile(list, 'utf8')).toBe(`${publicKey}\n`);
 });
@@ -80,8 +80,8 @@ it('waives the signature only for a practice bundle on a practice cluster', asyn
 });
 
 it('reports bundles without a signature, or without a trusted one; both can be accepted', async () => {
-  const { publicKey } = await makeKeys(join(dir, 'a'));
-  await trustKeysOf(join(dir, 'a.pub'), join(dir, 'list'));
+  const { publicKey } = await createSigningKeys(join(dir, 'a'));
+  await trustKeysFromFile(join(dir, 'a.pub'), join(dir, 'list'));
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(dir, 'list'));
   const manifest: BundleManifest = { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] };
   const untrustedKey = `ed25519:${'A'.repeat(43)}`;

@@ -5,9 +5,9 @@ import { signatureCheck, signatureFinding } from '../../../../shared/preflight/s
 import type { Acceptance } from '../../../../shared/spec/draft/draft.ts';
 import { isPracticeBundle } from '../../../../shared/bundle/practice/practice.ts';
 import { problem } from '../../../../shared/problems/problem.ts';
-import { makeDirectory, readIfThere, writeDurably } from '../../util/durable-file.ts';
+import { makeDirectory, readIfExists, writeDurably } from '../../util/durable-file.ts';
 import type { Bundle } from '../bundle.ts';
-import { type PublicKey, publicKeysIn, readPublicKeys } from './keys.ts';
+import { type PublicKey, parsePublicKeys, readPublicKeys } from './keys.ts';
 
 /** The file with the operator's trusted keys, one on each line. BARQUE_TRUSTED_KEYS sets another file. */
 export function trustedKeysFile(env: NodeJS.ProcessEnv = process.env): string {
@@ -20,19 +20,19 @@ export function trustedKeysFile(env: NodeJS.ProcessEnv = process.env): string {
 
 /** The operator's trusted keys; empty if there is no list yet. @throws {ProblemError} `bundle.key-unusable` */
 export async function trustedKeys(file = trustedKeysFile()): Promise<PublicKey[]> {
-  const text = await readIfThere(file);
-  return text === undefined ? [] : publicKeysIn(text, file);
+  const text = await readIfExists(file);
+  return text === undefined ? [] : parsePublicKeys(text, file);
 }
 
 /** Adds the keys in a file to the trusted keys; returns the new ones. @throws {ProblemError} `bundle.key-unusable` */
-export async function trustKeysOf(path: string, file = trustedKeysFile()): Promise<PublicKey[]> {
+export async function trustKeysFromFile(path: string, file = trustedKeysFile()): Promise<PublicKey[]> {
   return await trustKeys(await readPublicKeys(path), file);
 }
 
 /** Adds keys to the trusted keys; returns the new ones. @throws {ProblemError} `bundle.key-unusable` */
 export async function trustKeys(keys: readonly PublicKey[], file = trustedKeysFile()): Promise<PublicKey[]> {
-  const before = (await readIfThere(file)) ?? '';
-  const known = new Set(publicKeysIn(before, file));
+  const before = (await readIfExists(file)) ?? '';
+  const known = new Set(parsePublicKeys(before, file));
   const added = keys.filter((key) => !known.has(key));
   await makeDirectory(dirname(file));
   const separator = before === '' || before.endsWith('\n') ? '' : '\n';
@@ -42,7 +42,7 @@ export async function trustKeys(keys: readonly PublicKey[], file = trustedKeysFi
 
 /** Removes a key from the trusted keys; comments and names stay. @throws {ProblemError} `bundle.key-unusable` */
 export async function distrustKey(key: PublicKey, file = trustedKeysFile()): Promise<void> {
-  const before = (await readIfThere(file)) ?? '';
+  const before = (await readIfExists(file)) ?? '';
   const lines = before.split('\n').filter((line) => line.trim().split(/\s+/)[0] !== key);
   if (lines.length < before.split('\n').length) await writeDurably(file, lines.join('\n'), 0o600);
 }

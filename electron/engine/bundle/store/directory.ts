@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import { openPlainFile, refuseUnlessPlainDirectory, unreadable } from '../plain-file.ts';
-import { blobName, type DocumentName, largestDocument, type OpenBlob, type Store } from './store.ts';
+import { openPlainFile, requirePlainDirectory, unreadable } from '../plain-file.ts';
+import { blobName, type DocumentName, maxDocumentBytes, type OpenBlob, type Store } from './store.ts';
 
 /** A bundle in a directory: an OCI image layout. The path of the directory may be a link, but nothing inside may be one. */
 export function directoryStore(path: string): Store {
   return {
     path,
     document: (name, signal) => readDocument(path, name, signal),
-    arrange: async () => {
-      for (const name of ['blobs', join('blobs', 'sha256')]) await refuseUnlessPlainDirectory(join(path, name));
+    setBlobSizes: async () => {
+      for (const name of ['blobs', join('blobs', 'sha256')]) await requirePlainDirectory(join(path, name));
     },
     placeOf: (name) => join(path, name),
     openBlob: (digest) => openFile(join(path, blobName(digest))),
@@ -37,8 +37,8 @@ async function readDocument(dir: string, name: DocumentName, signal: AbortSignal
   const opened = await openPlainFile(path);
   if (opened === undefined) return undefined;
   try {
-    if (opened.size > largestDocument)
-      throw new ProblemError(problem('bundle.manifest-invalid', { path, issues: [`larger than ${largestDocument} bytes`] }));
+    if (opened.size > maxDocumentBytes)
+      throw new ProblemError(problem('bundle.manifest-invalid', { path, issues: [`larger than ${maxDocumentBytes} bytes`] }));
     return await opened.file.readFile({ signal });
   } catch (error) {
     signal.throwIfAborted();

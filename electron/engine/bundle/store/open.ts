@@ -1,7 +1,7 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 import { unreadable } from '../plain-file.ts';
 import { directoryStore } from './directory.ts';
 import { singleFileStore } from './single-file.ts';
@@ -42,7 +42,7 @@ async function missingBundle(path: string): Promise<ProblemError> {
   const folder = await nearestDirectory(dirname(path));
   const bundleRank = (name: string) => Number(/\.barque(\.\d+)?$/.test(name));
   const names = (await readdir(folder).catch(() => [])).sort((a, b) => bundleRank(b) - bundleRank(a) || a.localeCompare(b));
-  const listed = names.slice(0, maxListedNames).flatMap((name) => evidenceOf(name, 1));
+  const listed = names.slice(0, maxListedNames).flatMap((name) => extractEvidence(name, 1));
   // `lies` is the problem's parameter for the listed names
   return new ProblemError(problem('bundle.missing', { path, folder, lies: listed, others: names.length - listed.length }));
 }

@@ -1,6 +1,6 @@
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
-import { blobName, type DocumentName, documents, largestDocument, type OpenBlob, type Store } from './store.ts';
+import { blobName, type DocumentName, documents, maxDocumentBytes, type OpenBlob, type Store } from './store.ts';
 import type { Volumes } from './volumes.ts';
 
 interface ByteRange {
@@ -36,7 +36,7 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
       const range = ranges.get(name);
       return range && (await readAll(range));
     },
-    arrange: async (sizes) => {
+    setBlobSizes: async (sizes) => {
       let at = end;
       for (const digest of [...sizes.keys()].toSorted()) {
         const size = sizes.get(digest) ?? 0;
@@ -90,9 +90,9 @@ async function locateDocuments(path: string, volumes: Volumes, signal: AbortSign
       if (at === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'foreign', document: '' }));
       throw notCanonical(path, at);
     }
-    if (size > largestDocument)
+    if (size > maxDocumentBytes)
       throw new ProblemError(
-        problem('bundle.manifest-invalid', { path: `${path}:${name}`, issues: [`larger than ${largestDocument} bytes`] }),
+        problem('bundle.manifest-invalid', { path: `${path}:${name}`, issues: [`larger than ${maxDocumentBytes} bytes`] }),
       );
     ranges.set(name, { at: at + BLOCK, size });
     at += BLOCK + size + padding(size);

@@ -3,7 +3,7 @@ export const documents = ['oci-layout', 'index.json', 'barque.json', 'barque.jso
 export type DocumentName = (typeof documents)[number];
 
 /** The largest size of a document in bytes. */
-export const largestDocument = 32 * 1024 * 1024;
+export const maxDocumentBytes = 32 * 1024 * 1024;
 
 /** Where a bundle is stored: a directory, or one file in one or more parts. Its content is not trusted. */
 export interface Store {
@@ -18,7 +18,7 @@ export interface Store {
    * Sets the sizes of all blobs by digest; called before the first blob is opened.
    * @throws {ProblemError} `bundle.not-a-bundle`, `bundle.unsafe`, `bundle.file-size`
    */
-  readonly arrange: (sizes: ReadonlyMap<string, number>) => Promise<void>;
+  readonly setBlobSizes: (sizes: ReadonlyMap<string, number>) => Promise<void>;
   /** The path of a blob or document, for messages. */
   readonly placeOf: (name: string) => string;
   /**

@@ -1,7 +1,7 @@
-import { blobsOf } from '../../../../shared/bundle/blobs.ts';
+import { indexBlobs } from '../../../../shared/bundle/blobs.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { openBundle } from '../bundle.ts';
-import { padded } from '../signature/signature.ts';
+import { padSignatures } from '../signature/signature.ts';
 import { openStore } from '../store/open.ts';
 import { type DocumentName, documents as documentNames } from '../store/store.ts';
 import { type WriteOptions, writeBundle } from './write-bundle.ts';
@@ -15,17 +15,17 @@ import { type WriteOptions, writeBundle } from './write-bundle.ts';
 export async function copyBundle(from: string, to: string, options: WriteOptions): Promise<string[]> {
   const bundle = await openBundle(from, options.signal);
   try {
-    const blobs = blobsOf(bundle.manifest);
+    const blobs = indexBlobs(bundle.manifest);
     if ('fault' in blobs) throw new ProblemError(problem('bundle.manifest-invalid', { path: from, issues: [blobs.fault] }));
     const open = (digest: string) => bundle.open(digest);
-    return await writeBundle(to, { documents: await documentsOf(from, options.signal), ...blobs, open }, options);
+    return await writeBundle(to, { documents: await readRawDocuments(from, options.signal), ...blobs, open }, options);
   } finally {
     await bundle.close();
   }
 }
 
 /** Reads the documents of a bundle, with the signatures padded as in a single-file bundle. */
-export async function documentsOf(path: string, signal: AbortSignal): Promise<Map<DocumentName, Buffer>> {
+export async function readRawDocuments(path: string, signal: AbortSignal): Promise<Map<DocumentName, Buffer>> {
   const store = await openStore(path, signal);
   try {
     const found = new Map<DocumentName, Buffer>();
@@ -33,7 +33,7 @@ export async function documentsOf(path: string, signal: AbortSignal): Promise<Ma
       const bytes = await store.document(name, signal);
       if (bytes) found.set(name, bytes);
     }
-    return found.set('barque.json.sig', padded(found.get('barque.json.sig'), store.placeOf('barque.json.sig')));
+    return found.set('barque.json.sig', padSignatures(found.get('barque.json.sig'), store.placeOf('barque.json.sig')));
   } finally {
     await store.close();
   }

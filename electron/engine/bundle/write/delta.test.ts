@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { contents, parts, smallBundle } from '../bundle.fixture.ts';
-import { makeKeys, readPrivateKey } from '../signature/keys.ts';
+import { createSigningKeys, readPrivateKey } from '../signature/keys.ts';
 import { signBundle } from '../signature/sign-bundle.ts';
 import { joinDelta, writeDelta } from './delta.ts';
 import { writeBundle } from './write-bundle.ts';
@@ -15,7 +15,7 @@ beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-delta-'));
   await writeBundle(at('old'), smallBundle(parts.slice(1)), options);
   await writeBundle(at('new'), smallBundle(), options);
-  await makeKeys(at('ours'));
+  await createSigningKeys(at('ours'));
   await signBundle(at('new'), await readPrivateKey(at('ours.key')), options.signal);
   await writeDelta(at('new'), at('old'), at('delta'), options);
 });

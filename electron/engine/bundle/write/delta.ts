@@ -1,18 +1,18 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { blobsOf, type Listed } from '../../../../shared/bundle/blobs.ts';
+import { indexBlobs, type ListedBlob } from '../../../../shared/bundle/blobs.ts';
 import { deltaPrefix, isDelta } from '../../../../shared/bundle/delta.ts';
 import type { FilePart } from '../../../../shared/model/bundle.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { type Bundle, withBundle } from '../bundle.ts';
 import { digestOf, readDocuments } from '../documents.ts';
-import { type DocumentName, documents as documentNames, largestDocument } from '../store/store.ts';
-import { documentsOf } from './copy.ts';
-import { documentsFor } from './documents.ts';
+import { type DocumentName, documents as documentNames, maxDocumentBytes } from '../store/store.ts';
+import { readRawDocuments } from './copy.ts';
+import { buildDocuments } from './documents.ts';
 import { type WriteOptions, writeBundle } from './write-bundle.ts';
 
-const listBlobs = (manifest: Bundle['manifest']): ReadonlyMap<string, Listed> => {
-  const listed = blobsOf(manifest);
+const listBlobs = (manifest: Bundle['manifest']): ReadonlyMap<string, ListedBlob> => {
+  const listed = indexBlobs(manifest);
   if ('fault' in listed) throw new Error(listed.fault);
   return listed.blobs;
 };
@@ -31,7 +31,7 @@ const withBoth = <T>(
  */
 export const writeDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
   withBoth(path, base, options.signal, async (bundle, baseBundle) => {
-    const documents = [...(await documentsOf(path, options.signal))];
+    const documents = [...(await readRawDocuments(path, options.signal))];
     const inMemory = new Map(documents.map(([, bytes]) => [digestOf(bytes), bytes]));
     const file = (name: string, digest: string, size: number): FilePart => ({ kind: 'file', name, arch: 'any', digest, size });
     const parts = [
@@ -42,7 +42,7 @@ export const writeDelta = (path: string, base: string, to: string, options: Writ
     ];
     const { kubernetes } = bundle.manifest;
     const contents = {
-      documents: documentsFor(kubernetes, parts, new Date(0).toISOString()),
+      documents: buildDocuments(kubernetes, parts, new Date(0).toISOString()),
       blobs: listBlobs({ ...bundle.manifest, parts }),
       open: (digest: string) => (inMemory.has(digest) ? Readable.from([inMemory.get(digest)]) : bundle.open(digest)),
     };
@@ -59,7 +59,7 @@ export const joinDelta = (path: string, base: string, to: string, options: Write
     if (!isDelta(delta.manifest)) throw new ProblemError(problem('bundle.no-delta', { path: delta.path }));
     const documents = new Map<DocumentName, Buffer>();
     for (const name of documentNames) {
-      const part = delta.manifest.parts.find((one) => one.name === deltaPrefix + name && one.size <= largestDocument);
+      const part = delta.manifest.parts.find((one) => one.name === deltaPrefix + name && one.size <= maxDocumentBytes);
       if (!part) continue;
       await delta.verify([part.digest], options);
       documents.set(name, await buffer(Readable.from(delta.open(part.digest))));

@@ -1,5 +1,5 @@
 import { ociIndex } from '../../../../shared/bundle/oci-index.ts';
-import { sbom } from '../../../../shared/bundle/sbom.ts';
+import { buildSbom } from '../../../../shared/bundle/sbom.ts';
 import { type BundleManifest, bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import { digestOf } from '../documents.ts';
 import { noSignatures } from '../signature/signature.ts';
@@ -12,12 +12,12 @@ export type WrittenDocuments = ReadonlyMap<DocumentName, Buffer>;
  * The documents of a bundle with these parts, without signatures. The order of the parts does not matter.
  * @param created ISO 8601, for the bill of materials
  */
-export function documentsFor(kubernetes: string, unordered: readonly BundlePart[], created: string): WrittenDocuments {
+export function buildDocuments(kubernetes: string, unordered: readonly BundlePart[], created: string): WrittenDocuments {
   const parts = unordered.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   const namespace = `urn:barque:bundle:${digestOf(serialize({ kubernetes, parts }))}`;
   const described = [
     ['index.json', serialize(ociIndex(parts))],
-    ['sbom.spdx.json', serialize(sbom({ kubernetes, parts }, namespace, created))],
+    ['sbom.spdx.json', serialize(buildSbom({ kubernetes, parts }, namespace, created))],
   ] as const;
   const manifest: BundleManifest = bundleManifest.parse({
     schema: 'barque-bundle/v1',

@@ -1,7 +1,7 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { reasonOf, renamed, syncDirectory } from '../../util/durable-file.ts';
+import { fsErrorReason, renameWithRetry, syncDirectory } from '../../util/durable-file.ts';
 import { volumeName } from '../store/volumes.ts';
 
 /** Writes a file, or several parts, under temporary names until everything is on the disk. */
@@ -28,7 +28,9 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
     return next;
   }
   const failed = (error: unknown) =>
-    error instanceof ProblemError ? error : new ProblemError(problem('bundle.unwritable', { path, reason: reasonOf(error) }));
+    error instanceof ProblemError
+      ? error
+      : new ProblemError(problem('bundle.unwritable', { path, reason: fsErrorReason(error) }));
 
   return {
     write: async (bytes) => {
@@ -50,7 +52,7 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
           await file.sync();
           await file.close();
         }
-        for (const { tempPath, path: name } of written) await renamed(tempPath, name);
+        for (const { tempPath, path: name } of written) await renameWithRetry(tempPath, name);
         if (split !== undefined) await removeFrom(path, written.length + 1);
         await syncDirectory(dirname(path));
         return written.map((volume) => volume.path);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Listed } from '../../../../shared/bundle/blobs.ts';
+import type { ListedBlob } from '../../../../shared/bundle/blobs.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
 import type { VerifyProgress } from '../bundle.ts';
@@ -10,7 +10,7 @@ import { volumeWriter } from './volume-writer.ts';
 /** The content of a bundle that is written. */
 export interface Contents {
   readonly documents: WrittenDocuments;
-  readonly blobs: ReadonlyMap<string, Listed>;
+  readonly blobs: ReadonlyMap<string, ListedBlob>;
   readonly open: (digest: string) => AsyncIterable<Buffer>;
 }
 

@@ -10,7 +10,7 @@ import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Dial } from '../../ssh/transport.ts';
 import { type Monitor, startMonitor } from './monitor.ts';
-import { proberOf } from './probes.ts';
+import { createProber } from './probes.ts';
 
 const address = '127.0.0.1';
 const cleanups: (() => unknown)[] = [];
@@ -58,11 +58,11 @@ it.each([
       request.on('end', () => response.writeHead(received.bodies.size === 2 ? 503 : 200).end());
     }).on('connection', () => received.connections++);
     const probe = { id: 'api', kind: 'api', path: '/x', writes: 'probe', reusesConnection, ...(await listen(server)) } as const;
-    const prober = proberOf(probe, dial, createSecureContext(pki)) ?? expect.unreachable();
+    const prober = createProber(probe, dial, createSecureContext(pki)) ?? expect.unreachable();
     cleanups.push(() => prober.close?.());
     expect([await prober.send(signal), await prober.send(signal), await prober.send(signal)]).toEqual([true, false, true]);
     expect(received.connections).toBe(connections);
-    await expect(proberOf(probe, dial, createSecureContext(selfSigned()))?.send(signal)).rejects.toThrow(/certificate/);
+    await expect(createProber(probe, dial, createSecureContext(selfSigned()))?.send(signal)).rejects.toThrow(/certificate/);
   },
 );
 
@@ -89,7 +89,7 @@ async function startBalancedServers(unresponsive: Set<number>) {
     servedBy: '10.0.0.3',
     ...(await listen(server)),
   } as const;
-  const prober = proberOf(probe, dial, createSecureContext(pki)) ?? expect.unreachable();
+  const prober = createProber(probe, dial, createSecureContext(pki)) ?? expect.unreachable();
   cleanups.push(() => prober.close?.());
   return { prober, sessions, served };
 }
@@ -117,7 +117,7 @@ it.each([
 ])('an HTTP probe that receives %j returns %s', async (response, isOk) => {
   const server = createServer((socket) => socket.on('error', () => undefined).once('data', () => socket.end(response)));
   const probe = { id: 'service', kind: 'http', path: '/', ...(await listen(server)) } as const;
-  expect(await proberOf(probe, dial, undefined)?.send(signal)).toBe(isOk);
+  expect(await createProber(probe, dial, undefined)?.send(signal)).toBe(isOk);
 });
 
 it.each([
@@ -130,7 +130,7 @@ it.each([
     socket.on('error', () => undefined).once('data', () => socket.end(Buffer.from(response))),
   );
   const probe = { id: 'dns', kind: 'dns', name: 'kubernetes.default.svc', ...(await listen(server)) } as const;
-  expect(await proberOf(probe, dial, undefined)?.send(signal)).toBe(isOk);
+  expect(await createProber(probe, dial, undefined)?.send(signal)).toBe(isOk);
 });
 
 function startTestMonitor(probe: Probe, dialFor: (host: string) => Dial): Monitor {
@@ -148,8 +148,8 @@ it('the monitor switches to another node before a disruptive step, and counts re
     senders.push(host);
     return dial;
   });
-  monitor.stepStarts({ title: 'drain', host: 'w1' });
-  monitor.stepStarts({ title: 'reboot', host: 'w1' });
+  monitor.onStepStart({ title: 'drain', host: 'w1' });
+  monitor.onStepStart({ title: 'reboot', host: 'w1' });
   await until(() => (monitor.results()[0]?.sent ?? 0) > 2);
   expect([senders, monitor.results()[0]?.failed]).toEqual([['w1', 'm1'], 0]);
   server.close();

@@ -7,12 +7,12 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Node } from '../../node/node.ts';
 import { read } from '../../node/verbs.ts';
 import type { Dial } from '../../ssh/transport.ts';
-import { type Prober, proberOf } from './probes.ts';
+import { type Prober, createProber } from './probes.ts';
 import type { TimedSample } from '../../../../shared/operations/run/fault-result.ts';
 
 /** Measures availability during a run. */
 export interface Monitor {
-  readonly stepStarts: (step: Pick<Step, 'title' | 'host'>) => void;
+  readonly onStepStart: (step: Pick<Step, 'title' | 'host'>) => void;
   /** The results so far. */
   readonly results: () => Availability[];
   readonly stop: () => void;
@@ -35,7 +35,7 @@ export function startMonitor(
   const connect = (): void => {
     const previous = probers;
     const dial = dialFor(hosts[0] ?? '');
-    probers = probes.map((probe) => dial && proberOf(probe, dial, admin));
+    probers = probes.map((probe) => dial && createProber(probe, dial, admin));
     for (const prober of previous) prober?.close?.();
   };
   const avoid = (host: string): void => {
@@ -65,7 +65,7 @@ export function startMonitor(
     return setInterval(() => void send(Date.now()), probePeriodMs);
   });
   return {
-    stepStarts: ({ title, host }) => {
+    onStepStart: ({ title, host }) => {
       if (disruptiveSteps.includes(title)) avoid(host);
     },
     results: () => tallies.map((tally) => tally.result(Date.now())),
@@ -89,8 +89,8 @@ const kubeconfig = z.object({
 /**
  * Reads the credentials from a master's admin.conf and holds them in memory only. The workspace's own may be erased or expired.
  */
-export async function adminCredentials(master: Node, signal: AbortSignal): Promise<SecureContext | undefined> {
-  const [file] = await master.ask([read(master.layout.adminConf, 64 * 1024)], signal);
+export async function readAdminCredentials(master: Node, signal: AbortSignal): Promise<SecureContext | undefined> {
+  const [file] = await master.request([read(master.layout.adminConf, 64 * 1024)], signal);
   try {
     const { clusters, users } = kubeconfig.parse(load(file?.toString('utf8') ?? ''));
     const [[{ cluster }], [{ user }]] = [clusters, users];

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { connect, type SecureContext, type TLSSocket } from 'node:tls';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import type { Dial } from '../../ssh/transport.ts';
-import { type ApiRequest, KeptConnection } from './kept-connection.ts';
+import { type ApiRequest, PersistentConnection } from './persistent-connection.ts';
 
 /** Sends the requests of one probe from one node. */
 export interface Prober {
@@ -14,7 +14,7 @@ export interface Prober {
 }
 
 /** @param admin the cluster's CA and a client certificate; without them the API cannot be probed */
-export function proberOf(probe: Probe, dial: Dial, admin: SecureContext | undefined): Prober | undefined {
+export function createProber(probe: Probe, dial: Dial, admin: SecureContext | undefined): Prober | undefined {
   if (probe.kind === 'api') return admin && createApiProber(probe, dial, admin);
   return {
     send: async (signal) => {
@@ -60,7 +60,7 @@ function createApiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureConte
     };
   };
   if (reusesConnection) {
-    const connection = new KeptConnection(`${address}:${port}`, open, probe.servedBy);
+    const connection = new PersistentConnection(`${address}:${port}`, open, probe.servedBy);
     return { send: async (signal) => (await connection.send(nextRequest(), signal)) < 300, close: () => connection.close() };
   }
   return {

@@ -3,12 +3,12 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { autoRenewal } from '../../../../shared/templates/auto-renewal.ts';
-import { leafFiles, type RenewingMaster, renewingMaster } from '../../../../test/fixtures/renewing-master.ts';
+import { leafFiles, type RenewingMaster, createRenewingMaster } from '../../../../test/fixtures/renewing-master.ts';
 
 let dir: string;
 let put: RenewingMaster['put'];
 beforeEach(async () => {
-  ({ dir, put } = await renewingMaster());
+  ({ dir, put } = await createRenewingMaster());
 });
 afterEach(() => rm(dir, { recursive: true }));
 

@@ -3,22 +3,22 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import type { InventoryEntry } from '../../../../shared/cluster/certificates/inventory.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { inventoryOf } from './inventory.ts';
+import { collectCertificateInventory } from './inventory.ts';
 
-const spec = specOf({ masters: 1, workers: 0 });
+const spec = buildTestSpec({ masters: 1, workers: 0 });
 const { signal } = new AbortController();
 const wanted: WantedPki = {
   policy: { algorithm: 'ecdsa-p256', validity: spec.certificates.validity },
   clusterName: spec.name,
   endpoint: 'https://10.0.0.5:6443',
-  leaves: wantedLeaves(unsurveyed(spec), new Set(), 'preparing'),
+  leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(), 'preparing'),
 };
 let pki: ClusterPki;
 let other: ClusterPki;
@@ -42,7 +42,8 @@ function fakeMaster(files: Readonly<Record<string, string>>): MemoryNode {
   };
   return node;
 }
-const inventory = (node: MemoryNode) => inventoryOf(spec, pki.certificates, { nodes: new Map([['m1', node]]) }, signal);
+const inventory = (node: MemoryNode) =>
+  collectCertificateInventory(spec, pki.certificates, { nodes: new Map([['m1', node]]) }, signal);
 const findEntry = (entries: readonly InventoryEntry[], path: string) =>
   entries.find((entry) => entry.host === 'm1' && entry.path === path);
 
@@ -79,7 +80,7 @@ describe('the certificate inventory', () => {
   });
 
   test('includes the workspace’s own certificates even if no host answers', async () => {
-    const entries = await inventoryOf(spec, pki.certificates, { nodes: new Map() }, signal);
+    const entries = await collectCertificateInventory(spec, pki.certificates, { nodes: new Map() }, signal);
     expect(entries.map((entry) => [entry.path, entry.certificate?.signer])).toEqual([
       ['pki.admin.crt', 'kubernetes'],
       ['pki.etcd-ca.crt', 'itself'],

@@ -1,28 +1,28 @@
 import { X509Certificate } from 'node:crypto';
 import {
-  byExpiry,
-  entryOf,
+  sortByExpiry,
+  buildInventoryEntry,
   type InventoryEntry,
-  type Place,
-  placesOf,
-  type SeenCertificate,
+  type CertificateLocation,
+  listCertificateLocations,
+  type ParsedCertificate,
 } from '../../../../shared/cluster/certificates/inventory.ts';
 import type { Signer } from '../../../../shared/cluster/certificates/leaves.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import { daysFor, lengthOf } from '../../../../shared/cluster/certificates/validity.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { expectedValidityDays, compareValidity } from '../../../../shared/cluster/certificates/validity.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { concurrently } from '../../util/concurrently.ts';
-import type { Ask } from '../../node/ask.ts';
+import type { NodeRequest } from '../../node/request.ts';
 import type { Node } from '../../node/node.ts';
 import { type CommandResult, run } from '../../node/verbs.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 
 /**
  * Lists a cluster's certificates, sorted by expiry: those on the reachable hosts (one round trip each) and those that exist only
  * in the workspace. Private keys are never read: files that also contain keys are filtered on the host. Changes nothing.
  */
-export async function inventoryOf(
+export async function collectCertificateInventory(
   spec: ClusterSpec,
   stored: Readonly<Record<string, string>>,
   fleet: { readonly nodes: ReadonlyMap<string, Node> },
@@ -34,17 +34,19 @@ export async function inventoryOf(
       name.endsWith('.crt') ? [[name, new X509Certificate(pem).fingerprint256]] : [],
     ),
   );
-  const places = placesOf(unsurveyed(spec));
+  const places = listCertificateLocations(clusterFromSpec(spec));
   const found = await concurrently([...fleet.nodes], fleet.nodes.size, async ([host, node]) => {
     const hostPlaces = places.filter((place) => place.host === host);
-    const texts = await readPlaces(node, hostPlaces, signal);
+    const texts = await readCertificateFiles(node, hostPlaces, signal);
     return hostPlaces.map((place, i) => {
       const certificate =
-        texts[i] === undefined ? 'missing' : seenAt(texts[i], authorities, daysFor(place.group, spec.certificates));
-      return entryOf(place, certificate, fingerprints);
+        texts[i] === undefined
+          ? 'missing'
+          : tryParseCertificate(texts[i], authorities, expectedValidityDays(place.group, spec.certificates));
+      return buildInventoryEntry(place, certificate, fingerprints);
     });
   });
-  return byExpiry([...found.flat(), ...workspaceEntries(spec, stored, authorities)]);
+  return sortByExpiry([...found.flat(), ...workspaceEntries(spec, stored, authorities)]);
 }
 
 /** Certificates that only the workspace has: the administrator's, users', and the CAs. */
@@ -63,7 +65,7 @@ function workspaceEntries(
     if (pem === undefined) return [];
     const group = /^pki\.[a-z-]+-ca\.crt$/.test(path) ? 'authority' : 'kubeconfigs';
     // a user certificate's validity is chosen when its kubeconfig is created, not by the spec
-    const days = path.startsWith('pki.user.') ? undefined : daysFor(group, certificates);
+    const days = path.startsWith('pki.user.') ? undefined : expectedValidityDays(group, certificates);
     return [{ path, name: path, group, certificate: parseCertificate(pem, authorities, days), match: 'same' }];
   });
 }
@@ -83,10 +85,10 @@ const parseAuthorities = (stored: Readonly<Record<string, string>>): Authorities
     return pem === undefined ? [] : [[signer, new X509Certificate(pem)] as const];
   });
 
-type FilePlace = Pick<Place, 'as' | 'path'>;
+type FilePlace = Pick<CertificateLocation, 'as' | 'path'>;
 
 /** sed prints only certificates, so nothing else leaves the host. */
-export const certificatesQuery = (path: string, as: Place['as'] = 'pem'): string[] => [
+export const certificatesQuery = (path: string, as: CertificateLocation['as'] = 'pem'): string[] => [
   'sed',
   '-n',
   as === 'pem'
@@ -95,18 +97,18 @@ export const certificatesQuery = (path: string, as: Place['as'] = 'pem'): string
   path,
 ];
 
-const readRequest = ({ as, path }: FilePlace): Ask<CommandResult> => run(10, certificatesQuery(path, as));
+const readRequest = ({ as, path }: FilePlace): NodeRequest<CommandResult> => run(10, certificatesQuery(path, as));
 
 /** The maximum size of a certificate chain, in bytes. */
 const maxChainBytes = 256 * 1024;
 
 /** Reads the PEM certificates at these locations on a node, in one round trip; undefined for a missing file. */
-export async function readPlaces(
-  node: Pick<Node, 'ask'>,
+export async function readCertificateFiles(
+  node: Pick<Node, 'request'>,
   places: readonly FilePlace[],
   signal: AbortSignal,
 ): Promise<(string | undefined)[]> {
-  const answers = await node.ask(places.map(readRequest), signal);
+  const answers = await node.request(places.map(readRequest), signal);
   return places.map(({ as }, i) => {
     const result = answers[i];
     if (result?.status !== 0) return undefined;
@@ -119,7 +121,11 @@ export async function readPlaces(
  * Parses a certificate that was read from a host.
  * @param days its expected validity period
  */
-export function seenAt(pem: string, authorities: Authorities, days: number | undefined): SeenCertificate | 'unreadable' {
+export function tryParseCertificate(
+  pem: string,
+  authorities: Authorities,
+  days: number | undefined,
+): ParsedCertificate | 'unreadable' {
   try {
     return parseCertificate(pem, authorities, days);
   } catch {
@@ -128,18 +134,18 @@ export function seenAt(pem: string, authorities: Authorities, days: number | und
 }
 
 /** Parses the first certificate in a PEM text. Throws node:crypto's error if it is invalid. */
-function parseCertificate(pem: string, authorities: Authorities, days: number | undefined): SeenCertificate {
+function parseCertificate(pem: string, authorities: Authorities, days: number | undefined): ParsedCertificate {
   const certificate = new X509Certificate(pem);
-  const { subject, issuer, sans, fingerprint } = describe(pem);
+  const { subject, issuer, sans, fingerprint } = describeCertificate(pem);
   const signer = findSigner(certificate, pem, authorities);
   const authority = authorities.find(([name]) => name === signer)?.[1];
-  const period = timesOf(certificate);
+  const period = validityPeriod(certificate);
   return {
     subject,
     issuer,
     signer,
     ...period,
-    length: lengthOf(period, days, authority && timesOf(authority)),
+    length: compareValidity(period, days, authority && validityPeriod(authority)),
     names: sans,
     serial: certificate.serialNumber,
     fingerprint,
@@ -147,13 +153,13 @@ function parseCertificate(pem: string, authorities: Authorities, days: number | 
 }
 
 /** A certificate's validity period, in ISO 8601. */
-export const timesOf = ({ validFrom, validTo }: X509Certificate) => ({
+export const validityPeriod = ({ validFrom, validTo }: X509Certificate) => ({
   notBefore: new Date(validFrom).toISOString(),
   notAfter: new Date(validTo).toISOString(),
 });
 
 /** The kubelet's self-signed CA follows its serving certificate in the same file, so the certificate counts as self-signed. */
-function findSigner(certificate: X509Certificate, pem: string, authorities: Authorities): SeenCertificate['signer'] {
+function findSigner(certificate: X509Certificate, pem: string, authorities: Authorities): ParsedCertificate['signer'] {
   const isIssuedBy = (issuer: X509Certificate) => certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
   const known = authorities.find(([, authority]) => !authority.raw.equals(certificate.raw) && isIssuedBy(authority));
   if (known) return known[0];

@@ -1,18 +1,18 @@
-import { leavesOf } from '../../../../shared/cluster/certificates/leaves.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import type { CertificateSummary } from '../../../../shared/contract/hand-over.ts';
+import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import type { CertificateSummary } from '../../../../shared/contract/handover.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { isUserCertificate } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { certificateIn, describe } from '../../secrets/pki/inspect.ts';
+import { parseCertificatePem, describeCertificate } from '../../secrets/pki/inspect.ts';
 
 /**
  * Summarizes the certificates in a workspace: those of the CAs, nodes and users. Join credentials are not stored, and
  * certificates of removed nodes are skipped.
  * @throws {ProblemError} `workspace.broken`
  */
-export function summariesOf(spec: ClusterSpec, certificates: Readonly<Record<string, string>>): CertificateSummary[] {
-  const leaves = leavesOf(unsurveyed(spec));
+export function summarizeCertificates(spec: ClusterSpec, certificates: Readonly<Record<string, string>>): CertificateSummary[] {
+  const leaves = listLeafCertificates(clusterFromSpec(spec));
   return Object.entries(certificates)
     .filter(
       ([name]) =>
@@ -30,13 +30,13 @@ const authorityPattern = /^pki\.[a-z-]+-(ca|anchor)\.crt$/;
 
 function summarize(name: string, pem: string): Omit<CertificateSummary, 'name' | 'host'> {
   try {
-    const { subject, issuer, notBefore, notAfter, sans } = describe(pem);
+    const { subject, issuer, notBefore, notAfter, sans } = describeCertificate(pem);
     return {
       subject,
       issuer,
       notBefore: notBefore.toISOString(),
       notAfter: notAfter.toISOString(),
-      authority: certificateIn(pem).ca,
+      authority: parseCertificatePem(pem).ca,
       names: [...sans],
     };
   } catch {

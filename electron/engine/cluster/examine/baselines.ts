@@ -1,13 +1,13 @@
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import type { Site, SiteNode } from '../../../../shared/cluster/site.ts';
-import { type Baseline, largestCopy, settled, snapshotOf } from '../../../../shared/health/baseline.ts';
-import { trackedOn } from '../../../../shared/health/tracked.ts';
+import { type Baseline, maxCopyBytes, updateBaseline, snapshotFiles } from '../../../../shared/health/baseline.ts';
+import { listTrackedResources } from '../../../../shared/health/tracked.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { put, read } from '../../node/verbs.ts';
 import { sha256 } from '../../resources/documents.ts';
 import { concurrently } from '../../util/concurrently.ts';
-import { trackedAsks, trackedIn } from './tracked-files.ts';
+import { trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** The timeout for storing a node's baseline after a run. Cancelling the run does not abort it. */
@@ -71,27 +71,34 @@ export class Baselines {
   ): Promise<void> {
     const host = this.#fleet.nodes.get(node.name);
     if (host === undefined) return;
-    const tracked = trackedOn(record, node, isStart ? [this.#site.spec] : []).files;
-    const [clusterMarker, ...answers] = await host.ask([read(barqueFiles.mark, 100), ...trackedAsks(tracked)], signal);
+    const tracked = listTrackedResources(record, node, isStart ? [this.#site.spec] : []).files;
+    const [clusterMarker, ...answers] = await host.request(
+      [read(barqueFiles.mark, 100), ...trackedFileRequests(tracked)],
+      signal,
+    );
     // write nothing to a host that was cleaned or reinstalled
     if (clusterMarker?.toString('utf8').trim() !== this.#site.cluster) return;
-    const { baseline, files } = trackedIn(tracked, answers);
+    const { baseline, files } = parseTrackedFiles(tracked, answers);
     if (baseline !== undefined && baseline.pending === undefined && !isStart && pending === undefined) return;
-    if (isStart) this.#atStart.set(node.name, snapshotOf(files));
-    const next = settled({ schema: 'barque-baseline/v1', files: {}, ...baseline, ...(pending && { pending }) }, tracked, files);
+    if (isStart) this.#atStart.set(node.name, snapshotFiles(files));
+    const next = updateBaseline(
+      { schema: 'barque-baseline/v1', files: {}, ...baseline, ...(pending && { pending }) },
+      tracked,
+      files,
+    );
     const withoutText = Object.entries(next.files).filter(
       ([path, { digest, text }]) => digest && text === undefined && files.get(path)?.digest === digest,
     );
-    const contents = await host.ask(
-      withoutText.map(([path]) => read(path, largestCopy)),
+    const contents = await host.request(
+      withoutText.map(([path]) => read(path, maxCopyBytes)),
       signal,
     );
     for (const [index, [path, entry]] of withoutText.entries()) {
       const text = contents[index]?.toString('utf8');
       if (text !== undefined && sha256(text) === entry.digest) next.files[path] = { ...entry, text };
     }
-    const stored: Baseline = { ...next, ...(isStart && { pending: snapshotOf(files) }) };
+    const stored: Baseline = { ...next, ...(isStart && { pending: snapshotFiles(files) }) };
     // `secret` syncs the file to disk and keeps no backup copy
-    await host.ask([put(barqueFiles.baseline, 0o600, Buffer.from(`${JSON.stringify(stored)}\n`), 'secret')], signal);
+    await host.request([put(barqueFiles.baseline, 0o600, Buffer.from(`${JSON.stringify(stored)}\n`), 'secret')], signal);
   }
 }

@@ -1,10 +1,10 @@
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
-import { siteNode } from '../../../../shared/cluster/site.ts';
+import { buildSiteNode } from '../../../../shared/cluster/site.ts';
 import { answeringMasters } from '../../../../shared/cluster/state.ts';
 import type { Evidence } from '../../../../shared/health/assess.ts';
 import type { ExaminedNode } from '../../../../shared/health/inspection.ts';
-import { trackedOn } from '../../../../shared/health/tracked.ts';
-import { workloadQueries, workloadsIn } from '../../../../shared/health/workloads.ts';
+import { listTrackedResources } from '../../../../shared/health/tracked.ts';
+import { workloadQueries, parseSystemWorkloads } from '../../../../shared/health/workloads.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { apiPort } from '../../../../shared/spec/resolve.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
@@ -20,7 +20,7 @@ type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswer
 /**
  * Collects what the health check needs beyond an observation, from the nodes and the API. Skips hosts with an unusable response.
  */
-export async function examine(
+export async function examineCluster(
   { cluster }: Pick<Workspace, 'cluster'>,
   record: ClusterRecord,
   observation: Observation,
@@ -33,11 +33,11 @@ export async function examine(
   const apiQuery = ignoreProblems(queryApi(record, masterName, fleet, signal));
   const inspections = concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<ExaminedNode[]> => {
     const [host, facts, view] = [fleet.nodes.get(row.name), observation.facts.get(row.name), views.get(row.name)];
-    const node = facts && siteNode(spec, row, facts, record);
+    const node = facts && buildSiteNode(spec, row, facts, record);
     if (!host || !view || node?.identity === undefined) return [];
     // concurrent requests would open a second SSH session on this master
     if (row.name === masterName) await apiQuery;
-    const subject = { spec, node, view, tracked: trackedOn(record, node) };
+    const subject = { spec, node, view, tracked: listTrackedResources(record, node) };
     return (await ignoreProblems(inspectNode(subject, host, cluster.practice !== true, signal).then((one) => [one]))) ?? [];
   });
   const [nodes, api] = await Promise.all([inspections, apiQuery]);
@@ -62,11 +62,11 @@ async function queryApi(
   const list = async (...server: readonly string[]) => {
     const outputs: string[] = [];
     for (const query of workloadQueries(spec)) {
-      const [{ status, output }] = await master.ask([run(6, quickKubectl(master.layout, ...server, ...query))], signal);
+      const [{ status, output }] = await master.request([run(6, quickKubectl(master.layout, ...server, ...query))], signal);
       if (status !== 0) return undefined;
       outputs.push(output);
     }
-    return workloadsIn(outputs.join('\n'));
+    return parseSystemWorkloads(outputs.join('\n'));
   };
   const workloads = await list();
   if (workloads) return { workloads, endpointAnswers: true };

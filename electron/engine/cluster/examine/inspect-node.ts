@@ -1,25 +1,25 @@
 import { isServing } from '../../../../shared/cluster/state.ts';
-import { endpointOf } from '../../../../shared/components/chosen.ts';
-import { largestCopy } from '../../../../shared/health/baseline.ts';
+import { resolveEndpoint } from '../../../../shared/components/chosen.ts';
+import { maxCopyBytes } from '../../../../shared/health/baseline.ts';
 import { editedFiles, strayManifests } from '../../../../shared/health/drift.ts';
 import { swapSources } from '../../../../shared/health/host.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
-import { etcdSettingsPath, etcdUser, type TrackedFile } from '../../../../shared/health/tracked.ts';
-import { mountOf } from '../../../../shared/cluster/facts/mount-of.ts';
+import { etcdSettingsPath, etcdUnitOrPod, type TrackedFile } from '../../../../shared/health/tracked.ts';
+import { findMount } from '../../../../shared/cluster/facts/find-mount.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { clusterDns } from '../../../../shared/templates/kubeadm.ts';
 import { modules as wantedModules } from '../../../../shared/templates/modules.ts';
 import { laterSysctlFiles, sysctls as wantedSysctls } from '../../../../shared/templates/sysctl.ts';
 import type { Node } from '../../node/node.ts';
-import { modules, read, run, sysctls, units } from '../../node/verbs.ts';
-import { swapUnitsIn, swapUnitsQuery } from '../../resources/swap-off.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
-import { proberOf } from '../availability/probes.ts';
+import { queryModules, read, run, readSysctls, queryUnits } from '../../node/verbs.ts';
+import { parseSwapUnits, swapUnitsQuery } from '../../resources/swap-off.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
+import { createProber } from '../availability/probes.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
-import { listing, trackedAsks, trackedIn } from './tracked-files.ts';
-import { certificateIn } from '../../secrets/pki/inspect.ts';
+import { runListing, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
+import { parseCertificatePem } from '../../secrets/pki/inspect.ts';
 
-type Subject = Omit<inspection.ExaminedNode, 'seen'>;
+type Subject = Omit<inspection.ExaminedNode, 'inspection'>;
 
 /**
  * Reads what the health check needs from a node. This takes one round trip, whatever the cluster's size, and more only if the
@@ -37,25 +37,27 @@ export async function inspectNode(
     readNodeState(subject, host, signal),
     sendsQueries ? probeClusterDns(subject, host, signal) : undefined,
   ]);
-  const examined = { ...subject, seen: { ...state, resolves } };
+  const examined = { ...subject, inspection: { ...state, resolves } };
   const { files, logs } = selectFollowUps(examined);
   if (files.length + logs.length === 0) return examined;
   const texts = await readTexts(host, files, signal);
-  const tails = await host.ask(
+  const tails = await host.request(
     logs.map((component) => run(10, inspection.logQuery(component, subject.node))),
     signal,
   );
   const details = {
     texts: new Map([...state.texts, ...texts]),
-    logs: new Map(logs.map((component, index) => [component, evidenceOf(inspection.logIn(tails[index]?.output ?? ''), 400)])),
+    logs: new Map(
+      logs.map((component, index) => [component, extractEvidence(inspection.parseContainerLog(tails[index]?.output ?? ''), 400)]),
+    ),
   };
-  return { ...subject, seen: { ...examined.seen, ...details } };
+  return { ...subject, inspection: { ...examined.inspection, ...details } };
 }
 
 async function readTexts(host: Node, files: readonly string[], signal: AbortSignal): Promise<[string, string][]> {
   // not `read`, which fails for a directory
-  const answers = await host.ask(
-    files.map((path) => run(10, ['head', '-c', String(largestCopy), path])),
+  const answers = await host.request(
+    files.map((path) => run(10, ['head', '-c', String(maxCopyBytes), path])),
     signal,
   );
   return files.flatMap((path, index) => (answers[index]?.status === 0 ? [[path, answers[index].output]] : []));
@@ -69,7 +71,7 @@ async function readNodeState(
   const { facts, nodeAddress, hostname } = node;
   const mountUnits = inspection
     .dataDirectories(node)
-    .map((path) => inspection.mountUnitOf(mountOf(path, facts.mounts)?.path ?? '/'));
+    .map((path) => inspection.mountUnitPath(findMount(path, facts.mounts)?.path ?? '/'));
   const markers = [...Object.values(inspection.markers), ...mountUnits, inspection.etcdDatabase(node)];
   const pathsWithCertificate = (format: TrackedFile['certificate']): string[] =>
     tracked.files.flatMap(({ path, certificate }) => (certificate === format ? [path] : []));
@@ -81,7 +83,7 @@ async function readNodeState(
       .filter((path) => path.endsWith('.conf'))
       .slice(-10),
   ];
-  const endpointName = endpointOf(spec.endpoint).onNodesOnly ? spec.endpoint.address : undefined;
+  const endpointName = resolveEndpoint(spec.endpoint).onNodesOnly ? spec.endpoint.address : undefined;
   const searches = [
     // the line with the key stays on the host
     ...(node.master ? [['grep', '-H', 'client-certificate-data:', ...pathsWithCertificate('kubeconfig')]] : []),
@@ -102,25 +104,25 @@ async function readNodeState(
     mounts,
     address,
     ...searchOutputs
-  ] = await host.ask(
+  ] = await host.request(
     [
-      ...trackedAsks(tracked.files, markers),
-      listing(['ls', node.layout.staticPods]),
-      units(tracked.units),
-      listing(inspection.runningQuery(node.layout)),
+      ...trackedFileRequests(tracked.files, markers),
+      runListing(['ls', node.layout.staticPods]),
+      queryUnits(tracked.units),
+      runListing(inspection.runningQuery(node.layout)),
       // one request for all of them, because each costs the host several processes
-      listing(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
-      listing(certificatesQuery(pemWithKey)),
-      modules(wantedModules),
-      sysctls(wantedSysctls.map(({ key }) => key)),
+      runListing(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
+      runListing(certificatesQuery(pemWithKey)),
+      queryModules(wantedModules),
+      readSysctls(wantedSysctls.map(({ key }) => key)),
       run(swapUnitsQuery.seconds, swapUnitsQuery.argv),
-      read('/proc/mounts', 4 * largestCopy),
+      read('/proc/mounts', 4 * maxCopyBytes),
       run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${nodeAddress}/32`]),
-      ...searches.map(listing),
+      ...searches.map(runListing),
     ] as const,
     signal,
   );
-  const stored = trackedIn(tracked.files, [baseline, sizes, digests]);
+  const stored = parseTrackedFiles(tracked.files, [baseline, sizes, digests]);
   const linesOfFile = (grepOutput: string, path: string): string[] =>
     grepOutput.split('\n').flatMap((line) => (line.startsWith(`${path}:`) ? [line.slice(path.length + 1)] : []));
   const certificates = [
@@ -137,7 +139,7 @@ async function readNodeState(
     ...stored,
     manifests: manifests.split('\n').filter((name) => name !== ''),
     units: new Map(tracked.units.flatMap((unit, index) => (unitStates[index] ? [[unit, unitStates[index]]] : []))),
-    running: inspection.runningIn(running, hostname),
+    running: inspection.parseRunningStaticPods(running, hostname),
     certificates: new Map(certificates.map(([path, pem]) => [path, parseExpiry(pem)])),
     texts: new Map(smallFiles.map((path) => [path, linesOfFile(texts, path).join('\n')])),
     logs: new Map(),
@@ -146,7 +148,7 @@ async function readNodeState(
     sysctlsOff: wantedSysctls.flatMap(({ key, value }, index) =>
       values[index] === value || (key.includes('ip6') && values[index] === undefined) ? [] : [key],
     ),
-    swapUnits: swapUnitsIn(swap),
+    swapUnits: parseSwapUnits(swap),
     mounted: new Set((mounts?.toString('utf8') ?? '').split('\n').flatMap((line) => line.split(' ')[1] ?? [])),
     isAddressDynamic: / dynamic /.test(address.output),
     knowsEndpoint: endpointName === undefined || linesOfFile(searchOutputs.join('\n'), '/etc/hosts').length > 0,
@@ -155,7 +157,7 @@ async function readNodeState(
 
 function parseExpiry(pem: string): number {
   try {
-    return Date.parse(certificateIn(pem).validTo);
+    return Date.parse(parseCertificatePem(pem).validTo);
   } catch {
     return NaN;
   }
@@ -163,7 +165,7 @@ function parseExpiry(pem: string): number {
 
 /** Selects the files and logs that may explain a node's symptoms. */
 function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: string[]; readonly logs: string[] } {
-  const { spec, node, view, tracked, seen } = examined;
+  const { spec, node, view, tracked, inspection: seen } = examined;
   const isEtcdMemberHealthy =
     !node.master ||
     (isServing(view.etcd) &&
@@ -178,7 +180,7 @@ function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: s
   const logs = [
     ...[...seen.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),
     ...tracked.staticPods.filter((pod) => !seen.running.has(pod)),
-    ...(node.master && !isServing(view.etcd) ? [etcdUser(spec, node.layout)] : []),
+    ...(node.master && !isServing(view.etcd) ? [etcdUnitOrPod(spec, node.layout)] : []),
   ];
   return { files: [...new Set(files)], logs: [...new Set(logs)] };
 }
@@ -202,7 +204,7 @@ async function probeClusterDns(
     port: 53,
     name: `kubernetes.default.svc.${network.dnsDomain}`,
   } as const;
-  const prober = dial && node.facts.defaultRoute && proberOf(probe, dial, undefined);
+  const prober = dial && node.facts.defaultRoute && createProber(probe, dial, undefined);
   if (!prober) return undefined;
   for (let attempt = 0; attempt < 2; attempt++)
     try {

@@ -1,14 +1,14 @@
 import {
   type Baseline,
-  baselineIn,
+  parseBaseline,
   type FileState,
   type FileStates,
-  largestBaseline,
+  maxBaselineBytes,
 } from '../../../../shared/health/baseline.ts';
-import { sizesIn, sizesQuery } from '../../../../shared/health/inspection.ts';
+import { parseFileSizes, sizesQuery } from '../../../../shared/health/inspection.ts';
 import type { TrackedFile } from '../../../../shared/health/tracked.ts';
-import { type Ask, type Results, VerbFailed } from '../../node/ask.ts';
-import { paths, read, run } from '../../node/verbs.ts';
+import { type NodeRequest, type Results, VerbFailed } from '../../node/request.ts';
+import { statPaths, read, run } from '../../node/verbs.ts';
 import { sha256 } from '../../resources/documents.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
@@ -16,7 +16,7 @@ import { barqueFiles } from '../../../../shared/model/layout.ts';
  * Requests the output of a command that may fail for some of its files. Fails if the command did not finish, because files would
  * wrongly appear to be missing.
  */
-export function listing(argv: readonly string[]): Ask<string> {
+export function runListing(argv: readonly string[]): NodeRequest<string> {
   const request = run(15, argv);
   return {
     ...request,
@@ -35,18 +35,18 @@ const configPaths = (files: readonly TrackedFile[]): string[] =>
  * The requests for a node's baseline and its tracked files.
  * @param extraPaths further paths whose size is needed
  */
-export const trackedAsks = (files: readonly TrackedFile[], extraPaths: readonly string[] = []) =>
+export const trackedFileRequests = (files: readonly TrackedFile[], extraPaths: readonly string[] = []) =>
   [
-    read(barqueFiles.baseline, largestBaseline),
-    listing(sizesQuery([...files.map(({ path }) => path), ...extraPaths])),
-    paths(configPaths(files)),
+    read(barqueFiles.baseline, maxBaselineBytes),
+    runListing(sizesQuery([...files.map(({ path }) => path), ...extraPaths])),
+    statPaths(configPaths(files)),
   ] as const;
 
-export function trackedIn(
+export function parseTrackedFiles(
   files: readonly TrackedFile[],
-  [text, sizes, states]: Results<ReturnType<typeof trackedAsks>>,
+  [text, sizes, states]: Results<ReturnType<typeof trackedFileRequests>>,
 ): { readonly baseline: Baseline | undefined; readonly files: FileStates } {
-  const found = new Map([...sizesIn(sizes)].map(([path, size]): [string, FileState] => [path, { size }]));
+  const found = new Map([...parseFileSizes(sizes)].map(([path, size]): [string, FileState] => [path, { size }]));
   for (const [index, path] of configPaths(files).entries()) {
     const [state, size] = [states[index], found.get(path)?.size];
     if (state?.type === 'file') found.set(path, { size: state.size, digest: state.digest, mode: state.mode & 0o777 });
@@ -54,5 +54,5 @@ export function trackedIn(
     else if (state?.type === 'link' && size !== undefined)
       found.set(path, { size, digest: sha256(`-> ${state.to}`), mode: 0o644 });
   }
-  return { baseline: baselineIn(text?.toString('utf8')), files: found };
+  return { baseline: parseBaseline(text?.toString('utf8')), files: found };
 }

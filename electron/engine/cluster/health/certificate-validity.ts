@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
-import { lengthOf } from '../../../../shared/cluster/certificates/validity.ts';
-import { unmet, bounded } from '../../../../shared/problems/unmet.ts';
+import { compareValidity } from '../../../../shared/cluster/certificates/validity.ts';
+import { unmet, truncateReasons } from '../../../../shared/problems/unmet.ts';
 import type { CertificatePlace, HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
-import { readPlaces, timesOf } from '../certificates/inventory.ts';
+import { readCertificateFiles, validityPeriod } from '../certificates/inventory.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 
@@ -15,9 +15,9 @@ export const certificateValidity =
   async (signal) => {
     const found = await concurrently([...nodes], Math.max(1, nodes.size), async ([host, node]) => {
       const hostPlaces = places.filter((place) => place.host === host);
-      return findMismatches(hostPlaces, await readPlaces(node, hostPlaces, signal));
+      return findMismatches(hostPlaces, await readCertificateFiles(node, hostPlaces, signal));
     });
-    return bounded(found.flat());
+    return truncateReasons(found.flat());
   };
 
 /** Reports a host's certificates that are missing or have the wrong validity period. */
@@ -29,10 +29,10 @@ function findMismatches(places: readonly CertificatePlace[], texts: readonly (st
     const location = `${host} ${path}`;
     if (certificate === undefined) return [unmet('no-certificate', location)];
     const signer = authorities.find((one) => one !== certificate && certificate.checkIssued(one));
-    const length = lengthOf(timesOf(certificate), days, signer && timesOf(signer));
+    const length = compareValidity(validityPeriod(certificate), days, signer && validityPeriod(signer));
     return length === 'as-specified'
       ? []
-      : [unmet('certificate-validity', `${location} ${timesOf(certificate).notAfter.slice(0, 10)}`)];
+      : [unmet('certificate-validity', `${location} ${validityPeriod(certificate).notAfter.slice(0, 10)}`)];
   });
 }
 

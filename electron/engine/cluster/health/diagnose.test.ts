@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { explain, type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { reconciling, type Reconciling } from '../../resources/reconciling.fixture.ts';
+import { createReconcileFixture, type ReconcileFixture } from '../../resources/reconciling.fixture.ts';
 import { runHealthCheck } from './health-check.ts';
 
-let host: Reconciling;
+let host: ReconcileFixture;
 beforeEach(() => {
-  host = reconciling();
+  host = createReconcileFixture();
 });
 
 const hosts = (...names: readonly string[]) => names.map((name) => ({ name, hostname: name }));

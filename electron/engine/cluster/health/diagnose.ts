@@ -1,16 +1,16 @@
-import { causesIn } from '../../../../shared/causes/recognise.ts';
+import { findCauses } from '../../../../shared/causes/recognise.ts';
 import { diagnosticLines } from '../../../../shared/causes/diagnostic-lines.ts';
 import {
   currentWarnings,
   nodeReasonsQuery,
   podReasonsQuery,
-  reasonsOf,
+  filterReasons,
   sinceKubeletStart,
   warningsQuery,
 } from '../../../../shared/cluster/health/reasons.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 import { quickKubectl } from './kubernetes.ts';
 import type { Nodes } from './probe.ts';
 
@@ -27,8 +27,8 @@ export type Diagnose = (unmet: readonly string[], signal: AbortSignal) => Promis
 export const diagnoseNodes =
   (master: Node, nodes: Nodes): Diagnose =>
   async (unmet, signal) => {
-    const [result] = await master.ask([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
-    const conditions = reasonsOf(evidenceOf(result.output, SEARCHED_LINES), unmet);
+    const [result] = await master.request([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
+    const conditions = filterReasons(extractEvidence(result.output, SEARCHED_LINES), unmet);
     const journalCommand = ({ layout }: Node): string[] => [
       'journalctl',
       '--unit',
@@ -45,10 +45,10 @@ export const diagnoseNodes =
       unmet.slice(0, MAX_LOGS).map(async (name) => {
         // a host that is down cannot be queried; its Node condition already reports that
         const node = nodes.get(name);
-        const answers = await node?.ask([run(10, journalCommand(node))], signal).catch(() => undefined);
-        const log = evidenceOf(answers?.[0].output ?? '', SEARCHED_LINES);
+        const answers = await node?.request([run(10, journalCommand(node))], signal).catch(() => undefined);
+        const log = extractEvidence(answers?.[0].output ?? '', SEARCHED_LINES);
         const isKubeletReporting = conditions.some((line) => line.startsWith(`${name}: KubeletNotReady`));
-        return causesIn(isKubeletReporting ? sinceKubeletStart(log) : log)
+        return findCauses(isKubeletReporting ? sinceKubeletStart(log) : log)
           .slice(0, 2)
           .map(({ line }) => line);
       }),
@@ -61,13 +61,13 @@ export const diagnosePods =
   (master: Node, namespaces: readonly string[]): Diagnose =>
   async (unmet, signal) => {
     const names = unmet.filter((name) => /^[a-z0-9][a-z0-9.-]*$/.test(name));
-    const results = await master.ask(
+    const results = await master.request(
       namespaces
         .flatMap((namespace) => [podReasonsQuery(namespace), warningsQuery(namespace)])
         .map((query) => run(10, quickKubectl(master.layout, ...query))),
       signal,
     );
-    const logs = await master.ask(
+    const logs = await master.request(
       names
         .slice(0, MAX_LOGS)
         .flatMap((name) =>
@@ -82,10 +82,10 @@ export const diagnosePods =
         ),
       signal,
     );
-    const reasonLines = (index: number) => reasonsOf(evidenceOf(results[index]?.output ?? '', SEARCHED_LINES), names);
+    const reasonLines = (index: number) => filterReasons(extractEvidence(results[index]?.output ?? '', SEARCHED_LINES), names);
     const reasons = namespaces.flatMap((_, i) => {
       const states = reasonLines(2 * i);
       return [...states, ...currentWarnings(reasonLines(2 * i + 1), states)];
     });
-    return [...logs.flatMap(({ output }) => evidenceOf(output, 5)), ...diagnosticLines(reasons, SHOWN_LINES)];
+    return [...logs.flatMap(({ output }) => extractEvidence(output, 5)), ...diagnosticLines(reasons, SHOWN_LINES)];
   };

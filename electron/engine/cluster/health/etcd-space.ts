@@ -2,17 +2,17 @@ import { unmet } from '../../../../shared/problems/unmet.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
 import { etcdOwnStatusQuery, etcdStatusQuery } from '../../../../shared/cluster/health/etcd-leader.ts';
-import { type EtcdDatabase, etcdDatabases, fitsQuota } from '../../../../shared/cluster/health/etcd-space.ts';
+import { type EtcdDatabase, parseEtcdDatabases, fitsQuota } from '../../../../shared/cluster/health/etcd-space.ts';
 import type { EtcdClientPki, HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 import type { HealthProbe } from './probe.ts';
 
 /** Returns the database status of the members that `query` addresses; undefined unless all of them respond. */
 async function queryDatabases(node: Node, query: readonly string[], signal: AbortSignal): Promise<EtcdDatabase[] | undefined> {
-  const [answer] = await node.ask([run(20, [node.layout.etcdctl, ...query])], signal);
-  return answer.status === 0 ? etcdDatabases(answer.output) : undefined;
+  const [answer] = await node.request([run(20, [node.layout.etcdctl, ...query])], signal);
+  return answer.status === 0 ? parseEtcdDatabases(answer.output) : undefined;
 }
 
 const isFull = (databases: readonly EtcdDatabase[]): boolean => databases.some(({ alarms }) => alarms.includes('NOSPACE'));
@@ -34,9 +34,9 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Health
     revision ??= databases[0]?.revision ?? '0';
     for (const { endpoint } of databases) {
       const compaction = [node.layout.etcdctl, ...etcdctl(pki, endpoint), 'compaction', '--physical', revision];
-      const [{ status, errors }] = await node.ask([run(10, compaction)], signal);
+      const [{ status, errors }] = await node.request([run(10, compaction)], signal);
       if (status === 0 || errors.includes('required revision has been compacted')) continue;
-      const reason = errors.includes('deadline exceeded') ? undefined : evidenceOf(errors).at(-1);
+      const reason = errors.includes('deadline exceeded') ? undefined : extractEvidence(errors).at(-1);
       return [reason ?? unmet('etcd-compacts', endpoint)];
     }
     return [];
@@ -55,6 +55,6 @@ export const etcdDisarmed =
     if (quota !== undefined && !fitsQuota(size, quota)) throw new ProblemError(problem('etcd.still-full', { size, quota }));
     report?.(databases.map((database) => `${database.endpoint} dbSize=${database.size}`).join(', '));
     if (!isFull(databases)) return [];
-    await node.ask([run(10, [node.layout.etcdctl, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
+    await node.request([run(10, [node.layout.etcdctl, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
     return [unmet('etcd-alarm', 'NOSPACE')];
   };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hasReported, heartbeatsOf, nodesOf } from '../../../../shared/cluster/health/nodes-ready.ts';
+import { hasReported, parseHeartbeats, parseNodeReadiness } from '../../../../shared/cluster/health/nodes-ready.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { nodesReady, systemPodsReady } from './kubernetes.ts';
 
@@ -11,8 +11,8 @@ describe('node readiness', () => {
 
   test('reads heartbeats from both the Node status and its Lease, and does not count a Lease as a node', () => {
     const at = Date.UTC(2026, 0, 31, 9, 30) / 1000;
-    expect([...heartbeatsOf(answer)]).toEqual([['w1', [at + 5, at + 60.25]]]);
-    expect(nodesOf(answer)).toEqual([
+    expect([...parseHeartbeats(answer)]).toEqual([['w1', [at + 5, at + 60.25]]]);
+    expect(parseNodeReadiness(answer)).toEqual([
       { name: 'w1', ready: true },
       { name: 'w2', ready: false },
     ]);

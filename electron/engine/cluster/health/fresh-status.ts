@@ -1,10 +1,10 @@
-import { unmet, bounded } from '../../../../shared/problems/unmet.ts';
-import { hasReported, heartbeatsOf, type KubeletSample } from '../../../../shared/cluster/health/nodes-ready.ts';
+import { unmet, truncateReasons } from '../../../../shared/problems/unmet.ts';
+import { hasReported, parseHeartbeats, type KubeletSample } from '../../../../shared/cluster/health/nodes-ready.ts';
 import type { ReadyPod } from '../../../../shared/cluster/health/pods-ready.ts';
 import type { HealthCheckHost } from '../../../../shared/plan/resources/health-check.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
-import { run, units } from '../../node/verbs.ts';
+import { run, queryUnits } from '../../node/verbs.ts';
 import { tasksQuery } from '../../resources/running-containers.ts';
 import type { Nodes } from './probe.ts';
 import { ctr } from '../../../../shared/model/host-layout.ts';
@@ -20,7 +20,7 @@ type KubeletTimes = Pick<KubeletSample, 'started' | 'now'> | undefined;
 
 async function readKubeletTimes(node: Node | undefined, signal: AbortSignal): Promise<KubeletTimes> {
   if (!node) return undefined;
-  const [[unit], clock] = await node.ask([units([node.layout.kubeletUnit]), run(10, ['date', '+%s'])], signal);
+  const [[unit], clock] = await node.request([queryUnits([node.layout.kubeletUnit]), run(10, ['date', '+%s'])], signal);
   const now = Number.parseInt(clock.output, 10);
   return unit?.active !== 'active' || unit.since === undefined || Number.isNaN(now) ? undefined : { started: unit.since, now };
 }
@@ -37,14 +37,14 @@ export class KubeletReports {
   }
 
   /** Queries the hosts whose kubelets have not reported yet. */
-  async ask(signal: AbortSignal): Promise<ReadonlyMap<string, KubeletTimes>> {
+  async readPendingTimes(signal: AbortSignal): Promise<ReadonlyMap<string, KubeletTimes>> {
     const readTimes = async ({ name }: HealthCheckHost) => [name, await readKubeletTimes(this.#nodes.get(name), signal)] as const;
     return new Map(await concurrently(this.#pending, CONCURRENCY, readTimes));
   }
 
   /** Returns a reason for each kubelet that has not reported, given the kubelet times and the output of `nodesQuery`. */
-  missing(kubelets: ReadonlyMap<string, KubeletTimes>, nodesOutput: string): string[] {
-    const heartbeats = heartbeatsOf(nodesOutput);
+  listUnreported(kubelets: ReadonlyMap<string, KubeletTimes>, nodesOutput: string): string[] {
+    const heartbeats = parseHeartbeats(nodesOutput);
     this.#pending = this.#pending.filter(({ name, hostname }) => {
       const times = kubelets.get(name);
       if (times === undefined) return true;
@@ -53,7 +53,7 @@ export class KubeletReports {
       this.#samples.set(name, sample);
       return !hasReported(sample, previous);
     });
-    return bounded(
+    return truncateReasons(
       this.#pending.map(({ name, hostname }) =>
         kubelets.get(name) === undefined ? unmet('not-running', `kubelet@${hostname}`) : unmet('not-reported', hostname),
       ),
@@ -65,15 +65,15 @@ export class KubeletReports {
 async function listRunningIds(node: Node | undefined, signal: AbortSignal): Promise<ReadonlySet<string>> {
   if (!node) return new Set();
   const { seconds, argv } = tasksQuery(node.layout);
-  const [found] = await node.ask([run(seconds, argv)], signal);
+  const [found] = await node.request([run(seconds, argv)], signal);
   // `ctr` is slower, but also works if containerd's state directory was moved
   const [{ output }] =
-    found.status === 0 ? [found] : await node.ask([run(15, ctr(node.layout, 'tasks', 'ls', '--quiet'))], signal);
+    found.status === 0 ? [found] : await node.request([run(15, ctr(node.layout, 'tasks', 'ls', '--quiet'))], signal);
   return new Set(output.match(/[0-9a-f]{64}$/gm));
 }
 
 /** Finds the pods whose status refers to containers that no longer run. A pod that survived a kubelet restart is not stale. */
-export async function stalePods(
+export async function findStalePods(
   pods: readonly ReadyPod[],
   hosts: readonly HealthCheckHost[],
   nodes: Nodes,
@@ -85,5 +85,5 @@ export async function stalePods(
     const running = await listRunningIds(nodes.get(name), signal);
     return hostPods.filter(({ containers }) => !containers.every((id) => running.has(id)));
   });
-  return bounded(stale.flat().map(({ name }) => unmet('stale-status', name)));
+  return truncateReasons(stale.flat().map(({ name }) => unmet('stale-status', name)));
 }

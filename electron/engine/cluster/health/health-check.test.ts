@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Pace } from '../../node/pace.ts';
-import { reconciling, codeOf } from '../../resources/reconciling.fixture.ts';
+import { HostSpeed } from '../../node/host-speed.ts';
+import { createReconcileFixture, firstProblemOf } from '../../resources/reconciling.fixture.ts';
 import { runHealthCheck } from './health-check.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-class WithoutPauses extends Pace {
+class WithoutPauses extends HostSpeed {
   override pauseMs(): number {
     return 0;
   }
@@ -14,7 +14,7 @@ class WithoutPauses extends Pace {
 
 /** Waits for 30 pods with a timeout of 240 s. `readyAfter` returns how many are Ready after each minute. */
 async function waitForPods(readyAfter: (minutes: number) => number, factor = 1) {
-  const { node, context, events } = reconciling();
+  const { node, context, events } = createReconcileFixture();
   node.pace = new WithoutPauses(factor);
   let minutes = 0;
   node.run = (argv) => {
@@ -27,7 +27,9 @@ async function waitForPods(readyAfter: (minutes: number) => number, factor = 1) 
     };
   };
   const healthCheck = { name: 'system-pods-ready', namespaces: ['kube-system'] } as const;
-  const end = await codeOf(runHealthCheck({ kind: 'proof', proof: healthCheck, timeoutSeconds: 240 }, context, new Map()));
+  const end = await firstProblemOf(
+    runHealthCheck({ kind: 'proof', proof: healthCheck, timeoutSeconds: 240 }, context, new Map()),
+  );
   return { end, minutes, events };
 }
 

@@ -5,12 +5,12 @@ import { waitingFor } from '../../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../../node/deadline.ts';
 import type { Node } from '../../node/node.ts';
 import type { ResourceContext } from '../../resources/context.ts';
-import { podsStopped } from './ended.ts';
+import { podsStopped } from './pods-stopped.ts';
 import { etcdCompacted, etcdDisarmed, hasNospace } from './etcd-space.ts';
 import { certificateValidity } from './certificate-validity.ts';
 import { serversReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
-import { etcdAgrees, etcdQuorum, etcdTakesMember } from './etcd-quorum.ts';
+import { etcdHashesMatch, etcdQuorum, etcdAcceptsMember } from './etcd-quorum.ts';
 import { dnsRolledOut, dnsSettled, dnsSpread, nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
 import { podNetwork } from './pod-network.ts';
 import { snapshotServes } from './snapshot-serves.ts';
@@ -23,61 +23,61 @@ const pollIntervalMs = 500;
 
 /** The implementation of a health check. */
 interface HealthCheckRunner {
-  readonly look: HealthProbe;
+  readonly probe: HealthProbe;
   /** Collects diagnostics after the timeout. */
-  readonly why?: Diagnose;
+  readonly diagnose?: Diagnose;
   /** Cleans up after the last attempt. */
-  readonly done?: (signal: AbortSignal) => Promise<void>;
+  readonly cleanUp?: (signal: AbortSignal) => Promise<void>;
 }
 
 /** Creates the implementation of a health check that runs on `node`. */
-export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes): HealthCheckRunner {
+export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, nodes: Nodes): HealthCheckRunner {
   switch (healthCheck.name) {
     case 'etcd-quorum':
-      return { look: etcdQuorum(node, healthCheck) };
+      return { probe: etcdQuorum(node, healthCheck) };
     case 'etcd-compacted':
-      return { look: etcdCompacted(node, healthCheck) };
+      return { probe: etcdCompacted(node, healthCheck) };
     case 'etcd-disarmed':
-      return { look: etcdDisarmed(node, healthCheck) };
+      return { probe: etcdDisarmed(node, healthCheck) };
     case 'etcd-takes-member':
-      return { look: etcdTakesMember(nodes, healthCheck) };
+      return { probe: etcdAcceptsMember(nodes, healthCheck) };
     case 'nodes-ready':
-      return { look: nodesReady(node, healthCheck, nodes), why: diagnoseNodes(node, nodes) };
+      return { probe: nodesReady(node, healthCheck, nodes), diagnose: diagnoseNodes(node, nodes) };
     case 'system-pods-ready':
-      return { look: systemPodsReady(node, healthCheck, nodes), why: diagnosePods(node, healthCheck.namespaces) };
+      return { probe: systemPodsReady(node, healthCheck, nodes), diagnose: diagnosePods(node, healthCheck.namespaces) };
     case 'rolled-out':
-      return { look: rolledOut(node, healthCheck), why: diagnosePods(node, healthCheck.namespaces) };
+      return { probe: rolledOut(node, healthCheck), diagnose: diagnosePods(node, healthCheck.namespaces) };
     case 'workloads-available':
       return workloadsAvailable(node, healthCheck);
     case 'dns-spread':
-      return { look: dnsSpread(node) };
+      return { probe: dnsSpread(node) };
     case 'cluster-healthy':
       throw new Error('the health of a whole cluster needs its workspace: operations/health.ts');
     case 'dns-rolled-out':
-      return { look: dnsRolledOut(node), why: diagnosePods(node, ['kube-system']) };
+      return { probe: dnsRolledOut(node), diagnose: diagnosePods(node, ['kube-system']) };
     case 'dns-settled':
-      return { look: dnsSettled(node), why: diagnosePods(node, ['kube-system']) };
+      return { probe: dnsSettled(node), diagnose: diagnosePods(node, ['kube-system']) };
     case 'lvs-pool':
-      return { look: lvsPool(nodes, healthCheck) };
+      return { probe: lvsPool(nodes, healthCheck) };
     case 'single-vip':
-      return { look: singleVip(nodes, healthCheck) };
+      return { probe: singleVip(nodes, healthCheck) };
     case 'api-servers-ready':
     case 'components-healthy':
       return serversReady(node, healthCheck);
     case 'stands-aside':
-      return { look: vipReleased(node, healthCheck) };
+      return { probe: vipReleased(node, healthCheck) };
     case 'follows':
-      return { look: isEtcdFollower(node, healthCheck) };
+      return { probe: isEtcdFollower(node, healthCheck) };
     case 'ended':
-      return { look: podsStopped(node, healthCheck) };
+      return { probe: podsStopped(node, healthCheck) };
     case 'etcd-agrees':
-      return { look: etcdAgrees(node, healthCheck) };
+      return { probe: etcdHashesMatch(node, healthCheck) };
     case 'snapshot-serves':
       return snapshotServes(node, healthCheck);
     case 'serves':
-      return { look: servesCertificate(node, healthCheck) };
+      return { probe: servesCertificate(node, healthCheck) };
     case 'certificate-validity':
-      return { look: certificateValidity(nodes, healthCheck) };
+      return { probe: certificateValidity(nodes, healthCheck) };
     case 'pod-network':
       return podNetwork(node, healthCheck, nodes);
   }
@@ -90,7 +90,7 @@ export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes
 export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
   const { proof: check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
-  const { look: probe, why: diagnose, done: cleanUp } = healthProbeOf(check, node, nodes);
+  const { probe, diagnose, cleanUp } = createHealthCheckRunner(check, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
   try {
     for (let lastReported = ''; ;) {
@@ -104,7 +104,7 @@ export async function runHealthCheck(resource: HealthCheckResource, context: Res
       const what = waitingFor(unmet);
       if (what !== lastReported) emit({ type: 'step-waiting', what });
       lastReported = what;
-      deadline.reached([...unmet, ...observations].join());
+      deadline.recordState([...unmet, ...observations].join());
       if (deadline.passed) {
         // failing diagnostics must not hide the original failure
         const evidence = await diagnose?.(unmet, signal).catch(() => []);

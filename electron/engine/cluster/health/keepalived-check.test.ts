@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
 import { type HealthPage, keepalivedCheck } from '../../../../shared/components/endpoint/keepalived/health-check.ts';
-import { sample } from '../../../../shared/templates/sample.fixture.ts';
+import { sampleCluster } from '../../../../shared/templates/sample.fixture.ts';
 
 type Server = 'api' | 'haproxy';
 
@@ -48,7 +48,7 @@ function killPollers(): void {
 const writeCheck = (haproxy?: HealthPage) =>
   writeFile(
     join(dir, 'check-api'),
-    keepalivedCheck({ address: '10.0.0.5', port: 6443, virtualRouterId: 51 }, sample().first, haproxy)
+    keepalivedCheck({ address: '10.0.0.5', port: 6443, virtualRouterId: 51 }, sampleCluster().first, haproxy)
       .replaceAll('/run/barque/keepalived', dir)
       .replaceAll('/proc/uptime', join(dir, 'uptime')),
   );

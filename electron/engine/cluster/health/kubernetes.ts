@@ -1,14 +1,20 @@
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
-import { nodesNotReady, nodesOf, nodesQuery } from '../../../../shared/cluster/health/nodes-ready.ts';
-import { onlyPodsOf, podsNotReady, podsQuery, readyPods, readyPodsIn } from '../../../../shared/cluster/health/pods-ready.ts';
-import { daemonSetsQuery, notRolledOut } from '../../../../shared/cluster/health/rolled-out.ts';
+import { nodesNotReady, parseNodeReadiness, nodesQuery } from '../../../../shared/cluster/health/nodes-ready.ts';
+import {
+  filterPodsByWorkload,
+  podsNotReady,
+  podsQuery,
+  formatReadyCount,
+  parseReadyPods,
+} from '../../../../shared/cluster/health/pods-ready.ts';
+import { daemonSetsQuery, findIncompleteRollouts } from '../../../../shared/cluster/health/rolled-out.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { KubeletReports, stalePods } from './fresh-status.ts';
+import { KubeletReports, findStalePods } from './fresh-status.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
-import { dnsNodes, dnsNodesQuery } from '../../../../shared/cluster/health/dns-spread.ts';
+import { parseDnsPlacement, dnsNodesQuery } from '../../../../shared/cluster/health/dns-spread.ts';
 import { type HostLayout, adminKubectl } from '../../../../shared/model/host-layout.ts';
 
 /** Builds a kubectl command for a master, with a short request timeout for queries that can be retried. */
@@ -29,17 +35,17 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
   let waiting: readonly string[] = [];
   return async (signal, report) => {
     const [first] = waiting;
-    if (first !== undefined && !node.pace.isSlow) await node.ask([watch(node.layout, 'node', first)], signal);
+    if (first !== undefined && !node.pace.isSlow) await node.request([watch(node.layout, 'node', first)], signal);
     // query the hosts while kubectl starts
     const [[answer], kubelets] = await Promise.all([
-      node.ask([run(10, quickKubectl(node.layout, ...nodesQuery))], signal),
-      reports.ask(signal),
+      node.request([run(10, quickKubectl(node.layout, ...nodesQuery))], signal),
+      reports.readPendingTimes(signal),
     ]);
-    const listed = nodesOf(answer.output);
+    const listed = parseNodeReadiness(answer.output);
     report?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
     waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
     if (answer.status !== 0) return [unmet('api-silent')];
-    const unreported = reports.missing(kubelets, answer.output);
+    const unreported = reports.listUnreported(kubelets, answer.output);
     return waiting.length > 0 ? waiting : unreported;
   };
 }
@@ -62,24 +68,24 @@ export function systemPodsReady(
   // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
   let watchRequests: ReturnType<typeof watchPod> = [];
   return async (signal, report) => {
-    if (!node.pace.isSlow) await node.ask(watchRequests.slice(0, 1), signal);
-    const listPods = (namespace: string) => node.ask([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
+    if (!node.pace.isSlow) await node.request(watchRequests.slice(0, 1), signal);
+    const listPods = (namespace: string) => node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
     const answers = (await concurrently(namespaces, 2, listPods)).flat();
     const found = answers.map(({ status, output: all }, index) => {
       const namespace = namespaces[index] ?? '';
-      const output = only && namespace === 'kube-system' ? onlyPodsOf(all, only) : all;
+      const output = only && namespace === 'kube-system' ? filterPodsByWorkload(all, only) : all;
       return {
         namespace,
         output,
         waiting: status === 0 ? podsNotReady(output, away, of, exceptIn(namespace)) : [unmet('api-silent')],
       };
     });
-    report?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
+    report?.(found.map(({ namespace, output }) => `${namespace}: ${formatReadyCount(output)}`).join(', '));
     watchRequests = found.flatMap(({ namespace, output, waiting }) => watchPod(node.layout, namespace, output, waiting));
     const notReady = found.flatMap(({ waiting }) => waiting);
     if (notReady.length > 0) return notReady;
-    const ready = found.flatMap(({ output }) => readyPodsIn(output));
-    return stalePods(ready, hosts, connected, signal);
+    const ready = found.flatMap(({ output }) => parseReadyPods(output));
+    return findStalePods(ready, hosts, connected, signal);
   };
 }
 
@@ -87,12 +93,14 @@ export function systemPodsReady(
 export const rolledOut =
   (node: Node, { namespaces, except, only }: Extract<HealthCheck, { name: 'rolled-out' }>): HealthProbe =>
   async (signal) => {
-    const answers = await node.ask(
+    const answers = await node.request(
       namespaces.map((namespace) => run(10, quickKubectl(node.layout, ...daemonSetsQuery(namespace)))),
       signal,
     );
     return answers.flatMap(({ status, output }, index) =>
-      status === 0 ? notRolledOut(output, except, namespaces[index] === 'kube-system' ? only : undefined) : [unmet('api-silent')],
+      status === 0
+        ? findIncompleteRollouts(output, except, namespaces[index] === 'kube-system' ? only : undefined)
+        : [unmet('api-silent')],
     );
   };
 
@@ -100,24 +108,24 @@ export const rolledOut =
 export const dnsSpread =
   (node: Node): HealthProbe =>
   async (signal) => {
-    const [listed] = await node.ask([run(10, quickKubectl(node.layout, ...dnsNodesQuery))], signal);
+    const [listed] = await node.request([run(10, quickKubectl(node.layout, ...dnsNodesQuery))], signal);
     if (listed.status !== 0) return [unmet('api-silent')];
-    const { pods, nodes } = dnsNodes(listed.output);
+    const { pods, nodes } = parseDnsPlacement(listed.output);
     const [, second] = pods;
     if (second === undefined || nodes.length > 1) return [];
     const remove = quickKubectl(node.layout, '-n', 'kube-system', 'delete', 'pod', second, '--ignore-not-found', '--wait=false');
-    return (await node.ask([run(10, remove)], signal))[0].status === 0 ? [] : [unmet('api-silent')];
+    return (await node.request([run(10, remove)], signal))[0].status === 0 ? [] : [unmet('api-silent')];
   };
 
 export const dnsSettled =
   (node: Node): HealthProbe =>
   async (signal) => {
-    const [listed, all] = await node.ask(
+    const [listed, all] = await node.request(
       [run(10, quickKubectl(node.layout, ...dnsNodesQuery)), run(10, quickKubectl(node.layout, ...podsQuery('kube-system')))],
       signal,
     );
     if (listed.status !== 0 || all.status !== 0) return [unmet('api-silent')];
-    const [{ pods }, waiting] = [dnsNodes(listed.output), podsNotReady(all.output)];
+    const [{ pods }, waiting] = [parseDnsPlacement(listed.output), podsNotReady(all.output)];
     const names = listed.output.match(/^[a-z0-9.-]{1,253}(?= )/gm) ?? [];
     return names.filter((name) => !pods.includes(name) || waiting.includes(name));
   };
@@ -127,9 +135,9 @@ export const dnsRolledOut =
   (node: Node): HealthProbe =>
   async (signal) => {
     const rollout = quickKubectl(node.layout, '-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', '--watch=false');
-    const [{ status, output }] = await node.ask([run(10, rollout)], signal);
+    const [{ status, output }] = await node.request([run(10, rollout)], signal);
     if (status === 0 && output.includes('successfully rolled out')) return [];
-    const [pods] = await node.ask([run(10, quickKubectl(node.layout, ...podsQuery('kube-system')))], signal);
+    const [pods] = await node.request([run(10, quickKubectl(node.layout, ...podsQuery('kube-system')))], signal);
     if (pods.status !== 0) return [unmet('api-silent')];
     return [unmet('not-ready', 'deployment/coredns'), ...podsNotReady(pods.output, [], ['coredns'])];
   };

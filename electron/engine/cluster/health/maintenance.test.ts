@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
-import { apiServerServes, kubeletServes } from '../../../../shared/operations/planner/serving.ts';
+import { apiServerServes, kubeletServes } from '../../../../shared/operations/planner/served-certificates.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { healthProbeOf } from './health-check.ts';
+import { createHealthCheckRunner } from './health-check.ts';
 import { barqueLayout } from '../../../../shared/model/layout.ts';
 
 const { signal } = new AbortController();
@@ -10,7 +10,7 @@ let node: MemoryNode;
 beforeEach(() => {
   node = new MemoryNode();
 });
-const runProbe = (healthCheck: HealthCheck) => healthProbeOf(healthCheck, node, new Map()).look(signal);
+const runProbe = (healthCheck: HealthCheck) => createHealthCheckRunner(healthCheck, node, new Map()).probe(signal);
 
 describe('the api-servers-ready check', () => {
   test('queries each server and reports those that are not ready', async () => {
@@ -22,13 +22,13 @@ describe('the api-servers-ready check', () => {
   test("reports a load balancer that drops every third request once, with kubectl's error", async () => {
     let requestCount = 0;
     node.run = () => (++requestCount % 3 === 0 ? { status: 1, errors: 'i/o timeout\n' } : { status: 0 });
-    const runner = healthProbeOf(
+    const runner = createHealthCheckRunner(
       { name: 'api-servers-ready', servers: new Array<string>(9).fill('https://lb:6443') },
       node,
       new Map(),
     );
-    expect(await runner.look(signal)).toEqual(['not-ready: https://lb:6443']);
-    expect(await runner.why?.([], signal)).toEqual(['i/o timeout']);
+    expect(await runner.probe(signal)).toEqual(['not-ready: https://lb:6443']);
+    expect(await runner.diagnose?.([], signal)).toEqual(['i/o timeout']);
   });
 });
 

@@ -3,13 +3,13 @@ import type { HealthCheck } from '../../../../shared/plan/resources/health-check
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import {
   etcdMoveLeader,
-  etcdStates,
+  parseEtcdStates,
   etcdStatusQuery,
   etcdOwnStatusQuery,
 } from '../../../../shared/cluster/health/etcd-leader.ts';
 import type { Node } from '../../node/node.ts';
 import { put, run } from '../../node/verbs.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
@@ -18,19 +18,19 @@ import type { Diagnose } from './diagnose.ts';
 export function serversReady(
   node: Node,
   { name, servers }: Extract<HealthCheck, { name: 'api-servers-ready' | 'components-healthy' }>,
-): { look: HealthProbe; why: Diagnose } {
+): { probe: HealthProbe; diagnose: Diagnose } {
   const endpointArgs = name === 'api-servers-ready' ? ['/readyz'] : ['/healthz', '--insecure-skip-tls-verify=true'];
   let errors = '';
   return {
-    look: async (signal) => {
-      const answers = await node.ask(
+    probe: async (signal) => {
+      const answers = await node.request(
         servers.map((server) => run(10, quickKubectl(node.layout, '--server', server, 'get', '--raw', ...endpointArgs))),
         signal,
       );
       errors = answers.map((answer) => answer.errors).join('\n');
       return [...new Set(servers.filter((_, i) => answers[i]?.status !== 0))].map((server) => unmet('not-ready', server));
     },
-    why: () => Promise.resolve([...new Set(evidenceOf(errors))]),
+    diagnose: () => Promise.resolve([...new Set(extractEvidence(errors))]),
   };
 }
 
@@ -41,14 +41,14 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
   const { until, marker, address } = healthCheck;
   const addressQuery = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
   return async (signal) => {
-    const [clock] = await node.ask([run(5, ['date', '+%s'])], signal);
+    const [clock] = await node.request([run(5, ['date', '+%s'])], signal);
     const now = epochSeconds.safeParse(clock.output).data;
     if (now === undefined) return [unmet('no-clock')];
     const writeMarkers = [
       put(until, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
       put(marker, 0o644, Buffer.from(''), 'own'),
     ] as const;
-    const [, , answer] = await node.ask([...writeMarkers, addressQuery], signal);
+    const [, , answer] = await node.request([...writeMarkers, addressQuery], signal);
     return answer.output.includes(` ${address}/`) ? [unmet('still-held', address)] : [];
   };
 }
@@ -57,17 +57,17 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
 export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'follows' }>): HealthProbe {
   const etcdctl = node.layout.etcdctl;
   return async (signal) => {
-    const [ownStatus, clusterStatus] = await node.ask(
+    const [ownStatus, clusterStatus] = await node.request(
       [run(10, [etcdctl, ...etcdOwnStatusQuery(pki)]), run(10, [etcdctl, ...etcdStatusQuery(pki)])],
       signal,
     );
-    const own = etcdStates(ownStatus.output)?.[0];
+    const own = parseEtcdStates(ownStatus.output)?.[0];
     if (!own) return [unmet('etcd-silent')];
     if (!own.leads) return [];
-    const other = etcdStates(clusterStatus.output)?.find((member) => member.id !== own.id && !member.learner);
+    const other = parseEtcdStates(clusterStatus.output)?.find((member) => member.id !== own.id && !member.learner);
     if (!other) return [unmet('no-other-member')];
-    const [moved] = await node.ask([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
-    return moved.status === 0 ? [] : [evidenceOf(moved.errors, 1)[0] ?? unmet('leader-stays')];
+    const [moved] = await node.request([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
+    return moved.status === 0 ? [] : [extractEvidence(moved.errors, 1)[0] ?? unmet('leader-stays')];
   };
 }
 
@@ -78,7 +78,7 @@ const refusal = /You must be logged in to the server|Unauthorized|Forbidden/;
 export const servesCertificate =
   (node: Node, { certificate, query }: Extract<HealthCheck, { name: 'serves' }>): HealthProbe =>
   async (signal) => {
-    const [{ status, errors }] = await node.ask([run(10, query)], signal);
+    const [{ status, errors }] = await node.request([run(10, query)], signal);
     if (status === 0 || refusal.test(errors)) return [];
-    return [unmet('not-served', `${certificate}: ${evidenceOf(errors, 1)[0] ?? `status ${status}`}`)];
+    return [unmet('not-served', `${certificate}: ${extractEvidence(errors, 1)[0] ?? `status ${status}`}`)];
   };

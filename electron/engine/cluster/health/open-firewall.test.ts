@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { firewallPaths, firewalls, openScript } from '../../../../shared/components/firewall/opened.ts';
+import { firewallPaths, firewalls, openScript } from '../../../../shared/components/firewall/resources.ts';
 
 let dir: string;
 beforeEach(async () => {

@@ -15,7 +15,7 @@ async function runCheck(namespaces: { readonly status: number; readonly output: 
     if (argv.includes('delete')) deleted.push(...argv.slice(argv.indexOf('namespace') + 1, -2));
     return { status: 0, output: argv.includes('pods') ? 'proof-1 Running True m1\n' : '' };
   };
-  const { look: probe, done: cleanUp } = podNetwork(node, healthCheck);
+  const { probe, cleanUp } = podNetwork(node, healthCheck);
   const unmet = await probe(signal);
   await cleanUp(signal);
   return { unmet, deleted, used: /namespace: (.*)/.exec(node.text(`${layout.manifests}/proof.yaml`) ?? '')?.[1] };

@@ -1,10 +1,15 @@
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
-import { namespacesQuery, testPodManifest, testNamespaces, testedNodes } from '../../../../shared/cluster/health/pod-network.ts';
-import { podsNotReady, podsQuery, readyPods } from '../../../../shared/cluster/health/pods-ready.ts';
+import {
+  namespacesQuery,
+  testPodManifest,
+  testNamespaces,
+  maxTestedNodes,
+} from '../../../../shared/cluster/health/pod-network.ts';
+import { podsNotReady, podsQuery, formatReadyCount } from '../../../../shared/cluster/health/pods-ready.ts';
 import type { Node } from '../../node/node.ts';
 import { put, run } from '../../node/verbs.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 import { quickKubectl, watchPod } from './kubernetes.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { type Diagnose, diagnosePods } from './diagnose.ts';
@@ -15,16 +20,16 @@ export function podNetwork(
   node: Node,
   { nodes, image, dnsDomain }: Extract<HealthCheck, { name: 'pod-network' }>,
   hosts: Nodes = new Map(),
-): { look: HealthProbe; why: Diagnose; done: (signal: AbortSignal) => Promise<void> } {
-  const targetNodes = nodes.slice(0, testedNodes);
+): { probe: HealthProbe; diagnose: Diagnose; cleanUp: (signal: AbortSignal) => Promise<void> } {
+  const targetNodes = nodes.slice(0, maxTestedNodes);
   const path = `${barqueFiles.manifests}/proof.yaml`;
   let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
   let watchRequests: ReturnType<typeof watchPod> = [];
   return {
-    look: async (signal, report) => {
+    probe: async (signal, report) => {
       if (namespaces === undefined) {
-        const [listed] = await node.ask([run(10, quickKubectl(node.layout, ...namespacesQuery))], signal);
+        const [listed] = await node.request([run(10, quickKubectl(node.layout, ...namespacesQuery))], signal);
         if (listed.status !== 0) return [unmet('api-silent')];
         namespaces = testNamespaces(listed.output);
       }
@@ -32,36 +37,36 @@ export function podNetwork(
       if (!applied) {
         const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
         const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
-        const [, answer] = await node.ask(
+        const [, answer] = await node.request(
           [put(path, 0o600, manifest, 'own'), run(20, quickKubectl(node.layout, 'apply', '-f', path))],
           signal,
         );
-        if (answer.status !== 0) return [evidenceOf(answer.errors, 1)[0] ?? 'kubectl apply failed'];
+        if (answer.status !== 0) return [extractEvidence(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
-      if (!node.pace.isSlow) await node.ask(watchRequests, signal);
-      const [pods] = await node.ask([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
+      if (!node.pace.isSlow) await node.request(watchRequests, signal);
+      const [pods] = await node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
       if (pods.status !== 0) return [unmet('api-silent')];
-      report?.(`${namespace}: ${readyPods(pods.output)}`);
+      report?.(`${namespace}: ${formatReadyCount(pods.output)}`);
       const waiting = podsNotReady(pods.output);
       const missing = targetNodes.length - pods.output.trim().split('\n').length;
       if (waiting.length === 0 && missing === 0) return [];
       watchRequests = watchPod(node.layout, namespace, pods.output, waiting);
-      const [logs] = await node.ask(
+      const [logs] = await node.request(
         [run(10, quickKubectl(node.layout, '-n', namespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
         signal,
       );
-      const unreached = evidenceOf(logs.output, testedNodes)
+      const unreached = extractEvidence(logs.output, maxTestedNodes)
         .filter((line) => line.includes('failed:'))
         .map((line) => unmet('unreached', line.replace(/^\[pod\/(\S+?)\/proof\] failed:/, '$1')))
         .sort();
       return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [unmet('pods-to-come', missing)] : [])];
     },
-    why: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
-    done: async (signal) => {
+    diagnose: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
+    cleanUp: async (signal) => {
       if (namespaces === undefined) return;
       const names = [namespaces.next, ...namespaces.earlier];
-      await node.ask(
+      await node.request(
         [run(30, quickKubectl(node.layout, 'delete', 'namespace', ...names, '--ignore-not-found', '--wait=false'))],
         signal,
       );

@@ -5,12 +5,17 @@ import type { Nodes } from './probe.ts';
 import type { HealthProbe } from './probe.ts';
 
 /** Finds the hosts that have this address on a NIC. Returns their names in the spec. */
-export async function holdersOf(nodes: Nodes, hosts: readonly string[], address: string, signal: AbortSignal): Promise<string[]> {
+export async function findAddressHolders(
+  nodes: Nodes,
+  hosts: readonly string[],
+  address: string,
+  signal: AbortSignal,
+): Promise<string[]> {
   const holdsAddress = await Promise.all(
     hosts.map(async (host) => {
       const node = nodes.get(host);
       if (!node) return false;
-      const [answer] = await node.ask([run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`])], signal);
+      const [answer] = await node.request([run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`])], signal);
       return answer.output.includes(` ${address}/`);
     }),
   );
@@ -24,7 +29,7 @@ export async function holdersOf(nodes: Nodes, hosts: readonly string[], address:
 export const singleVip =
   (nodes: Nodes, { address, hosts }: Extract<HealthCheck, { name: 'single-vip' }>): HealthProbe =>
   async (signal, report) => {
-    const holders = await holdersOf(nodes, hosts, address, signal);
+    const holders = await findAddressHolders(nodes, hosts, address, signal);
     report?.(`${address}: ${holders.join(', ')}`);
     if (holders.length === 1) return [];
     return [holders.length === 0 ? unmet('held-by-none', address) : unmet('held-by-several', `${address} ${holders.join(' ')}`)];

@@ -1,15 +1,15 @@
 import {
   desiredReplicasQuery,
-  evictedIn,
+  parseEvictedAnnotation,
   evictedQuery,
-  shortfalls,
+  findShortfalls,
   workloadOf,
   type WorkloadPod,
-  workloadPodsIn,
+  parseWorkloadPods,
   workloadPodsQuery,
 } from '../../../../shared/cluster/health/workloads.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
-import { bounded, unmet } from '../../../../shared/problems/unmet.ts';
+import { truncateReasons, unmet } from '../../../../shared/problems/unmet.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import type { Diagnose } from './diagnose.ts';
@@ -20,26 +20,26 @@ import type { HealthProbe } from './probe.ts';
 export function workloadsAvailable(
   master: Node,
   { node, sharedWith }: Extract<HealthCheck, { name: 'workloads-available' }>,
-): { readonly look: HealthProbe; readonly why: Diagnose } {
+): { readonly probe: HealthProbe; readonly diagnose: Diagnose } {
   let waiting: readonly WorkloadPod[] = [];
   const probe: HealthProbe = async (signal) => {
-    const [annotation] = await master.ask([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
+    const [annotation] = await master.request([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
     if (annotation.status !== 0) return [unmet('api-silent')];
-    const before = evictedIn(annotation.output, Date.now());
+    const before = parseEvictedAnnotation(annotation.output, Date.now());
     if (Object.keys(before).length === 0) return [];
-    const [listed, desired] = await master.ask(
+    const [listed, desired] = await master.request(
       [run(60, quickKubectl(master.layout, ...workloadPodsQuery)), run(60, quickKubectl(master.layout, ...desiredReplicasQuery))],
       signal,
     );
     if (listed.status !== 0 || desired.status !== 0) return [unmet('api-silent')];
-    const pods = workloadPodsIn(listed.output);
+    const pods = parseWorkloadPods(listed.output);
     const shared =
       sharedWith && new Set(pods.filter((pod) => pod.node !== node && sharedWith.includes(pod.node)).map(workloadOf));
-    const degraded = shortfalls(before, pods, desired.output).filter(({ workload }) => shared?.has(workload) !== false);
+    const degraded = findShortfalls(before, pods, desired.output).filter(({ workload }) => shared?.has(workload) !== false);
     waiting = pods.filter((pod) => !pod.isReady && degraded.some(({ workload }) => workload === workloadOf(pod)));
-    return bounded(degraded.map(({ workload, ready, wanted }) => unmet('fewer-ready', `${workload} ${ready}/${wanted}`)));
+    return truncateReasons(degraded.map(({ workload, ready, wanted }) => unmet('fewer-ready', `${workload} ${ready}/${wanted}`)));
   };
   const diagnose: Diagnose = () =>
     Promise.resolve(waiting.slice(0, 20).map(({ namespace, name, state }) => `${namespace}/${name}: ${state}`));
-  return { look: probe, why: diagnose };
+  return { probe, diagnose };
 }

@@ -10,7 +10,7 @@ export const lvsPool =
   (nodes: Nodes, { service, hosts, masters }: Extract<HealthCheck, { name: 'lvs-pool' }>): HealthProbe =>
   async (signal, report) => {
     const missing = await concurrently(hosts, hosts.length, async (host) => {
-      const [answer] = (await nodes.get(host)?.ask([run(10, directors.probe.command)], signal)) ?? [];
+      const [answer] = (await nodes.get(host)?.request([run(10, directors.probe.command)], signal)) ?? [];
       const pool = directors.backends(answer?.output ?? '', service) ?? [];
       report?.(`${host}: ${masters.filter((master) => pool.includes(master)).join(', ')}`);
       return masters.filter((master) => !pool.includes(master)).map((master) => unmet('not-in-pool', `${master}@${host}`));

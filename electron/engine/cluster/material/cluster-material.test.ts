@@ -4,23 +4,23 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { siteWith } from '../../../../test/fixtures/findings.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSite } from '../../../../test/fixtures/findings.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { recordAtBegin } from '../record.ts';
-import { clusterMaterial, savedMaterial, materialFindings } from './cluster-material.ts';
+import { ensureClusterPki, loadClusterPki, checkParentCaExpiry } from './cluster-material.ts';
 import { createAuthority } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
-import { joining } from '../../secrets/pki/identities.ts';
-import { describe as describeCertificate } from '../../secrets/pki/inspect.ts';
+import { joinIdentity } from '../../secrets/pki/identities.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { saveRecord } from '../../workspace/record.ts';
 import { createWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
 const clock = new Date('2026-01-02T03:04:05Z');
 const { signal } = new AbortController();
-const certificates = { ...specOf().certificates, algorithm: 'ecdsa-p256' as const };
-const site = siteWith({ masters: 1, workers: 1, spec: { certificates } });
+const certificates = { ...buildTestSpec().certificates, algorithm: 'ecdsa-p256' as const };
+const site = buildTestSite({ masters: 1, workers: 1, spec: { certificates } });
 const authority = pkiNames.kubernetesAuthority;
 
 let dir = '';
@@ -32,19 +32,19 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 
 const noSecrets = (name: string) => Promise.reject(new Error(`asked for ${name}`));
-const ensure = () => clusterMaterial({ workspace, site, secrets: noSecrets }, clock, signal);
+const ensure = () => ensureClusterPki({ workspace, site, secrets: noSecrets }, clock, signal);
 
 /** Marks the workspace as one whose deployment has started on the hosts. */
 const startDeployment = () => saveRecord(workspace.dir, recordAtBegin(site, undefined));
 
 describe('the certificates and keys of a cluster', () => {
   test('do not exist before the first run', async () => {
-    expect(await savedMaterial(workspace)).toBeUndefined();
+    expect(await loadClusterPki(workspace)).toBeUndefined();
   });
 
   test('are saved before they are returned, and stay the same afterwards', async () => {
     const material = await ensure();
-    expect(await savedMaterial(workspace)).toEqual(material);
+    expect(await loadClusterPki(workspace)).toEqual(material);
     expect(await ensure()).toEqual(material);
   });
 
@@ -63,21 +63,21 @@ describe('the certificates and keys of a cluster', () => {
   test("do not include the operator's secrets in the same vault", async () => {
     await workspace.vault.set('ssh', 'a password');
     await ensure();
-    expect(Object.keys((await savedMaterial(workspace))?.secrets ?? {})).not.toContain('ssh');
+    expect(Object.keys((await loadClusterPki(workspace))?.secrets ?? {})).not.toContain('ssh');
   });
 
   test('do not include join credentials, which are signed when a node joins and are not saved', async () => {
     const material = await ensure();
     const names = [...Object.keys(material.secrets), ...Object.keys(material.certificates), ...(await workspace.vault.names())];
     expect(names.filter((name) => name.startsWith('join.'))).toEqual([]);
-    expect(await joinCredential(material, site.spec, joining('w1'), clock)).toContain('server: https://10.0.0.5:6443');
+    expect(await joinCredential(material, site.spec, joinIdentity('w1'), clock)).toContain('server: https://10.0.0.5:6443');
   });
 
   test('include certificates for etcd on each master, in either topology', async () => {
     expect(Object.keys((await ensure()).certificates)).toContain(pkiNames.etcdServer('m1').certificate);
-    const stacked = siteWith({ masters: 1, workers: 0, topology: 'stacked', spec: { certificates } });
+    const stacked = buildTestSite({ masters: 1, workers: 0, topology: 'stacked', spec: { certificates } });
     const other = await createWorkspace(join(dir, 'stacked.barque'), stacked.spec.name, { spec: 'spec' });
-    const material = await clusterMaterial({ workspace: other, site: stacked, secrets: noSecrets }, clock, signal);
+    const material = await ensureClusterPki({ workspace: other, site: stacked, secrets: noSecrets }, clock, signal);
     // keys are generated in parallel, so their order varies
     expect(new Set(Object.keys(material.certificates).filter((name) => name.startsWith('pki.etcd')))).toEqual(
       new Set(['pki.etcd-ca.crt', ...['server', 'peer', 'healthcheck-client'].map((use) => `pki.etcd.m1.${use}.crt`)]),
@@ -87,10 +87,10 @@ describe('the certificates and keys of a cluster', () => {
   test('are regenerated if the first run was killed while saving them, since no host has them yet', async () => {
     const first = await ensure();
     await rm(join(workspace.pki, authority.certificate));
-    expect(await savedMaterial(workspace)).toBeUndefined();
+    expect(await loadClusterPki(workspace)).toBeUndefined();
     const second = await ensure();
     expect(second.certificates[authority.certificate]).not.toBe(first.certificates[authority.certificate]);
-    expect(await savedMaterial(workspace)).toEqual(second);
+    expect(await loadClusterPki(workspace)).toEqual(second);
   });
 
   test('are refused if a CA is lost after the deployment started on hosts, and never replaced', async () => {
@@ -114,7 +114,7 @@ describe('the certificates and keys of a cluster', () => {
     const material = await ensure();
     await writeFile(join(workspace.pki, `${authority.certificate}.0123456789ab.tmp`), 'half');
     await writeFile(join(workspace.pki, '.DS_Store'), '');
-    expect(await savedMaterial(workspace)).toEqual(material);
+    expect(await loadClusterPki(workspace)).toEqual(material);
   });
 });
 
@@ -129,7 +129,7 @@ describe("with a company's CA", () => {
     });
     secrets.set('company-ca', company.key);
     const parent = { certificate: company.certificate, secret: 'company-ca' };
-    siteWithParent = siteWith({ masters: 1, workers: 1, spec: { certificates: { ...certificates, parent } } });
+    siteWithParent = buildTestSite({ masters: 1, workers: 1, spec: { certificates: { ...certificates, parent } } });
   });
   const requestedSecrets: string[] = [];
   const readSecret = (name: string) => {
@@ -139,8 +139,8 @@ describe("with a company's CA", () => {
   };
 
   test("reads the CA's key once and does not save it", async () => {
-    const material = await clusterMaterial({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
-    expect(await clusterMaterial({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal)).toEqual(material);
+    const material = await ensureClusterPki({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
+    expect(await ensureClusterPki({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal)).toEqual(material);
     expect(requestedSecrets).toEqual(['company-ca']);
     const stored = await workspace.vault.getAll(await workspace.vault.names());
     expect(Object.values(stored)).not.toContain(secrets.get('company-ca'));
@@ -148,8 +148,8 @@ describe("with a company's CA", () => {
   });
 
   test("warns if the CA expires early, and not without a company's CA", async () => {
-    const material = await clusterMaterial({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
-    expect(materialFindings(siteWithParent.spec, material).map((f) => f.problem.code)).toEqual(['pki.parent-ends']);
-    expect(materialFindings(site.spec, material)).toEqual([]);
+    const material = await ensureClusterPki({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
+    expect(checkParentCaExpiry(siteWithParent.spec, material).map((f) => f.problem.code)).toEqual(['pki.parent-ends']);
+    expect(checkParentCaExpiry(site.spec, material)).toEqual([]);
   });
 });

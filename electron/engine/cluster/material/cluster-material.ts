@@ -2,37 +2,37 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { readdir, rm } from 'node:fs/promises';
 import type { LeafGroup } from '../../../../shared/cluster/certificates/leaf-groups.ts';
-import { type LeafStage, wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { type LeafStage, selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
-import { encryptionKey, namesOfNode, nodeTrustKey, pkiNames } from '../../../../shared/model/pki-names.ts';
+import { encryptionKey, nodePkiNames, nodeTrustKey, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { outsideUrl } from '../../../../shared/spec/resolve.ts';
-import { renamedLeaves } from '../../../../shared/operations/planner/reconfigure/renamed-leaves.ts';
+import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
+import { certificatesToReissue } from '../../../../shared/operations/planner/reconfigure/reissued-certificates.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import type { KeySource } from '../../secrets/pki/key.ts';
-import { keysAhead } from '../../secrets/pki/keys-ahead.ts';
+import { pregenerateKeys } from '../../secrets/pki/pregenerate-keys.ts';
 import { parentWarnings, readParent } from '../../secrets/pki/parent.ts';
 import type { Secrets } from '../../ssh/secrets.ts';
-import { isMaterial } from '../../secrets/vault.ts';
-import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
-import { unusable, writeDurably } from '../../util/durable-file.ts';
-import { readOwn } from '../../util/own-file.ts';
-import { isBegun } from '../../workspace/record.ts';
+import { isKeyMaterial } from '../../secrets/vault.ts';
+import { refuseIfKeysErased } from '../../workspace/key-custody/erase-keys.ts';
+import { unusablePathError, writeDurably } from '../../util/durable-file.ts';
+import { readOwnedFile } from '../../util/owned-file.ts';
+import { hasDeploymentStarted } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { fingerprintOf } from './encryption-key.ts';
+import { keyFingerprint } from './encryption-key.ts';
 
 /** The cluster and the options for its certificates. */
-export interface MaterialContext {
+export interface PkiContext {
   readonly workspace: Workspace;
   readonly site: Site;
   /** Provides the key of the company's CA, if it has to sign the cluster's CAs. */
   readonly secrets: Secrets;
   /** The encryption key for Secrets that the masters already use. */
   readonly keyInUse?: string | undefined;
-  /** The result of `whileMakingKeys`. */
+  /** The result of `whileGeneratingKeys`. */
   readonly keys?: KeySource;
 }
 
@@ -43,14 +43,14 @@ const BASE_KEY_COUNT = 5;
  * Runs `work`, such as probing the hosts. If the workspace has no certificates yet, generates their keys meanwhile: an RSA key
  * takes a quarter of a second.
  */
-export async function whileMakingKeys<T>(
+export async function whileGeneratingKeys<T>(
   { pki }: Workspace,
   { certificates, nodes }: ClusterSpec,
   work: () => Promise<T>,
 ): Promise<[T, KeySource]> {
   const count = (await listCertificateFiles(pki)).length === 0 ? BASE_KEY_COUNT + 2 * nodes.length : 0;
   const abort = new AbortController();
-  const keys = keysAhead(certificates.algorithm, count, abort.signal);
+  const keys = pregenerateKeys(certificates.algorithm, count, abort.signal);
   try {
     return [await work(), keys];
   } finally {
@@ -63,15 +63,15 @@ export async function whileMakingKeys<T>(
  * They are on disk before anything is sent to a host. `clock` is the operator's: no host decides when certificates are valid.
  * @throws {ProblemError} `pki.*`, `secrets.missing`
  */
-export async function clusterMaterial(context: MaterialContext, clock: Date, signal: AbortSignal): Promise<ClusterPki> {
+export async function ensureClusterPki(context: PkiContext, clock: Date, signal: AbortSignal): Promise<ClusterPki> {
   const { workspace, site } = context;
-  const existing = await savedMaterial(workspace);
+  const existing = await loadClusterPki(workspace);
   const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
-  const leaves = wantedLeaves(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
+  const leaves = selectLeavesToIssue(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
   const pki = await ensurePki(existing, wantedPki(context, leaves, clock), clock, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
   if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
-  await saveMaterial(workspace, pki, existing);
+  await saveClusterPki(workspace, pki, existing);
   return pki;
 }
 
@@ -79,22 +79,22 @@ export async function clusterMaterial(context: MaterialContext, clock: Date, sig
  * Reissues the certificates whose names depend on a changed setting. The result is saved only when the change begins, because the
  * hosts are expected to have the saved certificates.
  */
-export const renamedMaterial = (
+export const reissueRenamedLeaves = (
   saved: ClusterPki,
-  context: MaterialContext,
+  context: PkiContext,
   clock: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> => {
-  const leaves = renamedLeaves(context.site).map((leaf) => ({ ...leaf, anew: 'in-time' as const }));
+  const leaves = certificatesToReissue(context.site).map((leaf) => ({ ...leaf, reissue: 'in-time' as const }));
   return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, wantedPki(context, leaves, clock), clock, signal);
 };
 
-function wantedPki({ site, secrets: readSecret, keys }: MaterialContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
+function wantedPki({ site, secrets: readSecret, keys }: PkiContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
     clusterName: spec.name,
-    endpoint: outsideUrl(spec),
+    endpoint: externalApiUrl(spec),
     leaves,
     policy: { algorithm: keys ?? algorithm, validity },
     parent: parent && {
@@ -115,14 +115,14 @@ const leafStage = ({ scope }: Site): LeafStage =>
   scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing';
 
 /** Saves new certificates and keys; they are synced to disk when the promise resolves. */
-export async function saveMaterial(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {
+export async function saveClusterPki(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {
   const changedEntries = (current: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> | undefined) =>
     Object.entries(current).filter(([name, value]) => before?.[name] !== value);
   // keys first: a certificate without its key is useless, while a key without its certificate is simply regenerated
   const secrets = changedEntries(pki.secrets, existing?.secrets);
   // Secrets in earlier backups can only be read with the key that is replaced
   const replaced = secrets.some(([name]) => name === encryptionKey) ? existing?.secrets[encryptionKey] : undefined;
-  if (replaced !== undefined) secrets.push([`backup.encryption-${fingerprintOf(replaced)}`, replaced]);
+  if (replaced !== undefined) secrets.push([`backup.encryption-${keyFingerprint(replaced)}`, replaced]);
   if (secrets.length > 0) await workspace.vault.setAll(Object.fromEntries(secrets));
   await Promise.all(
     changedEntries(pki.certificates, existing?.certificates).map(([name, pem]) =>
@@ -135,8 +135,8 @@ export async function saveMaterial(workspace: Workspace, pki: ClusterPki, existi
  * Deletes the certificates and keys of removed nodes. A host that reuses such a name gets new keys, because the former host may
  * still have the old ones.
  */
-export async function forgetNodes({ pki, vault }: Workspace, nodes: readonly string[]): Promise<void> {
-  const names = nodes.flatMap(namesOfNode);
+export async function deleteNodeCredentials({ pki, vault }: Workspace, nodes: readonly string[]): Promise<void> {
+  const names = nodes.flatMap(nodePkiNames);
   if (names.length === 0) return;
   // certificates first: a key without its certificate is simply regenerated
   await Promise.all(names.map(({ certificate }) => rm(join(pki, certificate), { force: true })));
@@ -153,36 +153,36 @@ const authorities = [etcdAuthority, kubernetesAuthority, frontProxyAuthority, se
  * Loads the certificates and keys of earlier runs; undefined before the first. Partly saved CAs are ignored if nothing has
  * started on a host, since nothing trusts them yet. After that, `ensurePki` must reject them.
  */
-export async function savedMaterial(workspace: Workspace): Promise<ClusterPki | undefined> {
-  await refuseForgotten(workspace.dir);
+export async function loadClusterPki(workspace: Workspace): Promise<ClusterPki | undefined> {
+  await refuseIfKeysErased(workspace.dir);
   const { pki, vault } = workspace;
   const files = await listCertificateFiles(pki);
   const complete = authorities.every((name) => files.includes(name));
-  if (!complete && !(await isBegun(workspace.dir))) return undefined;
-  const names = (await vault.names()).filter(isMaterial);
-  if (names.length === 0 && (await isBegun(workspace.dir)))
+  if (!complete && !(await hasDeploymentStarted(workspace.dir))) return undefined;
+  const names = (await vault.names()).filter(isKeyMaterial);
+  if (names.length === 0 && (await hasDeploymentStarted(workspace.dir)))
     throw new ProblemError(problem('workspace.broken', { path: join(workspace.dir, 'vault.json'), reason: 'missing' }));
   const secrets = await vault.getAll(names);
-  return { certificates: await savedCertificates(workspace), secrets };
+  return { certificates: await loadCertificates(workspace), secrets };
 }
 
 const listCertificateFiles = async (pki: string): Promise<string[]> => {
-  const names = await readdir(pki).catch((error: unknown) => Promise.reject(unusable(pki, error)));
+  const names = await readdir(pki).catch((error: unknown) => Promise.reject(unusablePathError(pki, error)));
   return names.filter((name) => certificateFile.test(name)).sort();
 };
 
 /** Loads the workspace's certificates as PEM, by name, without unlocking the vault. */
-export async function savedCertificates({ pki }: Pick<Workspace, 'pki'>): Promise<Readonly<Record<string, string>>> {
+export async function loadCertificates({ pki }: Pick<Workspace, 'pki'>): Promise<Readonly<Record<string, string>>> {
   const files = await listCertificateFiles(pki);
-  const entries = await Promise.all(files.map(async (name) => [name, await readOwn(join(pki, name))] as const));
+  const entries = await Promise.all(files.map(async (name) => [name, await readOwnedFile(join(pki, name))] as const));
   return Object.fromEntries(entries.flatMap(([name, pem]) => (pem === undefined ? [] : [[name, pem] as const])));
 }
 
 /** Warns if the company's CA expires before the specified validity of the cluster's CAs ends. */
-export function materialFindings({ certificates: { parent, validity } }: ClusterSpec, pki: ClusterPki): readonly Finding[] {
+export function checkParentCaExpiry({ certificates: { parent, validity } }: ClusterSpec, pki: ClusterPki): readonly Finding[] {
   const etcdCa = pki.certificates[etcdAuthority.certificate];
   if (!parent || etcdCa === undefined) return [];
-  const issuedAt = describe(etcdCa).notBefore;
+  const issuedAt = describeCertificate(etcdCa).notBefore;
   return parentWarnings(parent.certificate, validity.authorities, issuedAt).map((found) => ({
     check: 'certificates',
     ...warning(found),

@@ -6,10 +6,10 @@ import type { EtcdClientPki } from '../../../../shared/plan/resources/health-che
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { initialClusterWith } from '../../../../shared/cluster/health/etcd-members.ts';
 import type { Node } from '../../node/node.ts';
-import { membershipNow } from '../../resources/etcd-member.ts';
+import { queryEtcdMembership } from '../../resources/etcd-member.ts';
 
 /** The sources of deferred values, which a plan refers to only by name. */
-export interface Material {
+export interface DeferredValueSources {
   readonly pki: () => ClusterPki;
   /** Signs the join credential of a node, by its name in the spec; absent if no node joins. */
   readonly joinBy?: ((node: string) => Promise<string>) | undefined;
@@ -18,8 +18,8 @@ export interface Material {
 }
 
 /** Creates the function that resolves deferred values just before they are sent. */
-export const materialOf =
-  (sources: Material) =>
+export const createDeferredResolver =
+  (sources: DeferredValueSources) =>
   async (part: DeferredValue): Promise<string> => {
     const value = await resolveValue(part, sources);
     // a plan only refers to values that were created before, so this is a bug
@@ -27,12 +27,15 @@ export const materialOf =
     return part.encoding === 'base64' ? Buffer.from(value).toString('base64') : value;
   };
 
-async function resolveValue(part: DeferredValue, { pki, joinBy, membersWith }: Material): Promise<string | undefined> {
+async function resolveValue(
+  part: DeferredValue,
+  { pki, joinBy, membersWith }: DeferredValueSources,
+): Promise<string | undefined> {
   if ('membersWith' in part) return membersWith?.(part.membersWith);
   return 'secret' in part ? resolveSecret(part.secret, pki(), joinBy) : pki().certificates[part.certificate];
 }
 
-async function resolveSecret(name: string, pki: ClusterPki, joinBy: Material['joinBy']): Promise<string | undefined> {
+async function resolveSecret(name: string, pki: ClusterPki, joinBy: DeferredValueSources['joinBy']): Promise<string | undefined> {
   const node = joiningNode(name);
   return node === undefined || joinBy === undefined ? pki.secrets[name] : await joinBy(node);
 }
@@ -47,7 +50,7 @@ export async function membersWith(
   pki: EtcdClientPki,
   signal: AbortSignal,
 ): Promise<string> {
-  const membership = await membershipNow(master, pki, signal);
+  const membership = await queryEtcdMembership(master, pki, signal);
   if (membership === undefined) throw new ProblemError(problem('cluster.silent', { said: [`${master.host}: etcd`] }));
   return initialClusterWith(member, membership.members);
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { encrypting, keyPattern } from '../../../../shared/components/hardening/strict/encryption.ts';
+import { encryptionConfig, keyPattern } from '../../../../shared/components/hardening/strict/encryption.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { read } from '../../node/verbs.ts';
@@ -11,13 +11,13 @@ const MAX_FILE_BYTES = 4096;
  * Reads the masters' encryption key for Secrets, if any. Another workspace of this cluster may have created it, and no other key
  * can decrypt the data in etcd.
  */
-export async function keyOnMasters(
+export async function readEncryptionKey(
   { masters }: Pick<Site, 'masters'>,
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   for (const { name } of masters.filter(({ identity }) => identity !== undefined)) {
-    const [file] = (await nodes.get(name)?.ask([read(encrypting.path, MAX_FILE_BYTES)], signal)) ?? [];
+    const [file] = (await nodes.get(name)?.request([read(encryptionConfig.path, MAX_FILE_BYTES)], signal)) ?? [];
     const key = keyPattern.exec(file?.toString('utf8') ?? '')?.[1];
     if (key !== undefined) return key;
   }
@@ -25,4 +25,4 @@ export async function keyOnMasters(
 }
 
 /** Identifies a key without revealing it; this is safe because keys are 32 random bytes. */
-export const fingerprintOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 16);
+export const keyFingerprint = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 16);

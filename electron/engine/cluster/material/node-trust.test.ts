@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { specOf } from '../../../../test/fixtures/site.ts';
-import { nodeTrust } from './node-trust.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
+import { ensureNodeTrust } from './node-trust.ts';
 import { FileVault } from '../../secrets/file-vault.ts';
 import { newKeyPair } from '../../ssh/ssh-key-pair.ts';
 
@@ -11,12 +11,12 @@ test("the nodes' SSH keys are generated once, stored only in the vault, and only
   const dir = await mkdtemp(join(tmpdir(), 'barque-trust-'));
   try {
     const vault = new FileVault(join(dir, 'vault.json'));
-    const spec = specOf({ masters: 3, workers: 1 });
-    expect(await nodeTrust({ vault }, spec)).toBeUndefined();
+    const spec = buildTestSpec({ masters: 3, workers: 1 });
+    expect(await ensureNodeTrust({ vault }, spec)).toBeUndefined();
     expect(await vault.names()).toEqual([]);
     const wanted = { ...spec, mutualTrust: true };
-    const first = await nodeTrust({ vault }, { ...wanted, nodes: wanted.nodes.slice(0, 3) });
-    const all = await nodeTrust({ vault }, wanted);
+    const first = await ensureNodeTrust({ vault }, { ...wanted, nodes: wanted.nodes.slice(0, 3) });
+    const all = await ensureNodeTrust({ vault }, wanted);
     expect([...(all?.publicKeys ?? [])].slice(0, 3)).toEqual([...(first?.publicKeys ?? [])]);
     expect(new Set(all?.publicKeys.values()).size).toBe(4);
     for (const key of all?.publicKeys.values() ?? []) expect(key).toMatch(/^ecdsa-sha2-nistp256 [\w+/]+=*$/);
@@ -24,7 +24,7 @@ test("the nodes' SSH keys are generated once, stored only in the vault, and only
     // a key that an earlier version generated is kept
     const earlier = newKeyPair('ed25519');
     await vault.setAll({ 'pki.ssh.m1.key': earlier.private });
-    expect((await nodeTrust({ vault }, wanted))?.publicKeys.get('m1')).toBe(earlier.public.trim());
+    expect((await ensureNodeTrust({ vault }, wanted))?.publicKeys.get('m1')).toBe(earlier.public.trim());
   } finally {
     await rm(dir, { recursive: true });
   }

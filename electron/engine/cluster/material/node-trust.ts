@@ -16,7 +16,7 @@ export interface NodeTrust {
  * Returns the nodes' SSH keys, generating missing ones and storing them in the vault. Undefined unless the spec sets
  * `mutualTrust`.
  */
-export async function nodeTrust({ vault }: Pick<Workspace, 'vault'>, spec: ClusterSpec): Promise<NodeTrust | undefined> {
+export async function ensureNodeTrust({ vault }: Pick<Workspace, 'vault'>, spec: ClusterSpec): Promise<NodeTrust | undefined> {
   if (!spec.mutualTrust) return undefined;
   const names = spec.nodes.map(({ name }) => [name, nodeTrustKey(name)] as const);
   const stored = await vault.getAll(names.map(([, key]) => key));

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { RegistryAnswer } from '../../../../shared/model/facts.ts';
 import type { RegistrySettings } from '../../../../shared/components/chosen.ts';
 import { registryUrl } from '../../../../shared/components/registry/external/definition.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import type { Dial } from '../../ssh/transport.ts';
 
 // See https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md and
@@ -26,7 +26,7 @@ export interface RegistryResponse {
   readonly body: Buffer;
 }
 /** A request body that is streamed instead of held in memory. */
-export interface Large {
+export interface StreamedBody {
   readonly length: number;
   readonly read: () => AsyncIterable<Buffer>;
 }
@@ -34,13 +34,13 @@ export interface Large {
 /** A request to a registry. */
 export interface RegistryRequest {
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
-  readonly body?: Buffer | Large;
+  readonly body?: Buffer | StreamedBody;
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** A registry failure, classified by its outcome. */
-export class Verdict extends Error {
+export class RegistryError extends Error {
   constructor(
     readonly outcome: RegistryAnswer['outcome'],
     detail: string,
@@ -55,11 +55,11 @@ export type RegistryClient = (registryRequest: RegistryRequest, path: string) =>
 /** The media type of an OCI image manifest. */
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 /** Converts an unexpected response into an error. */
-export function refusedBy({ status, body }: RegistryResponse): Verdict {
+export function toRegistryError({ status, body }: RegistryResponse): RegistryError {
   const detail = `HTTP ${status} ${body.toString('utf8').slice(0, 300)}`;
-  if (status === 401) return new Verdict('login', detail);
-  if (status === 404) return new Verdict('project', detail);
-  return new Verdict(status === 403 || status === 405 ? 'denied' : 'corrupt', detail);
+  if (status === 401) return new RegistryError('login', detail);
+  if (status === 404) return new RegistryError('project', detail);
+  return new RegistryError(status === 403 || status === 405 ? 'denied' : 'corrupt', detail);
 }
 
 /** The account of a registry. */
@@ -67,7 +67,7 @@ export interface Login {
   readonly user: string;
   readonly password: string;
 }
-export const basicOf = ({ user, password }: Login): string => Buffer.from(`${user}:${password}`).toString('base64');
+export const encodeBasicAuth = ({ user, password }: Login): string => Buffer.from(`${user}:${password}`).toString('base64');
 
 /** How a registry is reached. */
 export interface RegistryConnection {
@@ -78,9 +78,9 @@ export interface RegistryConnection {
 }
 
 /** Creates a client that authenticates as the registry demands: with a password, or with a bearer token requested with it. */
-export function registryClient(connection: RegistryConnection): RegistryClient {
+export function createRegistryClient(connection: RegistryConnection): RegistryClient {
   const { registry, login } = connection;
-  const basic = login && `Basic ${basicOf(login)}`;
+  const basic = login && `Basic ${encodeBasicAuth(login)}`;
   const baseUrl = new URL(registryUrl(registry));
   let authorization: string | undefined;
   return async (registryRequest, path) => {
@@ -107,16 +107,16 @@ export function registryClient(connection: RegistryConnection): RegistryClient {
   async function fetchToken(realm: URL, challenge: string): Promise<string | undefined> {
     // credentials are only sent to hosts that the spec names, and not over HTTP if the registry uses HTTPS
     if (realm.hostname !== baseUrl.hostname && realm.hostname !== registry.tokenHost)
-      throw new Verdict('login', `the token service is on ${realm.hostname}, which is not registry.tokenHost`);
+      throw new RegistryError('login', `the token service is on ${realm.hostname}, which is not registry.tokenHost`);
     if (baseUrl.protocol === 'https:' && realm.protocol !== 'https:')
-      throw new Verdict('login', `the token service on ${realm.host} does not use TLS`);
+      throw new RegistryError('login', `the token service on ${realm.host} does not use TLS`);
     for (const name of ['service', 'scope']) {
       const value = challengeParameter(challenge, name);
       if (value !== undefined) realm.searchParams.set(name, value);
     }
     const { status, body } = await roundTrip(connection, realm, { method: 'GET' }, basic);
-    if (status !== 200) throw new Verdict('login', `HTTP ${status} for a token`);
-    const { data } = tokenResponse.safeParse(jsonIn(body.toString()));
+    if (status !== 200) throw new RegistryError('login', `HTTP ${status} for a token`);
+    const { data } = tokenResponse.safeParse(tryParseJson(body.toString()));
     const found = data?.token ?? data?.access_token;
     return found === undefined ? undefined : `Bearer ${found}`;
   }
@@ -167,7 +167,7 @@ function startTls(socket: Duplex, servername: string, ca: string[] | undefined, 
     signal.addEventListener('abort', abort, { once: true });
     tls.once('secureConnect', () => resolve(tls));
     tls.on('error', (error: Error) =>
-      reject(new Verdict('code' in error && isTrustError(error.code) ? 'untrusted' : 'unreachable', error.message)),
+      reject(new RegistryError('code' in error && isTrustError(error.code) ? 'untrusted' : 'unreachable', error.message)),
     );
   });
 }
@@ -204,7 +204,7 @@ function sendRequest(
       incoming.on('data', (chunk: Buffer) => {
         size += chunk.length;
         if (size > maxResponseBytes)
-          incoming.destroy(new Verdict('corrupt', `a response of more than ${maxResponseBytes} bytes`));
+          incoming.destroy(new RegistryError('corrupt', `a response of more than ${maxResponseBytes} bytes`));
         else chunks.push(chunk);
       });
       incoming.once('error', reject);
@@ -214,7 +214,7 @@ function sendRequest(
       );
     });
     // without a listener, Node.js would just close the connection and the promise would never settle
-    outgoing.once('upgrade', (incoming) => reject(new Verdict('corrupt', `HTTP ${incoming.statusCode ?? 0}`)));
+    outgoing.once('upgrade', (incoming) => reject(new RegistryError('corrupt', `HTTP ${incoming.statusCode ?? 0}`)));
     // the connection may close before its answer is read
     outgoing.once('close', () => {
       if (!hasResponse) reject(new Error('connection closed without a response'));

@@ -5,23 +5,23 @@ import { describe, expect, test } from 'vitest';
 import { registry as registrySpec } from '../../../../shared/spec/cluster-spec.ts';
 import { registryAuthorization } from '../../../../shared/components/registry/external/definition.ts';
 import { openJournal } from '../../workspace/journal/journal.ts';
-import { maskGrowing } from '../../workspace/journal/mask.ts';
+import { createLiveMask } from '../../workspace/journal/mask.ts';
 import { Secrets } from '../../secrets/secrets.ts';
-import { externalRegistry, registryAskedBy } from './login.ts';
+import { readRegistryLogin, createRegistryProbe } from './login.ts';
 
 const { signal } = new AbortController();
 const login = { user: 'robot$barque', secret: 'harbor' };
 const spec = { registry: registrySpec.parse({ kind: 'external', address: 'harbor.corp', project: 'k8s', login }) };
 const secretSource = (values: readonly (readonly [string, string])[]) => {
   const secrets = new Secrets(new Map(values), { get: () => Promise.resolve(undefined) }, undefined, signal);
-  return { secrets: secrets.get, conceal: secrets.conceal, hide: maskGrowing(secrets.seen) };
+  return { secrets: secrets.get, conceal: secrets.conceal, hide: createLiveMask(secrets.valuesToMask) };
 };
 
 describe("the external registry's login", () => {
   test('is masked in the journal, including the HTTP header derived from its password', async () => {
     const { hide, ...source } = secretSource([['harbor', 'Hx7']]);
-    const found = await externalRegistry(spec, source);
-    const authorization = found?.late[registryAuthorization] ?? '';
+    const found = await readRegistryLogin(spec, source);
+    const authorization = found?.deferredValues[registryAuthorization] ?? '';
     expect(Buffer.from(authorization, 'base64').toString()).toBe('robot$barque:Hx7');
     const folder = await mkdtemp(join(tmpdir(), 'barque-login-'));
     try {
@@ -40,14 +40,14 @@ describe("the external registry's login", () => {
   test('is undefined for an in-cluster registry or none', async () => {
     const cluster = { registry: registrySpec.parse({ kind: 'cluster' }) };
     for (const none of [{ registry: undefined }, cluster]) {
-      expect(await externalRegistry(none, secretSource([]))).toBeUndefined();
-      expect(await registryAskedBy(none, secretSource([]))).toBeUndefined();
+      expect(await readRegistryLogin(none, secretSource([]))).toBeUndefined();
+      expect(await createRegistryProbe(none, secretSource([]))).toBeUndefined();
     }
   });
 
   test('fails a deployment if its password is missing, while a survey only reports that', async () => {
-    await expect(externalRegistry(spec, secretSource([]))).rejects.toMatchObject({ problems: [{ code: 'secrets.missing' }] });
-    const probe = await registryAskedBy(spec, secretSource([]));
+    await expect(readRegistryLogin(spec, secretSource([]))).rejects.toMatchObject({ problems: [{ code: 'secrets.missing' }] });
+    const probe = await createRegistryProbe(spec, secretSource([]));
     expect(await probe?.({ dial: undefined }, signal)).toEqual({ outcome: 'no-secret', detail: '' });
   });
 });

@@ -14,11 +14,11 @@ export interface RegistryLogin {
   readonly registry: ExternalRegistry;
   readonly password: string | undefined;
   /** The deferred values that the nodes' configuration files need, by name. */
-  readonly late: Readonly<Record<string, string>>;
+  readonly deferredValues: Readonly<Record<string, string>>;
 }
 
 /** Reads secrets of the spec, and masks values that are derived from them. */
-export interface SecretKeeper {
+export interface SecretSource {
   readonly secrets: Secrets;
   readonly conceal: (values: Iterable<string>) => void;
 }
@@ -27,21 +27,21 @@ export interface SecretKeeper {
  * Reads the external registry's login. Its encoded forms in HTTP headers and configuration files are masked from then on.
  * @throws {ProblemError} `secrets.missing`
  */
-export async function externalRegistry(
+export async function readRegistryLogin(
   { registry }: Pick<ClusterSpec, 'registry'>,
-  { secrets, conceal }: SecretKeeper,
+  { secrets, conceal }: SecretSource,
 ): Promise<RegistryLogin | undefined> {
   if (registry?.kind !== 'external') return undefined;
   const { login } = registry;
-  if (!login) return { registry, password: undefined, late: {} };
+  if (!login) return { registry, password: undefined, deferredValues: {} };
   const password = await secrets(login.secret);
   const authorization = Buffer.from(`${login.user}:${password}`).toString('base64');
   conceal([authorization]);
-  return { registry, password, late: { [registryAuthorization]: authorization } };
+  return { registry, password, deferredValues: { [registryAuthorization]: authorization } };
 }
 
 /** Tests the registry from every host, and adds the result to the host's facts. */
-export async function askRegistry(
+export async function probeRegistryFromHosts(
   { registry, password }: RegistryLogin,
   { nodes }: Fleet,
   facts: Map<string, HostFacts>,
@@ -53,15 +53,15 @@ export async function askRegistry(
 }
 
 /** Tests the registry through one host. */
-export type AskedBy = (host: Pick<Node, 'dial'>, signal: AbortSignal) => Promise<RegistryAnswer>;
+export type RegistryProbe = (host: Pick<Node, 'dial'>, signal: AbortSignal) => Promise<RegistryAnswer>;
 
 /** Creates a probe of the external registry, if the spec has one. A missing password becomes the probe's result. */
-export async function registryAskedBy(
+export async function createRegistryProbe(
   spec: Pick<ClusterSpec, 'registry'>,
-  secretSource: SecretKeeper,
-): Promise<AskedBy | undefined> {
+  secretSource: SecretSource,
+): Promise<RegistryProbe | undefined> {
   try {
-    const login = await externalRegistry(spec, secretSource);
+    const login = await readRegistryLogin(spec, secretSource);
     return login && (({ dial }, signal) => probeRegistry(login.registry, dial, login.password, signal));
   } catch (error) {
     if (!(error instanceof ProblemError) || error.problems[0].code !== 'secrets.missing') throw error;

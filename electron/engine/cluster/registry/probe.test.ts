@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { registry as registrySpec } from '../../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { createAuthorities } from '../../secrets/pki/authorities.ts';
-import { lasting } from '../../secrets/pki/identities.ts';
+import { lifetimeInDays } from '../../secrets/pki/identities.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
 import { probeRegistry } from './probe.ts';
 import type { ExternalRegistry } from './client.ts';
@@ -179,7 +179,12 @@ describe('probeRegistry', () => {
     expect(await probe({})).toMatchObject({ outcome: 'untrusted' });
     // the CA is trusted, but the certificate has another name
     expect(await probe({ ca: kubernetes.certificate })).toMatchObject({ outcome: 'untrusted' });
-    const identity = { commonName: 'registry', organizations: [], sans: { dns: ['registry.corp'], ip: [] }, ...lasting(1) };
+    const identity = {
+      commonName: 'registry',
+      organizations: [],
+      sans: { dns: ['registry.corp'], ip: [] },
+      ...lifetimeInDays(1),
+    };
     const leaf = await issue(kubernetes, { ...identity, purposes: ['server'] }, new Date(), 'ecdsa-p256');
     const named = await startRegistry({}, { key: leaf.key, cert: leaf.certificate });
     expect(await probe({ ca: kubernetes.certificate, port: named.port })).toMatchObject({ outcome: 'served' });

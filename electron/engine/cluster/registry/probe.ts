@@ -2,16 +2,16 @@ import { createHash, randomBytes } from 'node:crypto';
 import type { RegistryAnswer } from '../../../../shared/model/facts.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type Mask, mask } from '../../workspace/journal/mask.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
 import type { Dial } from '../../ssh/transport.ts';
 import {
-  basicOf,
+  encodeBasicAuth,
   type ExternalRegistry,
   manifestType,
-  refusedBy,
-  registryClient,
+  toRegistryError,
+  createRegistryClient,
   type RegistryClient,
-  Verdict,
+  RegistryError,
 } from './client.ts';
 
 /**
@@ -27,18 +27,18 @@ export async function probeRegistry(
   if (!dial) return { outcome: 'not-asked', detail: '' };
   const login = registry.login && password !== undefined ? { user: registry.login.user, password } : undefined;
   try {
-    await pushAndPull(registryClient({ registry, dial, login, signal }), registry);
+    await pushAndPull(createRegistryClient({ registry, dial, login, signal }), registry);
     return { outcome: 'served', detail: '' };
   } catch (error) {
     signal.throwIfAborted();
     // a registry may echo parts of the request
-    return classifyError(error, mask(login ? [login.password, basicOf(login)] : []));
+    return classifyError(error, mask(login ? [login.password, encodeBasicAuth(login)] : []));
   }
 }
 
 function classifyError(error: unknown, maskSecrets: Mask): RegistryAnswer {
-  const detail = (text: string) => maskSecrets(evidenceOf(text).join(' ')).slice(0, 500);
-  if (error instanceof Verdict) return { outcome: error.outcome, detail: detail(error.message) };
+  const detail = (text: string) => maskSecrets(extractEvidence(text).join(' ')).slice(0, 500);
+  if (error instanceof RegistryError) return { outcome: error.outcome, detail: detail(error.message) };
   if (error instanceof ProblemError) {
     const [{ code, evidence = [] }] = error.problems;
     if (code === 'ssh.connection-lost') throw error;
@@ -65,7 +65,7 @@ async function pushAndPull(client: RegistryClient, { project }: ExternalRegistry
   for (const blob of [config, layer]) await pushBlob(client, repository, blob);
   const manifestPath = `/v2/${repository}/manifests/${sha256(manifest)}`;
   const put = await client({ method: 'PUT', body: manifest, type: manifestType }, manifestPath);
-  if (put.status !== 201) throw refusedBy(put);
+  if (put.status !== 201) throw toRegistryError(put);
   try {
     const pulled = [
       await client({ method: 'GET' }, manifestPath),
@@ -75,7 +75,8 @@ async function pushAndPull(client: RegistryClient, { project }: ExternalRegistry
       const found = pulled[i];
       // a registry backed by object storage checks that the layer exists before it redirects
       if (i === 1 && found?.status === 307) continue;
-      if (found?.status !== 200 || !found.body.equals(wanted)) throw new Verdict('corrupt', `GET: ${found?.status ?? 'nothing'}`);
+      if (found?.status !== 200 || !found.body.equals(wanted))
+        throw new RegistryError('corrupt', `GET: ${found?.status ?? 'nothing'}`);
     }
   } finally {
     // if deleting is not allowed, a few bytes remain
@@ -86,7 +87,7 @@ async function pushAndPull(client: RegistryClient, { project }: ExternalRegistry
 async function pushBlob(client: RegistryClient, repository: string, bytes: Buffer): Promise<void> {
   const upload = await client({ method: 'POST' }, `/v2/${repository}/blobs/uploads/`);
   const { location } = upload.headers;
-  if (upload.status !== 202 || location === undefined) throw refusedBy(upload);
+  if (upload.status !== 202 || location === undefined) throw toRegistryError(upload);
   // use only the path of the registry's upload URL, so that the credentials go to no other host
   const { pathname, searchParams } = new URL(location, 'http://registry');
   searchParams.set('digest', sha256(bytes));
@@ -94,5 +95,5 @@ async function pushBlob(client: RegistryClient, repository: string, bytes: Buffe
     { method: 'PUT', body: bytes, type: 'application/octet-stream' },
     `${pathname}?${searchParams.toString()}`,
   );
-  if (put.status !== 201) throw refusedBy(put);
+  if (put.status !== 201) throw toRegistryError(put);
 }

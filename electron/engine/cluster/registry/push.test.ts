@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { registry as registrySpec } from '../../../../shared/spec/cluster-spec.ts';
-import { largeLayer, pushImages, type PushOptions } from './push.ts';
+import { largeLayerBytes, pushImages, type PushOptions } from './push.ts';
 import type { ExternalRegistry } from './client.ts';
 
 const digestOf = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
@@ -128,7 +128,7 @@ async function handleRequest(request: IncomingMessage, uploads: Map<string, Buff
 
 const push = (images: readonly ImagePart[], change: Partial<PushOptions> = {}, from = bundle) =>
   pushImages(from, images, {
-    ...{ registry, login: { user: 'robot', password: 'secret' }, signal, onProgress: () => undefined, patienceMs: 2000 },
+    ...{ registry, login: { user: 'robot', password: 'secret' }, signal, onProgress: () => undefined, retryTimeoutMs: 2000 },
     dial: ({ address, port }) => Promise.resolve(connect({ host: address, port })),
     ...change,
   });
@@ -168,12 +168,12 @@ test('restarts an upload from the beginning if the registry discarded it when th
 });
 
 test('uploads at most two large layers at a time, so that a dropped connection loses little', async () => {
-  const images = ['a', 'b', 'c', 'd'].map((name) => image(`own/${name}:1`, [blob(Buffer.alloc(largeLayer + 1, name))]));
+  const images = ['a', 'b', 'c', 'd'].map((name) => image(`own/${name}:1`, [blob(Buffer.alloc(largeLayerBytes + 1, name))]));
   const reading = { now: 0, most: 0 };
   const counting = {
     ...bundle,
     async *open(digest: string) {
-      const weight = Number(bundle.size(digest) > largeLayer);
+      const weight = Number(bundle.size(digest) > largeLayerBytes);
       reading.most = Math.max(reading.most, (reading.now += weight));
       yield* bundle.open(digest);
       reading.now -= weight;
@@ -223,7 +223,7 @@ test.each<[string, () => Partial<PushOptions>, string]>([
   ['a missing project', () => ({ registry: { ...registry, project: 'other' } }), 'project'],
   [
     'a refused first connection, without retrying',
-    () => ({ dial: () => Promise.reject(new Error('refused')), patienceMs: 600_000 }),
+    () => ({ dial: () => Promise.reject(new Error('refused')), retryTimeoutMs: 600_000 }),
     'unreachable',
   ],
 ])('reports %s', async (_, change, outcome) => {

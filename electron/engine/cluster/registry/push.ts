@@ -3,22 +3,22 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { buffer } from 'node:stream/consumers';
 import { repositoryOf } from '../../../../shared/bundle/find.ts';
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
-import { authority } from '../../../../shared/components/registry/external/definition.ts';
+import { registryHost } from '../../../../shared/components/registry/external/definition.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Bundle } from '../../bundle/bundle.ts';
-import { concurrently, slots } from '../../util/concurrently.ts';
+import { concurrently, createSemaphore } from '../../util/concurrently.ts';
 import { mask } from '../../workspace/journal/mask.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
-import { imagesUnder, indexType, type Tagged } from './tagged.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
+import { listTaggedImages, indexType, type TaggedImage } from './tagged-images.ts';
 import {
-  basicOf,
+  encodeBasicAuth,
   type RegistryConnection,
   manifestType,
-  refusedBy,
+  toRegistryError,
   type RegistryResponse,
-  registryClient,
+  createRegistryClient,
   type RegistryClient,
-  Verdict,
+  RegistryError,
 } from './client.ts';
 
 // See https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md#pushing-blobs
@@ -33,12 +33,12 @@ const parallelLayers = 3;
  */
 const parallelLargeLayers = 2;
 /** The size above which a layer is large, in bytes. */
-export const largeLayer = 8 * 2 ** 20;
+export const largeLayerBytes = 8 * 2 ** 20;
 /** How long a push retries without progress before it fails. */
 const defaultRetryTimeoutMs = 5 * 60_000;
 
 /** What was pushed, in bytes. */
-export interface Pushed {
+export interface PushResult {
   readonly images: number;
   readonly sent: number;
   /** What the registry had already. */
@@ -48,7 +48,7 @@ export interface Pushed {
 export interface PushOptions extends RegistryConnection {
   readonly onProgress: (progress: { readonly done: number; readonly total: number }) => void;
   /** Overrides the retry timeout, for tests. */
-  readonly patienceMs?: number;
+  readonly retryTimeoutMs?: number;
 }
 
 /**
@@ -60,7 +60,7 @@ export async function pushImages(
   bundle: Pick<Bundle, 'open' | 'size' | 'verify'>,
   images: readonly ImagePart[],
   options: PushOptions,
-): Promise<Pushed> {
+): Promise<PushResult> {
   const { registry, login, signal, onProgress } = options;
   // a registry compares layers with their digests, but stores any manifest under a tag
   await bundle.verify(
@@ -73,7 +73,7 @@ export async function pushImages(
     totals[what] += bytes;
     onProgress({ done: totals.sent + totals.present, total: totals.total });
   };
-  const link = { hasResponded: false, slotForLarge: slots(parallelLargeLayers) };
+  const link = { hasResponded: false, slotForLarge: createSemaphore(parallelLargeLayers) };
   /** The repository that each blob was pushed to, from which other repositories can mount it. */
   const blobRepositories = new Map<string, Promise<string>>();
   // images with the same name differ in architecture
@@ -83,17 +83,17 @@ export async function pushImages(
     await concurrently([...names], parallelImages, async ([name, parts]) => {
       const [host, ...path] = repositoryOf(name).split('/');
       // nodes pull the registry's own images by their unchanged names
-      const repository = [...(host === authority(registry) ? [] : [registry.project]), ...path].join('/');
+      const repository = [...(host === registryHost(registry) ? [] : [registry.project]), ...path].join('/');
       // one client per repository, because a token is scoped to one
       const target = {
         ...options,
-        client: withOverloadErrors(registryClient(options), () => (link.hasResponded = true)),
+        client: withOverloadErrors(createRegistryClient(options), () => (link.hasResponded = true)),
         link,
         repository,
         count,
       };
       const tag = tagOf(name);
-      const existing = await withRetry(target)(() => imagesUnder(target.client, repository, tag));
+      const existing = await withRetry(target)(() => listTaggedImages(target.client, repository, tag));
       const others = existing.filter(({ platform }) => !parts.some(({ arch }) => matchesPlatform(arch, platform)));
       const isSinglePlatform = parts.length === 1 && others.length === 0;
       for (const part of parts) {
@@ -112,10 +112,10 @@ export async function pushImages(
     signal.throwIfAborted();
     if (error instanceof ProblemError && error.problems[0].code !== 'ssh.unreachable') throw error;
     // a registry may echo parts of the request
-    const maskSecrets = mask(login ? [login.password, basicOf(login)] : []);
-    const detail = maskSecrets(evidenceOf(error instanceof Error ? error.message : String(error)).join(' ')).slice(0, 500);
-    const outcome = error instanceof Verdict && error.outcome !== 'served' ? error.outcome : 'unreachable';
-    const params = { outcome, registry: authority(registry), project: registry.project };
+    const maskSecrets = mask(login ? [login.password, encodeBasicAuth(login)] : []);
+    const detail = maskSecrets(extractEvidence(error instanceof Error ? error.message : String(error)).join(' ')).slice(0, 500);
+    const outcome = error instanceof RegistryError && error.outcome !== 'served' ? error.outcome : 'unreachable';
+    const params = { outcome, registry: registryHost(registry), project: registry.project };
     throw new ProblemError(problem('check.registry', params, { evidence: [detail] }));
   }
   return { images: names.size, sent: totals.sent, present: totals.present };
@@ -130,7 +130,7 @@ const withOverloadErrors =
   async (...args) => {
     const response = await client(...args);
     onResponse();
-    if (response.status === 429 || response.status >= 500) throw new Verdict('unreachable', `HTTP ${response.status}`);
+    if (response.status === 429 || response.status >= 500) throw new RegistryError('unreachable', `HTTP ${response.status}`);
     return response;
   };
 
@@ -141,7 +141,7 @@ interface Target extends PushOptions {
   readonly link: {
     /** Whether the registry has ever responded. If not, the address may be wrong, and nothing is retried. */
     readonly hasResponded: boolean;
-    readonly slotForLarge: ReturnType<typeof slots>;
+    readonly slotForLarge: ReturnType<typeof createSemaphore>;
   };
   readonly repository: string;
   readonly count: (what: 'sent' | 'present', bytes: number) => void;
@@ -170,7 +170,7 @@ async function pushBlob(
     count('present', size);
     return;
   }
-  if (started.status !== 202) throw refusedBy(started);
+  if (started.status !== 202) throw toRegistryError(started);
   let uploadPath = parseUploadPath(started);
   let offset = 0;
   /**
@@ -185,7 +185,7 @@ async function pushBlob(
       return last + 1;
     }
     const restarted = await startUpload();
-    if (restarted.status !== 202) throw refusedBy(restarted);
+    if (restarted.status !== 202) throw toRegistryError(restarted);
     uploadPath = parseUploadPath(restarted);
     return 0;
   };
@@ -193,7 +193,7 @@ async function pushBlob(
     count('sent', progress - offset);
     offset = progress;
   };
-  const releaseSlot = size > largeLayer ? await target.link.slotForLarge() : undefined;
+  const releaseSlot = size > largeLayerBytes ? await target.link.slotForLarge() : undefined;
   await retry(
     async () => {
       const from = offset === 0 ? 0 : await findResumeOffset();
@@ -210,7 +210,7 @@ async function pushBlob(
       const headers = { 'content-range': `${from}-${size - 1}` };
       const body = { length: size - from, read };
       const put = await client({ method: 'PATCH', body, type: 'application/octet-stream', headers }, uploadPath);
-      if (put.status !== 202) throw refusedBy(put);
+      if (put.status !== 202) throw toRegistryError(put);
       uploadPath = parseUploadPath(put, uploadPath);
     },
     () => offset,
@@ -219,14 +219,14 @@ async function pushBlob(
   const finalQuery = new URLSearchParams(query);
   finalQuery.set('digest', digest);
   const put = await retry(() => client({ method: 'PUT' }, `${pathname}?${finalQuery.toString()}`));
-  if (put.status !== 201) throw refusedBy(put);
+  if (put.status !== 201) throw toRegistryError(put);
 }
 
 /** Takes only the path of the registry's upload URL, so that the credentials go to no other host. */
 function parseUploadPath({ headers: { location } }: RegistryResponse, before?: string): string {
   if (location === undefined) {
     if (before !== undefined) return before;
-    throw new Verdict('corrupt', 'no location for an upload');
+    throw new RegistryError('corrupt', 'no location for an upload');
   }
   const { pathname, search } = new URL(location, 'http://registry');
   return `${pathname}${search}`;
@@ -251,14 +251,19 @@ async function pushManifest(
   await putManifest(await buffer(bundle.open(digest)), mediaType ?? manifestType, reference, target);
 }
 
-const matchesPlatform = (arch: ImagePart['arch'], { architecture, os }: Tagged['platform']): boolean =>
+const matchesPlatform = (arch: ImagePart['arch'], { architecture, os }: TaggedImage['platform']): boolean =>
   os === 'linux' && architecture === arch;
 
 /**
  * Pushes an index that gives the images of several architectures one tag.
  * @param others the tag's existing images for other platforms, which nodes may depend on
  */
-async function pushIndex(parts: readonly ImagePart[], others: readonly Tagged[], tag: string, target: Target): Promise<void> {
+async function pushIndex(
+  parts: readonly ImagePart[],
+  others: readonly TaggedImage[],
+  tag: string,
+  target: Target,
+): Promise<void> {
   const entries = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
     ...{ mediaType, digest, size },
     platform: { architecture: arch, os: 'linux' },
@@ -277,7 +282,7 @@ async function putManifest(body: Buffer, type: string, reference: string, target
     return;
   }
   const put = await withRetry(target)(() => target.client({ method: 'PUT', body, type }, path));
-  if (put.status !== 201) throw refusedBy(put);
+  if (put.status !== 201) throw toRegistryError(put);
   target.count('sent', body.length);
 }
 
@@ -286,7 +291,7 @@ async function putManifest(body: Buffer, type: string, reference: string, target
  * @param progress how far the work has come; each advance resets the timeout
  */
 const withRetry =
-  ({ signal, link, patienceMs: retryTimeoutMs = defaultRetryTimeoutMs }: Target) =>
+  ({ signal, link, retryTimeoutMs = defaultRetryTimeoutMs }: Target) =>
   async <T>(work: () => Promise<T>, progress: () => number = () => 0): Promise<T> => {
     let since = performance.now();
     let last = progress();
@@ -296,7 +301,7 @@ const withRetry =
       } catch (error) {
         signal.throwIfAborted();
         if (progress() > last) [last, since, pause] = [progress(), performance.now(), 250];
-        const isPermanent = error instanceof Verdict && error.outcome !== 'unreachable';
+        const isPermanent = error instanceof RegistryError && error.outcome !== 'unreachable';
         if (isPermanent || !link.hasResponded || performance.now() - since > retryTimeoutMs) throw error;
         await sleep(Math.min(pause, retryTimeoutMs / 10), undefined, { signal });
       }

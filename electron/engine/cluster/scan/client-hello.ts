@@ -8,14 +8,14 @@ const uint16s = (...numbers: readonly number[]): Buffer => Buffer.from(numbers.f
 const lengthPrefixed = (...parts: readonly Buffer[]): Buffer => Buffer.concat([uint16s(Buffer.concat(parts).length), ...parts]);
 
 /** The highest TLS version and the cipher suites that a client offers, as protocol numbers. */
-export interface Offer {
+export interface TlsOffer {
   readonly version: number;
   readonly suites: readonly number[];
 }
 
 const [handshake, clientHello] = [22, 1];
 
-function buildClientHello({ version, suites }: Offer): Buffer {
+function buildClientHello({ version, suites }: TlsOffer): Buffer {
   const [noSession, noCompression] = [Buffer.of(0), Buffer.of(1, 0)];
   const groups = [uint16s(10), lengthPrefixed(lengthPrefixed(uint16s(29, 23, 24)))];
   const pointFormats = [uint16s(11), lengthPrefixed(Buffer.of(1, 0))];
@@ -33,7 +33,7 @@ function buildClientHello({ version, suites }: Offer): Buffer {
 }
 
 /** Sends a ClientHello. The server continues the handshake if it accepts the offer, and sends an alert otherwise. */
-export const accepts = (socket: Duplex, offer: Offer): Promise<boolean> =>
+export const acceptsOffer = (socket: Duplex, offer: TlsOffer): Promise<boolean> =>
   new Promise((resolve) => {
     socket.once('data', (response: Buffer) => resolve(response[0] === handshake));
     socket.once('error', () => resolve(false)).once('close', () => resolve(false));

@@ -3,7 +3,7 @@ import { Duplex } from 'node:stream';
 import { createServer, type Server, type TlsOptions } from 'node:tls';
 import { afterEach, expect, it } from 'vitest';
 import { createAuthorities } from '../../secrets/pki/authorities.ts';
-import { lasting } from '../../secrets/pki/identities.ts';
+import { lifetimeInDays } from '../../secrets/pki/identities.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
 import type { Dial } from '../../ssh/transport.ts';
 import { scanListener } from './listener.ts';
@@ -25,7 +25,7 @@ async function scanServer(options: TlsOptions, dialWith = dial) {
     organizations: [],
     sans: { dns: ['m1'], ip: [] },
     purposes: ['server'],
-    ...lasting(5),
+    ...lifetimeInDays(5),
   } as const;
   const { certificate, key } = await issue(kubernetes, identity, clock, 'rsa-2048');
   const server = createServer({ cert: certificate, key, ...options }, (socket) => socket.on('error', () => undefined)).on(

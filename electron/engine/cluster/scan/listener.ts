@@ -4,7 +4,7 @@ import { connect } from 'node:tls';
 import type { ScannedListener } from '../../../../shared/cluster/scan/scan.ts';
 import { printable } from '../../../runtime/printable.ts';
 import type { Dial } from '../../ssh/transport.ts';
-import { accepts, type Offer } from './client-hello.ts';
+import { acceptsOffer, type TlsOffer } from './client-hello.ts';
 
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 
@@ -15,7 +15,7 @@ const cbc = [0xc009, 0xc00a, 0xc013, 0xc014, 0xc023, 0xc024, 0xc027, 0xc028];
 const tripleDes = [0x000a, 0xc008, 0xc012];
 
 /** Legacy protocols and ciphers that no listener should accept. */
-const legacyOffers: readonly (readonly [string, Offer])[] = [
+const legacyOffers: readonly (readonly [string, TlsOffer])[] = [
   ['TLS 1.0, 1.1', { version: tls11, suites: [...rsa, ...cbc, ...tripleDes] }],
   ['RSA key exchange', { version: tls12, suites: rsa }],
   ['CBC', { version: tls12, suites: cbc }],
@@ -23,7 +23,7 @@ const legacyOffers: readonly (readonly [string, Offer])[] = [
 ];
 
 /** A listener's address. It is dialled from its own host, so that no firewall interferes. */
-export interface Listening {
+export interface ListenerTarget {
   readonly host: string;
   readonly component: string;
   readonly address: string;
@@ -32,7 +32,7 @@ export interface Listening {
 
 /** Performs TLS handshakes with a listener, without sending application data. */
 export async function scanListener(
-  { host, component, address, port }: Listening,
+  { host, component, address, port }: ListenerTarget,
   dial: Dial | undefined,
   signal: AbortSignal,
 ): Promise<ScannedListener> {
@@ -51,7 +51,7 @@ export async function scanListener(
   const accepted: string[] = [];
   if (negotiated)
     for (const [name, offer] of legacyOffers)
-      if (await withConnection((connection) => accepts(connection, offer))) accepted.push(name);
+      if (await withConnection((connection) => acceptsOffer(connection, offer))) accepted.push(name);
   return { host, component, port, ...negotiated, old: accepted };
 }
 

@@ -1,14 +1,14 @@
 import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { networkOf } from '../../../../shared/components/chosen.ts';
-import { evaluated, type ScannedPlaces, scannedFiles, type Seen } from '../../../../shared/cluster/scan/items.ts';
-import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from '../../../../shared/cluster/scan/read.ts';
+import { resolveNetwork } from '../../../../shared/components/chosen.ts';
+import { evaluateBenchmark, type ScanPaths, scannedFiles, type NodeScanData } from '../../../../shared/cluster/scan/items.ts';
+import { parseEtcdEnvFlags, parseManifestFlags, parseKubeletConfiguration } from '../../../../shared/cluster/scan/read.ts';
 import type { Scan, ScannedListener } from '../../../../shared/cluster/scan/scan.ts';
 import { apiPort, resolveNode } from '../../../../shared/spec/resolve.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import type { Node } from '../../node/node.ts';
-import { paths, type PathState, read } from '../../node/verbs.ts';
-import { type Listening, scanListener } from './listener.ts';
+import { statPaths, type PathState, read } from '../../node/verbs.ts';
+import { type ListenerTarget, scanListener } from './listener.ts';
 import { manifestPath } from '../../../../shared/model/host-layout.ts';
 import { etcdFilesOn } from '../../../../shared/spec/etcd-files.ts';
 
@@ -26,7 +26,7 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
     return node === undefined ? [] : [{ row, node }];
   });
   const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ row, node }) => ({
-    items: evaluated(await readNodeSettings(spec, row, node, signal), scanLocations(spec, row, node)),
+    items: evaluateBenchmark(await readNodeSettings(spec, row, node, signal), scanLocations(spec, row, node)),
     listeners: await scanListeners(spec, row, node, signal),
   }));
   return {
@@ -37,19 +37,19 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
   };
 }
 
-const scanLocations = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): ScannedPlaces => ({
+const scanLocations = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): ScanPaths => ({
   layout,
   etcdData: resolveNode(spec, row).storage.etcd,
-  cni: `/etc/cni/net.d/${networkOf(spec.network.plugin).configuration}`,
+  cni: `/etc/cni/net.d/${resolveNetwork(spec.network.plugin).configuration}`,
 });
 
-async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<Seen> {
+async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<NodeScanData> {
   const { master } = resolveNode(spec, row);
   const { layout, etcdData, cni } = scanLocations(spec, row, node);
   const wanted = [...scannedFiles(layout), etcdData, cni];
-  const [states, kubelet, environment, ...manifests] = await node.ask(
+  const [states, kubelet, environment, ...manifests] = await node.request(
     [
-      paths(wanted),
+      statPaths(wanted),
       read(layout.kubeletConfig, MAX_FILE_BYTES),
       read(etcdFilesOn(spec, layout).environment, MAX_FILE_BYTES),
       ...components.map((name) => read(manifestPath(layout, name), MAX_FILE_BYTES)),
@@ -57,16 +57,16 @@ async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, si
     signal,
   );
   const flags = components.flatMap((name, index) => {
-    const componentFlags = flagsOf(manifests[index]?.toString('utf8') ?? '');
+    const componentFlags = parseManifestFlags(manifests[index]?.toString('utf8') ?? '');
     return componentFlags === undefined ? [] : [[name, componentFlags] as const];
   });
-  const external = master && environment ? [['etcd', flagsInEnvironment(environment.toString('utf8'))] as const] : [];
+  const external = master && environment ? [['etcd', parseEtcdEnvFlags(environment.toString('utf8'))] as const] : [];
   return {
     host: row.name,
     master,
     files: new Map(wanted.map((path, index) => [path, toFileStatus(states[index])])),
     flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...external]),
-    kubelet: kubeletConfigurationOf(kubelet?.toString('utf8') ?? ''),
+    kubelet: parseKubeletConfiguration(kubelet?.toString('utf8') ?? ''),
   };
 }
 
@@ -75,7 +75,7 @@ const toFileStatus = (state: PathState | undefined) =>
 
 async function scanListeners(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
   const { master, nodeAddress: address } = resolveNode(spec, row);
-  const target = (component: string, port: number, listenAddress = address): Listening => ({
+  const target = (component: string, port: number, listenAddress = address): ListenerTarget => ({
     host: row.name,
     component,
     address: listenAddress,

@@ -1,5 +1,5 @@
 import { checks } from '../../../../shared/preflight/all.ts';
-import { type FactsQuery, queryFor } from '../../../../shared/cluster/facts/query.ts';
+import { type FactsQuery, buildFactsQuery } from '../../../../shared/cluster/facts/query.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { endpointNeeds } from '../../../../shared/operations/planner/components.ts';
@@ -8,34 +8,37 @@ import { type Problem, ProblemError } from '../../../../shared/problems/problem.
 import type { SpecHosts } from '../../../../shared/spec/hosts.ts';
 import { resolveNode, resolveStorage } from '../../../../shared/spec/resolve.ts';
 import { runtimeNeeds } from '../../../../shared/reports/survey/runtimes.ts';
-import { concurrently, slots } from '../../util/concurrently.ts';
-import { type Fleet, handshakesFor, type ConnectOptions, reaching } from '../../hosts/fleet.ts';
+import { concurrently, createSemaphore } from '../../util/concurrently.ts';
+import { type Fleet, maxParallelHandshakes, type ConnectOptions, createHostConnector } from '../../hosts/fleet.ts';
 import { probe } from '../../node/facts.ts';
 import type { Node } from '../../node/node.ts';
-import type { Reaching } from '../../hosts/reach.ts';
-import { registryAskedBy } from '../registry/login.ts';
-import { askNeighbours } from './neighbours.ts';
+import type { ConnectionContext } from '../../hosts/connection-context.ts';
+import { createRegistryProbe } from '../registry/login.ts';
+import { testFleetConnectivity } from './connectivity.ts';
 
 /** Everything that must be looked up on a host in addition to the usual facts. */
 const needs = [...checks.flatMap((check) => check.needs ?? []), runtimeNeeds, trustNeeds, endpointNeeds];
 
 /** Builds the facts query that all hosts of a spec share. */
-export const probeQueryOf = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' | 'storage'>): FactsQuery =>
-  queryFor(
+export const buildSpecFactsQuery = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' | 'storage'>): FactsQuery =>
+  buildFactsQuery(
     needs,
     spec.endpoint,
     spec.nodes.map((node) => resolveStorage(spec, node)),
   );
 
 /** The part of a query that differs from node to node. */
-export function ownQueryOf(spec: Pick<SpecHosts, 'access' | 'storage'>, row: NodeSpec): Pick<FactsQuery, 'accounts' | 'disk'> {
+export function buildNodeFactsQuery(
+  spec: Pick<SpecHosts, 'access' | 'storage'>,
+  row: NodeSpec,
+): Pick<FactsQuery, 'accounts' | 'disk'> {
   const { access, master, storage } = resolveNode(spec, row);
   return { accounts: [...new Set([access.user, 'root'])], ...(master && { disk: storage.etcd }) };
 }
 
 /** Gathers every host's facts, keyed by its name in the spec, with one round trip each. Changes nothing. */
 export async function survey(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Map<string, HostFacts>> {
-  const query = probeQueryOf(spec);
+  const query = buildSpecFactsQuery(spec);
   const found = await concurrently([...fleet.nodes], fleet.nodes.size, async ([name, node]) => {
     return [name, await probe(node, query, signal)] as const;
   });
@@ -43,7 +46,7 @@ export async function survey(spec: ClusterSpec, fleet: Fleet, signal: AbortSigna
 }
 
 /** The progress of probing a host. */
-export type HostSurveyed =
+export type SurveyProgressEvent =
   | { readonly type: 'connecting' | 'connected'; readonly host: string }
   | { readonly type: 'facts'; readonly host: string; readonly facts: HostFacts }
   | { readonly type: 'problem'; readonly host: string; readonly problems: readonly [Problem, ...Problem[]] };
@@ -55,15 +58,18 @@ export type HostSurveyed =
  */
 export async function surveyEach(
   hosts: SpecHosts,
-  { reach: connectOptions, conceal }: Pick<Reaching, 'reach' | 'conceal'>,
-  emit: (event: HostSurveyed) => void,
+  { reach: connectOptions, conceal }: Pick<ConnectionContext, 'reach' | 'conceal'>,
+  emit: (event: SurveyProgressEvent) => void,
   signal: AbortSignal,
   fullSpec?: ClusterSpec,
 ): Promise<void> {
   const [nodes, factsByHost] = [new Map<string, Node>(), new Map<string, HostFacts>()];
   // A host whose key awaits confirmation releases its slot, so that all keys are prompted for together. It continues in a second
   // pool of slots: the first pool may be held entirely by hosts behind one bastion that wait for this same confirmation.
-  const [acquireInitialSlot, acquireResumeSlot] = [slots(handshakesFor(hosts)), slots(handshakesFor(hosts))];
+  const [acquireInitialSlot, acquireResumeSlot] = [
+    createSemaphore(maxParallelHandshakes(hosts)),
+    createSemaphore(maxParallelHandshakes(hosts)),
+  ];
   const releaseSlot = new Map<string, () => void>();
   const onFirstContact: ConnectOptions['onFirstContact'] = async (host, ...key) => {
     releaseSlot.get(host)?.();
@@ -71,9 +77,9 @@ export async function surveyEach(
     if (releaseSlot.has(host)) releaseSlot.set(host, await acquireResumeSlot());
     return isTrusted;
   };
-  const { open, close } = reaching(hosts, { ...connectOptions, onFirstContact });
-  const query = probeQueryOf(hosts);
-  const probeRegistry = await registryAskedBy(hosts, { secrets: connectOptions.secrets, conceal });
+  const { open, close } = createHostConnector(hosts, { ...connectOptions, onFirstContact });
+  const query = buildSpecFactsQuery(hosts);
+  const probeRegistry = await createRegistryProbe(hosts, { secrets: connectOptions.secrets, conceal });
   try {
     await concurrently(hosts.nodes, hosts.nodes.length, async (row) => {
       const host = row.name;
@@ -83,7 +89,7 @@ export async function surveyEach(
         emit({ type: 'connecting', host });
         const node = await open(row, signal);
         emit({ type: 'connected', host });
-        const facts = await probe(node, { ...query, ...ownQueryOf(hosts, row) }, signal);
+        const facts = await probe(node, { ...query, ...buildNodeFactsQuery(hosts, row) }, signal);
         emit({ type: 'facts', host, facts });
         // the facts are emitted first, because an unresponsive registry takes long
         const all = probeRegistry ? { ...facts, registry: await probeRegistry(node, signal) } : facts;
@@ -98,7 +104,7 @@ export async function surveyEach(
         releaseSlot.delete(host);
       }
     });
-    if (fullSpec) await askNeighbours(fullSpec, { nodes }, factsByHost, signal);
+    if (fullSpec) await testFleetConnectivity(fullSpec, { nodes }, factsByHost, signal);
     for (const [host, facts] of factsByHost) if (facts.neighbours) emit({ type: 'facts', host, facts });
   } finally {
     await close();

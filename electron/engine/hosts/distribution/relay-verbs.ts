@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Held } from '../../../../shared/bundle/distribution/chain.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
-import { okay, type Ask, type Payload } from '../../node/ask.ts';
+import type { BlobProgress } from '../../../../shared/bundle/distribution/chain.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
+import { requireSuccess, type NodeRequest, type Payload } from '../../node/request.ts';
 
 /** Whether a host can receive and send blobs in a relay chain. */
 export interface RelayCapabilities {
@@ -10,19 +10,19 @@ export interface RelayCapabilities {
 }
 
 /** The blobs that a host has, by digest, and whether the given relay is ready to receive. */
-export interface Stored {
-  readonly held: ReadonlyMap<string, Held>;
+export interface BlobStoreState {
+  readonly held: ReadonlyMap<string, BlobProgress>;
   readonly ready: boolean;
 }
 
 /** How a relay ended. `next`: the next host did not accept data; `own`: this host failed; `early`: the input ended too soon. */
-export interface RelayEnd {
+export interface RelayResult {
   readonly how: 'done' | 'next' | 'own' | 'early';
   readonly said: string;
 }
 
 /** The sender that a relay accepts: the key (`ecdsa-sha2-nistp256 AAAA…`), the source addresses, and the user on the host. */
-export interface Feeder {
+export interface RelaySender {
   readonly user: string;
   readonly from: readonly string[];
   readonly key: string;
@@ -31,24 +31,24 @@ export interface Feeder {
 const splitLines = (output: Buffer): string[] => output.toString('utf8').split('\n').slice(0, 100_000);
 
 /** Cleans up after interrupted relays, and returns the host's capabilities. */
-export const relays = (user: string): Ask<RelayCapabilities> => ({
+export const resetRelays = (user: string): NodeRequest<RelayCapabilities> => ({
   verb: 'relays',
   args: [user],
   seconds: 60,
   read: (answer) => {
-    const capabilities = new Set(splitLines(okay(answer)));
+    const capabilities = new Set(splitLines(requireSuccess(answer)));
     return { receives: capabilities.has('receives'), sends: capabilities.has('sends') };
   },
 });
 
 /** The blobs that the host has. */
-export const stored = (token = ''): Ask<Stored> => ({
+export const queryBlobStore = (token = ''): NodeRequest<BlobStoreState> => ({
   verb: 'stored',
   args: token === '' ? [] : [token],
   seconds: 60,
   read: (answer) => {
-    const lines = splitLines(okay(answer));
-    const blobs = lines.flatMap((line): [string, Held][] => {
+    const lines = splitLines(requireSuccess(answer));
+    const blobs = lines.flatMap((line): [string, BlobProgress][] => {
       const [, hex, part, bytes] = /^([0-9a-f]{64})(\.part)? (\d{1,15})$/.exec(line) ?? [];
       return hex === undefined ? [] : [[`sha256:${hex}`, { bytes: Number(bytes), complete: part === undefined }]];
     });
@@ -56,12 +56,12 @@ export const stored = (token = ''): Ask<Stored> => ({
   },
 });
 
-const outcomeByStatus: Readonly<Record<number, RelayEnd['how']>> = { 0: 'done', 20: 'next', 22: 'early' };
+const outcomeByStatus: Readonly<Record<number, RelayResult['how']>> = { 0: 'done', 20: 'next', 22: 'early' };
 /** Long, because a link may be slow. A stalled transfer is detected by polling the hosts. */
 const RELAY_TIMEOUT_SECONDS = 12 * 3600;
 
 /** Receives the `items` of this relay and forwards them. Resolves when everything was forwarded. */
-export const relay = (token: string, feeder: Feeder | undefined, payload: Payload): Ask<RelayEnd> => ({
+export const relay = (token: string, feeder: RelaySender | undefined, payload: Payload): NodeRequest<RelayResult> => ({
   verb: 'relay',
   args: [
     String(payload.size),
@@ -76,6 +76,6 @@ export const relay = (token: string, feeder: Feeder | undefined, payload: Payloa
   payload,
   read: ({ status, errors }) => ({
     how: outcomeByStatus[status] ?? 'own',
-    said: evidenceOf(errors.toString('utf8'), 3).join('; '),
+    said: extractEvidence(errors.toString('utf8'), 3).join('; '),
   }),
 });

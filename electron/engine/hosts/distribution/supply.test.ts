@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Answer, Ask } from '../../node/ask.ts';
+import type { Answer, NodeRequest } from '../../node/request.ts';
 import type { Node } from '../../node/node.ts';
-import { ChainSupply } from './supply.ts';
-import type { Member } from './transfer.ts';
-import { Pace } from '../../node/pace.ts';
+import { ChainDistributor } from './supply.ts';
+import type { ChainMember } from './transfer.ts';
+import { HostSpeed } from '../../node/host-speed.ts';
 import { barqueLayout } from '../../../../shared/model/layout.ts';
 
 const { signal } = new AbortController();
@@ -41,7 +41,7 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
   const fakeNode = (host: string): Node => {
     let items = '';
     const store = stores.get(host) ?? new Set();
-    const handle = async (request: Ask<unknown>): Promise<Answer> => {
+    const handle = async (request: NodeRequest<unknown>): Promise<Answer> => {
       requestLog.push(`${host} ${request.verb}`);
       if (unreachable.has(host)) throw new Error('connection lost');
       const sent: Buffer[] = [];
@@ -58,9 +58,9 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
     return {
       host,
       layout: barqueLayout,
-      pace: new Pace(),
+      pace: new HostSpeed(),
       close: () => undefined,
-      ask: async (requests) => {
+      request: async (requests) => {
         const results: unknown[] = [];
         for (const request of requests) results.push(request.read(await handle(request)));
         // the type of the results depends on the requests
@@ -69,7 +69,7 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
     };
   };
   const members = new Map(
-    names.map((name, i): [string, Member] => [
+    names.map((name, i): [string, ChainMember] => [
       name,
       { node: fakeNode(name), user: 'ops', address: `10.0.0.${i}`, port: 22, hostKeys: [], from: [`10.0.0.${i}`] },
     ]),
@@ -80,7 +80,10 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
 const startChain = ({ members }: ReturnType<typeof fakeHosts>, wants: Readonly<Record<string, readonly string[]>>) => {
   const all = new Set(members.keys());
   const key = { private: 'private', public: 'ssh-ed25519 public' };
-  return new ChainSupply({ members, wants: new Map(Object.entries(wants)), blobs, key, senders: all, receivers: all }, signal);
+  return new ChainDistributor(
+    { members, wants: new Map(Object.entries(wants)), blobs, key, senders: all, receivers: all },
+    signal,
+  );
 };
 
 test('every host receives its missing blobs, and the operator’s machine uploads each blob once', async () => {
@@ -91,7 +94,7 @@ test('every host receives its missing blobs, and the operator’s machine upload
     ['m2', [blobB]],
     ['w1', [blobB]],
   ] as const)
-    expect(await supply.arrived(host, digests, signal)).toEqual({ from: 'store' });
+    expect(await supply.waitForBlobs(host, digests, signal)).toEqual({ from: 'store' });
   await supply.close();
   expect(hosts.relayed.map(({ host, bytes }) => [host, bytes])).toEqual(
     expect.arrayContaining([
@@ -106,7 +109,7 @@ test('every host receives its missing blobs, and the operator’s machine upload
 test('the relay chain is reordered to avoid a failed connection between two hosts', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1'], { m1: [[20, 'Connection refused']], m2: [[22, '']], w1: [[22, '']] });
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });
-  for (const host of ['m1', 'm2', 'w1']) expect(await supply.arrived(host, [blobA], signal)).toEqual({ from: 'store' });
+  for (const host of ['m1', 'm2', 'w1']) expect(await supply.waitForBlobs(host, [blobA], signal)).toEqual({ from: 'store' });
   await supply.close();
   const forwardFlags = (host: string) =>
     hosts.relayed.filter((one) => one.host === host).map(({ items }) => items.trim().split(' ').at(-1));
@@ -121,10 +124,10 @@ test('the relay chain is reordered to avoid a failed connection between two host
 test('falls back to a direct upload for a host whose relay failed, with the reason, and for blobs outside the chain', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1'], { m2: [[21, 'No space left on device']] });
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });
-  expect(await supply.arrived('m2', [blobA], signal)).toEqual({ from: 'operator', why: 'No space left on device' });
-  expect(await supply.arrived('m1', [blobA], signal)).toEqual({ from: 'store' });
-  expect(await supply.arrived('w1', [blobA], signal)).toEqual({ from: 'store' });
-  expect(await supply.arrived('m1', [blobB], signal)).toEqual({ from: 'operator' });
+  expect(await supply.waitForBlobs('m2', [blobA], signal)).toEqual({ from: 'operator', why: 'No space left on device' });
+  expect(await supply.waitForBlobs('m1', [blobA], signal)).toEqual({ from: 'store' });
+  expect(await supply.waitForBlobs('w1', [blobA], signal)).toEqual({ from: 'store' });
+  expect(await supply.waitForBlobs('m1', [blobB], signal)).toEqual({ from: 'operator' });
   await supply.close();
 });
 
@@ -132,11 +135,11 @@ test('an unreachable host is left out of the relay chain, and receives its blobs
   const hosts = fakeHosts(['m1', 'm2', 'w1']);
   hosts.unreachable.add('m2');
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });
-  expect(await supply.arrived('w1', [blobA], signal)).toEqual({ from: 'store' });
+  expect(await supply.waitForBlobs('w1', [blobA], signal)).toEqual({ from: 'store' });
   hosts.unreachable.clear();
   // its first request may still fail; the second comes after it was reached again
-  await supply.arrived('m2', [blobA], signal);
-  expect(await supply.arrived('m2', [blobA], signal)).toEqual({ from: 'store' });
+  await supply.waitForBlobs('m2', [blobA], signal);
+  expect(await supply.waitForBlobs('m2', [blobA], signal)).toEqual({ from: 'store' });
   await supply.close();
   expect(hosts.relayed.filter(({ bytes }) => bytes !== '.').map(({ host, bytes }) => [host, bytes])).toEqual([['m1', '.bytes']]);
 });
@@ -145,7 +148,7 @@ test('waiting for a blob can be aborted', async () => {
   const hosts = fakeHosts(['m1', 'm2']);
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA] });
   const abort = new AbortController();
-  const waiting = supply.arrived('m1', [blobA], abort.signal);
+  const waiting = supply.waitForBlobs('m1', [blobA], abort.signal);
   abort.abort(new Error('enough'));
   await expect(waiting).rejects.toThrow('enough');
   await supply.close();

@@ -1,21 +1,21 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Chain, chainOf, type Held, type ChainTopology } from '../../../../shared/bundle/distribution/chain.ts';
-import type { Arrivals, Blobs, Source } from '../../resources/context.ts';
+import { type Chain, buildChain, type BlobProgress, type ChainTopology } from '../../../../shared/bundle/distribution/chain.ts';
+import type { BlobDeliveries, Blobs, BlobOrigin } from '../../resources/context.ts';
 import { onAbort } from '../../ssh/abort.ts';
 import type { KeyPair } from '../../ssh/ssh-key-pair.ts';
-import { relays, stored } from './relay-verbs.ts';
-import { runChain, type ChainEnd, type Member } from './transfer.ts';
+import { resetRelays, queryBlobStore } from './relay-verbs.ts';
+import { runChain, type ChainResult, type ChainMember } from './transfer.ts';
 
 /** Sends the missing blobs to the hosts of a run, in the background. */
-export interface Supply extends Arrivals {
+export interface BlobDistributor extends BlobDeliveries {
   /** Stops the distribution, and removes the temporary keys from every host. */
   readonly close: () => Promise<void>;
 }
 
 /** Which blobs go to which hosts, in which order, and which hosts can relay them. */
-export interface Supplies {
-  readonly members: ReadonlyMap<string, Member>;
+export interface ChainDistributorOptions {
+  readonly members: ReadonlyMap<string, ChainMember>;
   readonly wants: ReadonlyMap<string, readonly string[]>;
   readonly blobs: Blobs;
   readonly key: KeyPair;
@@ -26,7 +26,7 @@ export interface Supplies {
 interface Waiter {
   readonly host: string;
   readonly digests: readonly string[];
-  readonly notify: (source: Source) => void;
+  readonly notify: (source: BlobOrigin) => void;
   readonly progress: ((bytes: number) => void) | undefined;
 }
 
@@ -39,9 +39,9 @@ const MAX_STALLED_POLLS = 150;
 const MAX_READY_POLLS = 75;
 
 /** Sends blobs through one relay chain after another, until no blob is missing or no working chain is left. */
-export class ChainSupply implements Supply {
-  readonly #options: Supplies;
-  readonly #storedBlobs = new Map<string, ReadonlyMap<string, Held>>();
+export class ChainDistributor implements BlobDistributor {
+  readonly #options: ChainDistributorOptions;
+  readonly #storedBlobs = new Map<string, ReadonlyMap<string, BlobProgress>>();
   /** Hosts that receive everything from the operator's machine, and why. */
   readonly #direct = new Map<string, string>();
   /** The unreachable hosts among them. If a step requests blobs for such a host, it has been reconnected. */
@@ -54,7 +54,7 @@ export class ChainSupply implements Supply {
   #running = false;
   #ended: Promise<void> = Promise.resolve();
 
-  constructor(options: Supplies, signal: AbortSignal) {
+  constructor(options: ChainDistributorOptions, signal: AbortSignal) {
     this.#options = options;
     this.#signal = AbortSignal.any([signal, this.#closing.signal]);
     this.#start();
@@ -69,7 +69,7 @@ export class ChainSupply implements Supply {
     this.#ended = this.#run(this.#signal).then(end, end);
   }
 
-  arrived: Supply['arrived'] = (host, digests, signal, progress) =>
+  waitForBlobs: BlobDistributor['waitForBlobs'] = (host, digests, signal, progress) =>
     new Promise((resolve, reject) => {
       const wanted = new Set(this.#options.wants.get(host));
       const supplied = digests.filter((digest) => wanted.has(digest));
@@ -104,7 +104,7 @@ export class ChainSupply implements Supply {
     await this.#ended;
     await Promise.allSettled(
       [...this.#options.members.values()].map(({ node, user }) =>
-        node.ask([relays(user)], AbortSignal.timeout(REQUEST_TIMEOUT_MS)),
+        node.request([resetRelays(user)], AbortSignal.timeout(REQUEST_TIMEOUT_MS)),
       ),
     );
   };
@@ -116,7 +116,7 @@ export class ChainSupply implements Supply {
       await this.#poll(undefined, signal);
       const remaining = new Map([...wants].filter(([host]) => !this.#direct.has(host)));
       const topology: ChainTopology = { senders, receivers, blocked: this.#blocked };
-      const chain = chainOf({ wants: remaining, sizes, held: this.#storedBlobs }, topology);
+      const chain = buildChain({ wants: remaining, sizes, held: this.#storedBlobs }, topology);
       if (chain === undefined) return;
       const [head, second] = chain.links;
       if (head && !second && head.items.some(({ source }) => source === 'wire')) {
@@ -145,8 +145,8 @@ export class ChainSupply implements Supply {
     await Promise.all(
       hosts.map(async ([host, { node }]) => {
         try {
-          const [{ held, ready }] = await node.ask(
-            [stored(token)],
+          const [{ held, ready }] = await node.request(
+            [queryBlobStore(token)],
             AbortSignal.any([signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]),
           );
           this.#storedBlobs.set(host, held);
@@ -200,7 +200,7 @@ export class ChainSupply implements Supply {
   }
 
   /** Excludes the hosts and connections that made a chain fail; returns whether there were any. */
-  #excludeFailed({ links }: Chain, end: ChainEnd): boolean {
+  #excludeFailed({ links }: Chain, end: ChainResult): boolean {
     let hasExcluded = false;
     for (const [i, { host }] of links.entries()) {
       const result = end[i];

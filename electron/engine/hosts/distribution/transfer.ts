@@ -1,26 +1,26 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Chain, operatorBytes } from '../../../../shared/bundle/distribution/chain.ts';
-import type { Payload } from '../../node/ask.ts';
+import type { Payload } from '../../node/request.ts';
 import type { Node } from '../../node/node.ts';
 import { put } from '../../node/verbs.ts';
 import type { Blobs } from '../../resources/context.ts';
 import type { KeyPair } from '../../ssh/ssh-key-pair.ts';
-import { type Hop, itemList, knownHosts, sshConfig } from './hop-documents.ts';
-import { relay, type RelayEnd } from './relay-verbs.ts';
+import { type Hop, renderTransferList, renderKnownHosts, renderSshConfig } from './relay-files.ts';
+import { relay, type RelayResult } from './relay-verbs.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** A host that can be part of a relay chain. */
-export interface Member extends Hop {
+export interface ChainMember extends Hop {
   readonly node: Node;
   /** The addresses from which it may connect to others. */
   readonly from: readonly string[];
 }
 
 /** How the relay on each host ended; undefined if the host itself was lost. */
-export type ChainEnd = readonly (RelayEnd | undefined)[];
+export type ChainResult = readonly (RelayResult | undefined)[];
 
 export interface ChainContext {
-  readonly members: ReadonlyMap<string, Member>;
+  readonly members: ReadonlyMap<string, ChainMember>;
   readonly blobs: Blobs;
   readonly key: KeyPair;
   /** The id of this chain on the hosts: hexadecimal and unique. */
@@ -36,7 +36,7 @@ const FAILURE_GRACE_MS = 2_000;
  * Runs a chain: every host gets its list, the name of the next host and the run's key, and becomes ready to receive; then all
  * start at the same time. When one fails, the others are stopped. Received data is kept, so another chain can resume.
  */
-export async function runChain(chain: Chain, context: ChainContext, signal: AbortSignal): Promise<ChainEnd> {
+export async function runChain(chain: Chain, context: ChainContext, signal: AbortSignal): Promise<ChainResult> {
   const { links } = chain;
   const stop = new AbortController();
   const chainSignal = AbortSignal.any([signal, stop.signal]);
@@ -45,7 +45,7 @@ export async function runChain(chain: Chain, context: ChainContext, signal: Abor
     chainSignal,
   );
   ready.catch(() => stop.abort());
-  const relays = links.map(async (_, i): Promise<RelayEnd | undefined> => {
+  const relays = links.map(async (_, i): Promise<RelayResult | undefined> => {
     try {
       return await runRelay(chain, i, context, ready, chainSignal);
     } catch {
@@ -74,7 +74,7 @@ async function runRelay(
   context: ChainContext,
   ready: Promise<void>,
   signal: AbortSignal,
-): Promise<RelayEnd> {
+): Promise<RelayResult> {
   const { members, key, token, blobs } = context;
   const link = chain.links[index];
   const [self, previous, next] = [index, index - 1, index + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
@@ -82,9 +82,9 @@ async function runRelay(
   const directory = `${barqueFiles.run}/relay.${token}`;
   const file = (name: string, text: string) => put(`${directory}/${name}`, 0o600, Buffer.from(text), 'own');
   const hop = next
-    ? [file('key', key.private), file('known_hosts', knownHosts(next)), file('config', sshConfig(next, directory))]
+    ? [file('key', key.private), file('known_hosts', renderKnownHosts(next)), file('config', renderSshConfig(next, directory))]
     : [];
-  await self.node.ask([file('items', itemList(link.items)), ...hop], signal);
+  await self.node.request([file('items', renderTransferList(link.items)), ...hop], signal);
   const sender = previous && { user: self.user, from: previous.from, key: key.public.trim() };
   const size = 1 + (previous ? 0 : operatorBytes(chain));
   const payload: Payload = {
@@ -96,7 +96,7 @@ async function runRelay(
       for (const { digest, from, source } of link.items) if (source === 'wire') yield* skipBytes(blobs.open(digest), from);
     },
   };
-  const [end] = await self.node.ask([relay(token, sender, payload)], signal);
+  const [end] = await self.node.request([relay(token, sender, payload)], signal);
   return end;
 }
 

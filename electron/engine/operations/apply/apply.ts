@@ -1,22 +1,22 @@
 import { join } from 'node:path';
-import { acceptanceOf } from '../../../../shared/preflight/accept.ts';
+import { findAcceptance } from '../../../../shared/preflight/accept.ts';
 import { changeSummary } from '../../../../shared/operations/summary.ts';
 import type { RequestOf } from '../../../../shared/operations/requests.ts';
 import { writeDurably } from '../../util/durable-file.ts';
 import { saveChecks } from '../../workspace/journal/saved-checks.ts';
 import { type Mask, maskProblem } from '../../workspace/journal/mask.ts';
 import { saveApplied } from '../../workspace/save-applied.ts';
-import { changesOf, type Deployment } from '../deployment.ts';
-import { statusOf } from '../../cluster/status.ts';
-import { checkSeconds, presentHealth } from '../../reports/export/present-health.ts';
-import { writeReport } from '../hand-over.ts';
+import { listChangingSteps, type Deployment } from '../deployment.ts';
+import { queryClusterStatus } from '../../cluster/status.ts';
+import { healthCheckTimeoutSeconds, checkCurrentHealth } from '../../reports/export/current-health.ts';
+import { writeReport } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { type ApplyOptions, prepareDeployment } from './plan.ts';
-import { specsIn } from '../../../../shared/cluster/record.ts';
+import { listRecordedSpecs } from '../../../../shared/cluster/record.ts';
 import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { readRecord } from '../../workspace/record.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { declaredHostsOf } from '../../../../shared/components/chosen.ts';
+import { findDeclaredHosts } from '../../../../shared/components/chosen.ts';
 
 type ApplyRequest = RequestOf<'deploy'> | RequestOf<'verify'>;
 
@@ -31,10 +31,10 @@ const editPolicyFor = (request: ApplyRequest): ApplyOptions['edits'] =>
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
-  const endpointHosts = declaredHostsOf(spec.endpoint.kind);
+  const endpointHosts = findDeclaredHosts(spec.endpoint.kind);
   // endpoint hosts are not simulated, so their addresses would be real ones
   if (workspace.cluster.practice && endpointHosts) throw new ProblemError(endpointHosts.problems.practice());
-  const fleet = await context.connect(withEndpointHosts(spec, specsIn(await readRecord(workspace.dir))));
+  const fleet = await context.connect(withEndpointHosts(spec, listRecordedSpecs(await readRecord(workspace.dir))));
   const deployment = await prepareDeployment(
     {
       workspace,
@@ -51,7 +51,7 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
     signal,
     stage,
   );
-  const changes = changesOf(deployment);
+  const changes = listChangingSteps(deployment);
   return {
     deployment,
     start: changes.length > 0 ? 'if-confirmed' : 'unasked',
@@ -66,8 +66,12 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       await saveChecks(deployment, run, hide);
     },
     afterSuccess: async () => {
-      const status = (abort: AbortSignal) => statusOf(workspace, deployment.spec, deployment.fleet, abort);
-      const health = await presentHealth(workspace, { status, hide, seconds: checkSeconds(spec, reach.timeoutFactor) }, signal);
+      const status = (abort: AbortSignal) => queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
+      const health = await checkCurrentHealth(
+        workspace,
+        { status, hide, seconds: healthCheckTimeoutSeconds(spec, reach.timeoutFactor) },
+        signal,
+      );
       await writeReport(workspace, spec, health, signal);
     },
   };
@@ -76,7 +80,7 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
 /** Saves the accepted blockers beside the journal, with who accepted them and why, for the report. */
 async function saveAcceptances({ workspace, warnings, accepted }: Deployment, run: string, hide: Mask): Promise<void> {
   const entries = warnings.flatMap((finding) => {
-    const acceptance = acceptanceOf(finding, accepted);
+    const acceptance = findAcceptance(finding, accepted);
     return finding.severity === 'blocker' && acceptance
       ? [{ acceptance, finding: { ...finding, problem: maskProblem(finding.problem, hide) } }]
       : [];

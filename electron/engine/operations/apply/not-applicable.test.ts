@@ -9,7 +9,7 @@ it('reports N/A rather than passed for the registry and audit log checks if the 
   try {
     const planned: Deployment[] = [];
     const request = { operation: 'deploy', bundle: practice.hosts.bundle } as const;
-    await practice.operate({ ...request, accepted: [] }, { spec, decided: (deployment) => void planned.push(deployment) });
+    await practice.operate({ ...request, accepted: [] }, { spec, onPlanned: (deployment) => void planned.push(deployment) });
     const run = (await practice.workspace.runs()).at(-1) ?? '';
     await saveChecks(planned[0] ?? expect.unreachable(), run, (text) => text);
     const saved = (await readChecks(practice.workspace, run)) ?? expect.unreachable();

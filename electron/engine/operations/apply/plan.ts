@@ -2,53 +2,53 @@ import { isDeepStrictEqual } from 'node:util';
 import { findBinary } from '../../../../shared/bundle/find.ts';
 import { changesBetween, type Scope } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
-import { type ClusterRecord, specsIn } from '../../../../shared/cluster/record.ts';
-import { type ClusterState, seenIn, stateOf } from '../../../../shared/cluster/state.ts';
+import { type ClusterRecord, listRecordedSpecs } from '../../../../shared/cluster/record.ts';
+import { type ClusterState, observedUidAndRevision, deriveClusterState } from '../../../../shared/cluster/state.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import { runChecks } from '../../../../shared/preflight/run.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
-import { etcdProgram } from '../../../../shared/catalog/programs.ts';
+import { etcdBinaryName } from '../../../../shared/catalog/binaries.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { etcdClientPkiOf } from '../../../../shared/operations/planner/etcd.ts';
+import { etcdClientPki } from '../../../../shared/operations/planner/etcd.ts';
 import { changesHardening } from '../../../../shared/operations/planner/hardening.ts';
-import { planOf, planSite } from '../../../../shared/operations/planner/plan.ts';
+import { buildPlan, planSite } from '../../../../shared/operations/planner/plan.ts';
 import { type Problem, problem, throwAll } from '../../../../shared/problems/problem.ts';
-import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
-import { connectivityCheckOf } from '../../../../shared/preflight/connectivity/check.ts';
+import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
+import { buildConnectivityCheck } from '../../../../shared/preflight/connectivity/check.ts';
 import { signatureFindings } from '../../bundle/signature/trust.ts';
-import { firstAsked } from '../existing-cluster.ts';
-import { handOver } from '../hand-over.ts';
-import { dropRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
+import { pickMasterToQuery } from '../existing-cluster.ts';
+import { writeHandoverFiles } from '../handover.ts';
+import { deleteRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import {
-  clusterMaterial,
-  saveMaterial,
-  materialFindings,
-  renamedMaterial,
-  whileMakingKeys,
+  ensureClusterPki,
+  saveClusterPki,
+  checkParentCaExpiry,
+  reissueRenamedLeaves,
+  whileGeneratingKeys,
 } from '../../cluster/material/cluster-material.ts';
-import { recordAtBegin, recordAtEnd, recordOf } from '../../cluster/record.ts';
-import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
+import { recordAtBegin, recordAtEnd, loadOrDeriveRecord } from '../../cluster/record.ts';
+import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { membersWith } from '../../cluster/material/deferred-values.ts';
-import { nodeTrust } from '../../cluster/material/node-trust.ts';
+import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
 import { type Observation, observeForPreflight } from '../../cluster/observe.ts';
-import { joining } from '../../secrets/pki/identities.ts';
+import { joinIdentity } from '../../secrets/pki/identities.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
-import { objectConflicts } from '../../cluster/object-conflicts.ts';
-import { askWorkloads } from '../../cluster/workloads.ts';
-import { keyOnMasters } from '../../cluster/material/encryption-key.ts';
-import { askRegistry, externalRegistry } from '../../cluster/registry/login.ts';
-import { askNeighbours } from '../../cluster/survey/neighbours.ts';
-import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
+import { findObjectConflicts } from '../../cluster/object-conflicts.ts';
+import { queryWorkloads } from '../../cluster/workloads.ts';
+import { readEncryptionKey } from '../../cluster/material/encryption-key.ts';
+import { probeRegistryFromHosts, readRegistryLogin } from '../../cluster/registry/login.ts';
+import { testFleetConnectivity } from '../../cluster/survey/connectivity.ts';
+import { refuseIfKeysErased } from '../../workspace/key-custody/erase-keys.ts';
 import { saveConnectivityCheck } from '../../workspace/connectivity-checks.ts';
 import { saveRecord, readRecord } from '../../workspace/record.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
-import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts';
+import { type RecordTransition, refuseStaleRecord, refuseUnsafeRecordChange } from '../current-record.ts';
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import {
-  changesOf,
-  contextsOf,
+  listChangingSteps,
+  createContextFactory,
   type Deployment,
   diffPlan,
   type PreparationStage,
@@ -58,15 +58,15 @@ import { pendingChanges } from '../../../../shared/cluster/pending.ts';
 import type { Assessment } from '../../../../shared/health/assess.ts';
 import { healthGate } from '../../../../shared/operations/repair/repair.ts';
 import type { Plan } from '../../../../shared/plan/plan.ts';
-import { withAccessOf } from '../../../../shared/spec/with-access.ts';
-import { checkCluster, type Checked } from '../../cluster/status.ts';
-import { asWarnings, editsShown, healthWarnings, withHealthGate } from '../health.ts';
-import { mayRepairInApply, type Repair, repairDeployment, repairOf, withLeavesFor } from '../repair/repair.ts';
-import { refuseOtherVersion } from './other-version.ts';
+import { withCurrentAccess } from '../../../../shared/spec/with-access.ts';
+import { checkCluster, type ClusterCheckResult } from '../../cluster/status.ts';
+import { toHealthWarnings, describeManualEdits, healthWarnings, withHealthGate } from '../health.ts';
+import { mayRepairInApply, type Repair, buildRepairDeployment, buildRepair, ensureRepairCertificates } from '../repair/repair.ts';
+import { refuseVersionMismatch } from './version-mismatch.ts';
 import { endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { listBackups } from '../../workspace/backups/backups.ts';
-import { declaredHostsOf } from '../../../../shared/components/chosen.ts';
+import { findDeclaredHosts } from '../../../../shared/components/chosen.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
   /** How to treat manual edits that the plan would overwrite; by default they block it. `discard` reverts all other edits too. */
@@ -88,29 +88,29 @@ export async function prepareDeployment(
   const { workspace, spec: requestedSpec, bundle } = options;
   const { uid } = workspace.cluster;
   const accepted = acceptedFor(bundle.digest, options.accepted);
-  await refuseForgotten(workspace.dir);
+  await refuseIfKeysErased(workspace.dir);
   enterStage('survey');
-  const registry = await externalRegistry(requestedSpec, options);
-  const [{ observation, fleet }, keys] = await whileMakingKeys(workspace, requestedSpec, async () => {
+  const registry = await readRegistryLogin(requestedSpec, options);
+  const [{ observation, fleet }, keys] = await whileGeneratingKeys(workspace, requestedSpec, async () => {
     const observe = (hosts: Fleet) => observeForPreflight(requestedSpec, hosts, signal);
-    const [observation, fleet] = await withoutFaulty(
+    const [observation, fleet] = await retryWithoutFaultyHosts(
       ignoreRemovedEndpointHosts(options.fleet, requestedSpec),
-      workersOf(requestedSpec),
+      listWorkerNames(requestedSpec),
       observe,
     );
-    if (registry) await askRegistry(registry, fleet, observation.facts, signal);
-    await askNeighbours(requestedSpec, fleet, observation.facts, signal);
+    if (registry) await probeRegistryFromHosts(registry, fleet, observation.facts, signal);
+    await testFleetConnectivity(requestedSpec, fleet, observation.facts, signal);
     return { observation, fleet };
   });
   enterStage('check');
-  const storedRecord = await recordOf(workspace, observation);
+  const storedRecord = await loadOrDeriveRecord(workspace, observation);
   // a record derived from an older workspace is saved now, because its source spec is replaced when the run begins
   if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
-  await refuseStale(workspace, storedRecord, fleet, observation.observed, signal);
+  await refuseStaleRecord(workspace, storedRecord, fleet, observation.observed, signal);
   const spec = withFrozenDefaults(requestedSpec, storedRecord);
   if (storedRecord?.stage !== 'standing') throwAll(fleet.unreachable);
   const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
-    const state = stateOf(uid, record, observed);
+    const state = deriveClusterState(uid, record, observed);
     return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: findEtcdVersion(bundle.manifest, spec) }) };
   };
   const { state, scope, refused } = decide(observation, storedRecord);
@@ -119,27 +119,27 @@ export async function prepareDeployment(
   const health = await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal);
   const mayRepair = health !== undefined && !options.onlyTests && mayRepairInApply(health);
   const repair = mayRepair
-    ? repairOf(options, health, observation.facts, { discardEdits: options.edits === 'discard' })
+    ? buildRepair(options, health, observation.facts, { discardEdits: options.edits === 'discard' })
     : undefined;
   const hasRepair = repair !== undefined && repair.steps.length > 0 && repair.refused.length === 0;
   // a repair with nothing else to apply needs neither preflight nor a working cluster
   if (hasRepair && isApplied(spec, bundle.manifest, repair.health.record))
-    return repairDeployment({ ...options, fleet }, repair, signal);
+    return buildRepairDeployment({ ...options, fleet }, repair, signal);
   const hint = hasRepair ? [problem('repair.first', {})] : [];
   // for hosts of another cluster, preflight reports each host
   if (state.kind !== 'foreign' && refused.length > 0)
     // the cluster may only look unresponsive because these hosts are unreachable
     throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
   throwAll(blockingUnreachable(fleet, scope));
-  const trust = await nodeTrust(workspace, spec);
+  const trust = await ensureNodeTrust(workspace, spec);
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.founded ? undefined : storedRecord;
-  const knownState = { record, scope, first: firstAsked(observation.observed, storedRecord) };
-  const baseSite = siteOf(spec, uid, observation.facts, bundle.manifest, knownState);
-  const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.pace.chosen;
+  const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
+  const baseSite = assembleSite(spec, uid, observation.facts, bundle.manifest, knownState);
+  const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.pace.minFactor;
   const endpointHosts =
-    declaredHostsOf(spec.endpoint.kind) &&
-    (await probeEndpointHosts([spec, ...specsIn(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
+    findDeclaredHosts(spec.endpoint.kind) &&
+    (await probeEndpointHosts([spec, ...listRecordedSpecs(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
   // a damaged backup must not prevent a deployment; a restore reports it
   const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
   const backedUp = backups.map((backup) => backup.record.spec);
@@ -149,7 +149,7 @@ export async function prepareDeployment(
     endpointHosts,
     timeoutFactor,
     trust: trust?.publicKeys,
-    ...(await askWorkloads(baseSite, fleet, signal)),
+    ...(await queryWorkloads(baseSite, fleet, signal)),
   };
   const allFindings = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
@@ -158,7 +158,7 @@ export async function prepareDeployment(
   if (blockers.length > 0) options.blocked?.(blockers);
   throwAll(blockers.map((finding) => finding.problem));
   throwAll(refused);
-  if (scope.kind === 'follow') await refuseOtherVersion(site, fleet, signal);
+  if (scope.kind === 'follow') await refuseVersionMismatch(site, fleet, signal);
 
   enterStage('plan');
   const desiredPlan = hasRepair ? prependRepair(site, repair, planSite(site)) : planSite(site);
@@ -166,26 +166,26 @@ export async function prepareDeployment(
     ...recordAtBegin(site, storedRecord),
     ...(scope.kind === 'follow' && latestSighting(observation, storedRecord)),
   };
-  const recording: Recording = { found: storedRecord, atBegin, atEnd: (outcome) => recordAtEnd(site, atBegin, outcome) };
-  refuseUnsafe(recording, deferredForUnreachable(site), observation.observed);
+  const recording: RecordTransition = { found: storedRecord, atBegin, atEnd: (outcome) => recordAtEnd(site, atBegin, outcome) };
+  refuseUnsafeRecordChange(recording, deferredForUnreachable(site), observation.observed);
   const now = () => new Date();
-  const keyInUse = changesHardening(site) ? await keyOnMasters(site, fleet, signal) : undefined;
+  const keyInUse = changesHardening(site) ? await readEncryptionKey(site, fleet, signal) : undefined;
   const materialOptions = { workspace, site, secrets: options.secrets, keyInUse, keys };
-  const storedPki = await clusterMaterial(materialOptions, now(), signal);
-  const renamedPki = await renamedMaterial(storedPki, materialOptions, now(), signal);
-  const pki = hasRepair ? await withLeavesFor(repair, renamedPki, signal) : renamedPki;
-  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.late } };
-  const baseContextOf = contextsOf({ fleet, bundle }, uid, {
+  const storedPki = await ensureClusterPki(materialOptions, now(), signal);
+  const renamedPki = await reissueRenamedLeaves(storedPki, materialOptions, now(), signal);
+  const pki = hasRepair ? await ensureRepairCertificates(repair, renamedPki, signal) : renamedPki;
+  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.deferredValues } };
+  const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
     pki: () => deferredPki,
     joinBy: async (node) => {
       const hostname = site.nodes.find(({ name }) => name === node)?.hostname ?? node;
-      const credential = await joinCredential(pki, spec, joining(hostname), now());
+      const credential = await joinCredential(pki, spec, joinIdentity(hostname), now());
       options.conceal([credential]);
       return credential;
     },
     membersWith: async (member) => {
       const master = fleet.nodes.get(site.first.name);
-      return master && membersWith(member, master, etcdClientPkiOf(spec, master.layout), signal);
+      return master && membersWith(member, master, etcdClientPki(spec, master.layout), signal);
     },
   });
 
@@ -193,7 +193,7 @@ export async function prepareDeployment(
   const contextOf = health ? withHealthGate(baseContextOf, { workspace, fleet }, health.record) : baseContextOf;
   const compare = (steps: Plan) => diffPlan(steps, (host) => contextOf(host, () => undefined, signal));
   const desired = { plan: desiredPlan, diffs: await compare(desiredPlan) };
-  const isIdle = changesOf(desired).length === 0;
+  const isIdle = listChangingSteps(desired).length === 0;
   // an interrupted apply may only have its spec left to record, and the health check still compares with the old one
   const needsHealthGate = health && isIdle && (options.onlyTests === true || isApplied(spec, bundle.manifest, health.record));
   const plan = needsHealthGate ? appendHealthGate(site, desiredPlan, health) : desiredPlan;
@@ -206,24 +206,24 @@ export async function prepareDeployment(
     { ...desired, site },
     { isResumed: false, protectsEdits: options.edits === undefined },
   );
-  const conflicts = await objectConflicts(site, [...diffs.values()].flat(), fleet, signal);
+  const conflicts = await findObjectConflicts(site, [...diffs.values()].flat(), fleet, signal);
   if (conflicts.length > 0) options.blocked?.(conflicts);
   throwAll(conflicts.map((finding) => finding.problem));
   const warnings = [
-    ...[...findings, ...fleet.unreachable.map(unreachableWarning), ...materialFindings(spec, pki)],
-    ...[...healthFindings, ...asWarnings([...editsShown(health), ...(repair?.warnings ?? [])])],
+    ...[...findings, ...fleet.unreachable.map(unreachableWarning), ...checkParentCaExpiry(spec, pki)],
+    ...[...healthFindings, ...toHealthWarnings([...describeManualEdits(health), ...(repair?.warnings ?? [])])],
   ];
-  const connectivityCheck = connectivityCheckOf(site);
+  const connectivityCheck = buildConnectivityCheck(site);
   const confirm = async (latest: Observation): Promise<void> => {
-    const current = decide(latest, await recordOf(workspace, latest));
+    const current = decide(latest, await loadOrDeriveRecord(workspace, latest));
     if (current.refused.length > 0 || !isSameScope(current.scope, scope))
       throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: current.state.kind }), ...current.refused]);
-    if (state.kind === 'absent') await dropRenewal(workspace.dir);
-    await saveMaterial(workspace, pki, storedPki);
+    if (state.kind === 'absent') await deleteRenewal(workspace.dir);
+    await saveClusterPki(workspace, pki, storedPki);
     if (connectivityCheck) await saveConnectivityCheck(workspace.dir, { ...connectivityCheck, at: new Date().toISOString() });
   };
   const finish = async () => {
-    await handOver({ workspace, plan, spec });
+    await writeHandoverFiles({ workspace, plan, spec });
     const { parent } = spec.certificates;
     if (!parent) return;
     // the parent CA's key is no longer needed once the cluster has its own CAs; keep secrets that the spec also uses elsewhere
@@ -258,12 +258,11 @@ async function checkDeployedHealth(
   record: ClusterRecord | undefined,
   { kind }: ClusterState,
   signal: AbortSignal,
-): Promise<Checked['health']> {
+): Promise<ClusterCheckResult['health']> {
   const isDeployed = ['standing', 'degraded', 'silent'].includes(kind) && record?.stage === 'standing';
   if (!isDeployed || !record.nodes.some(({ name, master }) => master && observation.facts.has(name))) return undefined;
   // use the recorded spec, so that hosts about to join are not reported as faults
-  return (await checkCluster(workspace, withAccessOf(record.spec, spec, []), fleet, signal, { look: observation, record }))
-    .health;
+  return (await checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record })).health;
 }
 
 const isApplied = (spec: ClusterSpec, { kubernetes }: BundleManifest, record: ClusterRecord): boolean =>
@@ -272,7 +271,7 @@ const isApplied = (spec: ClusterSpec, { kubernetes }: BundleManifest, record: Cl
 
 /** Makes the plan's steps wait for the repair steps. */
 function prependRepair(site: Site, repair: Repair, plan: Plan): Plan {
-  const { steps } = planOf(site, repair.steps);
+  const { steps } = buildPlan(site, repair.steps);
   const ids = steps.map(({ id }) => id);
   return { ...plan, steps: [...steps, ...plan.steps.map((step) => (step.needs.length > 0 ? step : { ...step, needs: ids }))] };
 }
@@ -281,9 +280,9 @@ function prependRepair(site: Site, repair: Repair, plan: Plan): Plan {
 function appendHealthGate(site: Site, plan: Plan, { diagnoses }: Assessment): Plan {
   const faults = diagnoses.filter(({ severity }) => severity !== 'advice');
   if (faults.length === 0) return plan;
-  const isPermanent = faults.some(({ mayPass, problem: { code } }) => !mayPass && code !== 'health.single-point');
+  const isPermanent = faults.some(({ mayBeTransient, problem: { code } }) => !mayBeTransient && code !== 'health.single-point');
   const otherTests = isPermanent ? [] : plan.steps;
-  const gate = planOf(site, [healthGate(site, [], [], isPermanent ? 0 : 60)]).steps.map((step) => ({
+  const gate = buildPlan(site, [healthGate(site, [], [], isPermanent ? 0 : 60)]).steps.map((step) => ({
     ...step,
     needs: otherTests.map(({ id }) => id),
   }));
@@ -293,14 +292,14 @@ function appendHealthGate(site: Site, plan: Plan, { diagnoses }: Assessment): Pl
 /** Ignores which etcd members and nodes are up: each is observed again when its step begins. */
 function isSameScope(a: Scope, b: Scope): boolean {
   if (a.kind === 'create' || b.kind === 'create') return a.kind === 'create' && b.kind === 'create' && a.founded === b.founded;
-  const comparable = (scope: Scope) => ({ ...scope, started: undefined, ailing: undefined });
+  const comparable = (scope: Scope) => ({ ...scope, started: undefined, brokenMasters: undefined });
   return isDeepStrictEqual(comparable(a), comparable(b));
 }
 
 /** The version of the etcd binary in the bundle. Unknown for stacked etcd, because an image tag proves nothing. */
 const findEtcdVersion = (manifest: BundleManifest, { etcd }: ClusterSpec): string | undefined =>
   etcd.topology === 'external'
-    ? (findBinary(manifest, etcdProgram, 'amd64') ?? findBinary(manifest, etcdProgram, 'arm64'))?.version
+    ? (findBinary(manifest, etcdBinaryName, 'amd64') ?? findBinary(manifest, etcdBinaryName, 'arm64'))?.version
     : undefined;
 
 /** The unreachable hosts that block the apply: all of them, or only the joining nodes when a cluster is extended. */
@@ -319,6 +318,6 @@ const unreachableWarning = (cause: Problem): Finding => ({ check: 'unreached', .
 
 /** The cluster's uid and etcd revision as last observed; falls back to the recorded ones. */
 function latestSighting({ observed }: Observation, previous: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
-  const seen = previous?.stage === 'standing' ? (seenIn(observed) ?? previous.seen) : previous?.seen;
+  const seen = previous?.stage === 'standing' ? (observedUidAndRevision(observed) ?? previous.seen) : previous?.seen;
   return seen === undefined ? {} : { seen };
 }

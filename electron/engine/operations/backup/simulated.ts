@@ -1,5 +1,5 @@
 import { layout, unitPath } from '../../../../shared/model/layout.ts';
-import { nameAt } from '../../../../shared/cluster/backups/backup.ts';
+import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
 import { scheduledBackups } from '../../../../shared/templates/scheduled-backup.ts';
 import { readData } from '../../simulator/etcd/data-directory.ts';
 import { deadlineError, fail, findOption, parseWords, withMember, withTlsFiles } from '../../simulator/etcd/etcdctl.ts';
@@ -51,7 +51,7 @@ function takeDueSnapshot({ machine, cluster }: Host): void {
   const interval = Number(/ 00\/(\d+):/.exec(timer.content.toString())?.[1] ?? 24) * 3_600_000;
   const since = timer.changed * 1000;
   const due = machine.date() - ((machine.date() - since) % interval);
-  const path = `${layout.backups}/${nameAt(new Date(due)).replace(/-\d{3}$/, '')}.db`;
+  const path = `${layout.backups}/${formatBackupName(new Date(due)).replace(/-\d{3}$/, '')}.db`;
   if (due <= since || files.at(path) !== undefined) return;
   const member = findRunningMember(cluster, machine);
   if (member === undefined) return;

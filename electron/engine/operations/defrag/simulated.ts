@@ -1,6 +1,6 @@
 import { withMember, withQuorum } from '../../simulator/etcd/etcdctl.ts';
 import { type RunningMember, listRunningMembers } from '../../simulator/etcd/members.ts';
-import { type Call, type SimulatedCommand, takes } from '../../simulator/program/program.ts';
+import { type Call, type SimulatedCommand, simulateDelay } from '../../simulator/program/program.ts';
 
 export const defragCommands: readonly SimulatedCommand[] = [
   { program: 'etcdctl', matches: (argv) => argv.includes('defrag'), run: withMember(withQuorum(defragment)) },
@@ -8,7 +8,7 @@ export const defragCommands: readonly SimulatedCommand[] = [
 
 /** `etcdctl defrag [--cluster]`: releases the free pages of one member, or of all. */
 async function defragment(call: Call, local: RunningMember): Promise<number> {
-  await takes(call, 1500);
+  await simulateDelay(call, 1500);
   const { store } = local.etcd;
   const members = call.argv.includes('--cluster') ? listRunningMembers(call.cluster, local.etcd) : [local];
   const ids = members.map(({ member }) => member.id);

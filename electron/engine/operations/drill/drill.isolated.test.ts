@@ -4,7 +4,7 @@ import type { FaultResult } from '../../../../shared/operations/run/fault-result
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { startMonitor } from '../../cluster/availability/monitor.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { reconciling } from '../../resources/reconciling.fixture.ts';
+import { createReconcileFixture } from '../../resources/reconciling.fixture.ts';
 import { Drill } from './drill.ts';
 
 /** Fake time advances only while the drill sleeps; every probe is sent once per 50 ms. */
@@ -20,10 +20,10 @@ vi.mock('node:timers/promises', () => ({
   },
 }));
 vi.mock(import('../../cluster/availability/monitor.ts'), () => ({
-  adminCredentials: () => Promise.resolve(undefined),
+  readAdminCredentials: () => Promise.resolve(undefined),
   startMonitor: (...[{ probes }, , , observe]: Parameters<typeof startMonitor>) => {
     world.send = () => probes.forEach(({ id }) => observe?.(id, { sent: Date.now(), done: Date.now(), isOk: world.answers() }));
-    return { stepStarts: () => undefined, results: () => [], stop: () => undefined };
+    return { onStepStart: () => undefined, results: () => [], stop: () => undefined };
   },
 }));
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
@@ -72,9 +72,9 @@ function setUpDrill({ outageMs = 1000, healsAfterMs = 15_000, holders = heldBySu
     drill.inject(
       { kind: 'fault', fault: 'keepalived', hosts: ['d1', 'd2'], healthChecks: [healthCheck] },
       {
-        ...reconciling().context,
+        ...createReconcileFixture().context,
         node: fakeNode('m1')[1],
-        prove: () => Promise.resolve(void log.push('healthy')),
+        runHealthCheck: () => Promise.resolve(void log.push('healthy')),
         emit: (event) => {
           if (event.type === 'fault-measured') results.push(event.result);
         },

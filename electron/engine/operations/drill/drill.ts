@@ -1,24 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressesQuery, periodsMs, probesOf } from '../../../../shared/operations/drill/probes.ts';
-import { faultDirectory, injection } from '../../../../shared/operations/drill/scripts.ts';
+import { addressesQuery, periodsMs, buildDrillProbes } from '../../../../shared/operations/drill/probes.ts';
+import { faultDirectory, buildInjectionScript } from '../../../../shared/operations/drill/scripts.ts';
 import type { DrillNode, DrillSetup } from '../../../../shared/operations/drill/setup.ts';
-import { findingsOf } from '../../../../shared/operations/drill/verdict.ts';
+import { evaluateFault } from '../../../../shared/operations/drill/verdict.ts';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import { type FaultResult, probeResult, type TimedSample } from '../../../../shared/operations/run/fault-result.ts';
 import type { FaultName, FaultResource } from '../../../../shared/plan/resources/fault.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
-import { adminCredentials, type Monitor, startMonitor } from '../../cluster/availability/monitor.ts';
+import { readAdminCredentials, type Monitor, startMonitor } from '../../cluster/availability/monitor.ts';
 import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import type { Nodes } from '../../cluster/health/probe.ts';
-import { holdersOf } from '../../cluster/health/single-vip.ts';
+import { findAddressHolders } from '../../cluster/health/single-vip.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import type { ResourceContext, ResourceHandlers } from '../../resources/context.ts';
-import { evidenceOf } from '../../ssh/evidence.ts';
-import { breakagesOf, victimOf } from './victim.ts';
+import { extractEvidence } from '../../ssh/evidence.ts';
+import { buildBreakages, pickVictim } from './victim.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
-import { splitBrainAmong } from './vip-rotation.ts';
+import { detectSplitBrain } from './vip-rotation.ts';
 import type { RunExtension } from '../deployment.ts';
 
 const timeoutMs = 2000;
@@ -62,7 +62,7 @@ export class Drill implements RunExtension {
   /** @throws {ProblemError} if the drill must stop: the cluster is unhealthy, or the fault cannot be measured */
   readonly inject = async (resource: FaultResource, context: ResourceContext): Promise<void> => {
     const checkHealth = async (): Promise<void> => {
-      for (const check of resource.healthChecks) await context.prove(check, context);
+      for (const check of resource.healthChecks) await context.runHealthCheck(check, context);
     };
     let trial = this.#trial;
     if (trial?.fault !== resource.fault) {
@@ -74,7 +74,7 @@ export class Drill implements RunExtension {
     const recordResult = (recoveredAt?: number): void => {
       const result = this.#buildResult(trial, recoveredAt);
       this.stop();
-      this.#findings.push(...findingsOf(result).filter(({ code }) => code !== 'drill.split-brain'));
+      this.#findings.push(...evaluateFault(result).filter(({ code }) => code !== 'drill.split-brain'));
       context.emit({ type: 'fault-measured', result });
     };
     const { fault, victim } = trial;
@@ -91,7 +91,7 @@ export class Drill implements RunExtension {
     const { vip } = this.setup;
     if (fault === 'keepalived' && vip !== undefined) {
       const rotation = { vip, masters: resource.hosts, tested: [victim.name, ...(trial.holders ?? [])] };
-      const split = await splitBrainAmong(this.nodes, rotation, context.signal);
+      const split = await detectSplitBrain(this.nodes, rotation, context.signal);
       if (split) trial.holders = split;
       stopIfSplit(trial);
     }
@@ -123,14 +123,14 @@ export class Drill implements RunExtension {
   async #startTrial(resource: FaultResource, { node: master, signal, emit }: ResourceContext): Promise<Trial> {
     const { setup, nodes } = this;
     const { fault } = resource;
-    const victim = await victimOf(resource, setup, nodes, signal);
+    const victim = await pickVictim(resource, setup, nodes, signal);
     const senderName = setup.senders.find((name) => name !== victim.name);
     const sender = setup.nodes.find(({ name }) => name === senderName);
     if (!sender) throw new Error('a drill needs three masters');
-    const [addresses] = await master.ask([run(15, quickKubectl(master.layout, ...addressesQuery(setup.namespace)))], signal);
-    const probes = probesOf(setup, sender, victim, addresses.output);
+    const [addresses] = await master.request([run(15, quickKubectl(master.layout, ...addressesQuery(setup.namespace)))], signal);
+    const probes = buildDrillProbes(setup, sender, victim, addresses.output);
     const samples = new Map(probes.map(({ id }) => [id, new Array<TimedSample>()]));
-    const admin = await adminCredentials(master, signal);
+    const admin = await readAdminCredentials(master, signal);
     this.stop();
     this.#monitor = startMonitor(
       { probes, periodMs: periodsMs.other, timeoutMs, from: [sender.name], disturbing: [] },
@@ -141,15 +141,17 @@ export class Drill implements RunExtension {
     await waitForProbes(samples, sender, signal);
 
     const node = this.#node(victim);
-    const script = injection(
-      await breakagesOf(fault, victim, node, setup, signal),
+    const script = buildInjectionScript(
+      await buildBreakages(fault, victim, node, setup, signal),
       takesHostDown(fault) ? hostDownSeconds + 60 : setup.seconds,
     );
     // set before the request is sent, because its answer may be lost
     const trial: Trial = (this.#trial = { fault, victim, sender, probes, samples, injectedAt: Date.now(), seenAt: Date.now() });
-    const [{ status, errors }] = await node.ask([run(45, ['sh', '-c', script])], signal);
+    const [{ status, errors }] = await node.request([run(45, ['sh', '-c', script])], signal);
     if (status !== 0)
-      throw new ProblemError(problem('drill.not-injected', { fault }, { host: victim.name, evidence: evidenceOf(errors, 10) }));
+      throw new ProblemError(
+        problem('drill.not-injected', { fault }, { host: victim.name, evidence: extractEvidence(errors, 10) }),
+      );
     emit({ type: 'fault-injected', fault, host: victim.name });
     emit({ type: 'step-waiting', what: unmet(fault === 'unplug' ? 'pull-the-plug' : 'fault-heals', victim.name) });
     return trial;
@@ -162,7 +164,7 @@ export class Drill implements RunExtension {
     const location = { host: victim.name };
     for (;;) {
       const [marker] = await this.#node(victim)
-        .ask([run(15, ['test', '-e', faultDirectory])], signal)
+        .request([run(15, ['test', '-e', faultDirectory])], signal)
         .catch((error: unknown) => {
           // a shutdown may kill the node helper before the connection closes
           if (!takesHostDown(fault) || !(error instanceof ProblemError)) throw error;
@@ -181,7 +183,7 @@ export class Drill implements RunExtension {
       if (!takesHostDown(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, location));
       if (vip !== undefined && !takesHostDown(fault) && elapsed > seconds - 3) {
         const hosts = (endpointHosts.length > 0 ? endpointHosts : nodes.filter(({ master }) => master)).map(({ name }) => name);
-        trial.holders ??= await settledHolders(() => holdersOf(this.nodes, hosts, vip, signal), signal);
+        trial.holders ??= await settledHolders(() => findAddressHolders(this.nodes, hosts, vip, signal), signal);
       }
       await sleep(pollMs, undefined, { signal });
     }

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type Breakage, faultDirectory, injection } from '../../../../shared/operations/drill/scripts.ts';
+import { type FaultCommands, faultDirectory, buildInjectionScript } from '../../../../shared/operations/drill/scripts.ts';
 
 let dir: string;
 beforeEach(async () => {
@@ -17,11 +17,12 @@ afterEach(() => rm(dir, { recursive: true }));
 
 const stubCommand = (name: string, body: string) => writeFile(join(dir, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
 const sh = (...args: string[]) => spawnSync('/bin/sh', args, { cwd: dir, env: { PATH: `${dir}:/usr/bin:/bin` } }).status;
-const breakage = (name: string, then = 'true'): Breakage => ({
+const breakage = (name: string, then = 'true'): FaultCommands => ({
   inject: [`echo '${name}' >>log`, then],
   undo: [`echo 'undo ${name}' >>log`],
 });
-const inject = (...parts: Breakage[]) => sh('-c', injection(parts, 15).replaceAll(faultDirectory, join(dir, 'fault')));
+const inject = (...parts: FaultCommands[]) =>
+  sh('-c', buildInjectionScript(parts, 15).replaceAll(faultDirectory, join(dir, 'fault')));
 const readLog = async () => (await readFile(join(dir, 'log'), 'utf8')).split('\n').filter(Boolean);
 const hasFaultMarker = () => existsSync(join(dir, 'fault'));
 

@@ -1,21 +1,21 @@
-import { etcdOwnStatusQuery, etcdStates } from '../../../../shared/cluster/health/etcd-leader.ts';
+import { etcdOwnStatusQuery, parseEtcdStates } from '../../../../shared/cluster/health/etcd-leader.ts';
 import { keepalivedContainer } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import {
-  type Breakage,
-  frozen,
-  isolated,
-  killed,
-  rebooted,
-  withoutAddress,
+  type FaultCommands,
+  freezeProcesses,
+  isolateHost,
+  killProcesses,
+  rebootHost,
+  removeAddress,
 } from '../../../../shared/operations/drill/scripts.ts';
 import type { DrillNode, DrillSetup } from '../../../../shared/operations/drill/setup.ts';
 import type { FaultName, FaultResource } from '../../../../shared/plan/resources/fault.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Nodes } from '../../cluster/health/probe.ts';
-import { holdersOf } from '../../cluster/health/single-vip.ts';
+import { findAddressHolders } from '../../cluster/health/single-vip.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
+import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from '../../resources/running-containers.ts';
 import { keepalivedRun } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { ctr } from '../../../../shared/model/host-layout.ts';
 
@@ -25,21 +25,21 @@ const keepalivedPidsQuery = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
  * Picks the host where a fault hurts most: the VIP's holder, or else the etcd leader.
  * @throws {ProblemError} `drill.not-injected`
  */
-export async function victimOf(
+export async function pickVictim(
   { fault, hosts }: FaultResource,
   setup: DrillSetup,
   nodes: Nodes,
   signal: AbortSignal,
 ): Promise<DrillNode> {
-  const [holder] = setup.vip === undefined ? [] : await holdersOf(nodes, hosts, setup.vip, signal);
+  const [holder] = setup.vip === undefined ? [] : await findAddressHolders(nodes, hosts, setup.vip, signal);
   const query = ({ layout }: Node) => run(10, [layout.etcdctl, ...etcdOwnStatusQuery(setup.etcd.pki)]);
   const states = await Promise.all(
     hosts.map(async (host) => {
       const node = nodes.get(host);
-      return (await node?.ask([query(node)], signal))?.[0].output ?? '';
+      return (await node?.request([query(node)], signal))?.[0].output ?? '';
     }),
   );
-  const leader = hosts.find((_, index) => etcdStates(states[index] ?? '')?.[0]?.leads);
+  const leader = hosts.find((_, index) => parseEtcdStates(states[index] ?? '')?.[0]?.leads);
   const ranked = [holder, leader, ...hosts].filter((host) => host !== undefined);
   const candidatesByFault: Partial<Record<FaultName, readonly (string | undefined)[]>> = {
     'etcd-leader': [leader],
@@ -57,13 +57,13 @@ export async function victimOf(
  * The breakages that make up a fault on the victim.
  * @throws {ProblemError} `drill.not-injected` if the target process is not running
  */
-export async function breakagesOf(
+export async function buildBreakages(
   fault: FaultName,
   victim: DrillNode,
   node: Node,
   setup: DrillSetup,
   signal: AbortSignal,
-): Promise<Breakage[]> {
+): Promise<FaultCommands[]> {
   const parsePids = (text: string): number[] => {
     // 0 and 1 would signal a process group and systemd
     const pids = [...text.matchAll(/^(?:MainPID=)?([1-9]\d{0,8})\b/gm)].map(([, pid]) => Number(pid)).filter((pid) => pid > 1);
@@ -71,40 +71,44 @@ export async function breakagesOf(
     return pids.slice(0, 100);
   };
   const findStaticPodPids = async (container: string): Promise<number[]> => {
-    const { seconds, argv } = idsQuery(node.layout, {
+    const { seconds, argv } = containerIdsQuery(node.layout, {
       namespace: 'kube-system',
       pod: `${container}-${victim.hostname}`,
       container,
     });
-    const starts = startsQuery(node.layout);
-    const [running] = runningOf(...(await node.ask([run(seconds, argv), run(starts.seconds, starts.argv)], signal)));
-    return parsePids(running ? (await node.ask([run(15, ctr(node.layout, 'tasks', 'ps', running.id))], signal))[0].output : '');
+    const starts = containerStartsQuery(node.layout);
+    const [running] = parseRunningContainers(
+      ...(await node.request([run(seconds, argv), run(starts.seconds, starts.argv)], signal)),
+    );
+    return parsePids(
+      running ? (await node.request([run(15, ctr(node.layout, 'tasks', 'ps', running.id))], signal))[0].output : '',
+    );
   };
-  const dropVip = async (): Promise<Breakage[]> => {
+  const dropVip = async (): Promise<FaultCommands[]> => {
     const { vip, endpointHosts } = setup;
     if (vip === undefined || !(endpointHosts.length === 0 ? victim.master : endpointHosts.includes(victim))) return [];
     const pids = victim.master
       ? await findStaticPodPids(keepalivedContainer)
-      : parsePids((await node.ask([keepalivedPidsQuery], signal))[0].output);
-    return [frozen(pids), withoutAddress(vip)];
+      : parsePids((await node.request([keepalivedPidsQuery], signal))[0].output);
+    return [freezeProcesses(pids), removeAddress(vip)];
   };
   switch (fault) {
     case 'api-server':
-      return [killed(await findStaticPodPids('kube-apiserver'))];
+      return [killProcesses(await findStaticPodPids('kube-apiserver'))];
     case 'etcd-member':
     case 'etcd-leader': {
-      if (setup.etcd.isStacked) return [frozen(await findStaticPodPids('etcd'))];
-      const [unit] = await node.ask([run(15, ['systemctl', 'show', '--property=MainPID', node.layout.etcdUnit])], signal);
-      return [frozen(parsePids(unit.output))];
+      if (setup.etcd.isStacked) return [freezeProcesses(await findStaticPodPids('etcd'))];
+      const [unit] = await node.request([run(15, ['systemctl', 'show', '--property=MainPID', node.layout.etcdUnit])], signal);
+      return [freezeProcesses(parsePids(unit.output))];
     }
     case 'keepalived':
       return dropVip();
     case 'master-network':
     case 'backend-network':
     case 'worker-network':
-      return [...(await dropVip()), isolated(setup.sshPorts, setup.podSubnet, setup.seconds)];
+      return [...(await dropVip()), isolateHost(setup.sshPorts, setup.podSubnet, setup.seconds)];
     case 'reboot':
-      return [rebooted];
+      return [rebootHost];
     case 'unplug':
       return [];
   }

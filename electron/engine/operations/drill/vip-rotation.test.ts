@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { splitBrainAmong } from './vip-rotation.ts';
+import { detectSplitBrain } from './vip-rotation.ts';
 
 const { signal } = new AbortController();
 const masters = ['m1', 'm2', 'm3'];
@@ -17,7 +17,7 @@ async function rotateVip(deaf?: string) {
     };
     return [name, node] as const;
   });
-  const split = await splitBrainAmong(new Map(nodes), { vip: '10.0.0.5', masters, tested: ['m1', 'm2'] }, signal, () =>
+  const split = await detectSplitBrain(new Map(nodes), { vip: '10.0.0.5', masters, tested: ['m1', 'm2'] }, signal, () =>
     Promise.resolve(),
   );
   return { released, split };

@@ -1,36 +1,36 @@
 import { type ClusterRecord, identityOf, inRecordedOrder, recordSchema } from '../../../../shared/cluster/record.ts';
-import { differencesOf } from '../../../../shared/cluster/spec-differences.ts';
+import { diffSpecs } from '../../../../shared/cluster/spec-differences.ts';
 import { nics } from '../../../../shared/preflight/nics.ts';
-import { answeringMasters, seenIn, stateOf } from '../../../../shared/cluster/state.ts';
-import { draftOf } from '../../../../shared/spec/draft/draft-of.ts';
-import { specOf } from '../../../../shared/spec/draft/spec.ts';
+import { answeringMasters, observedUidAndRevision, deriveClusterState } from '../../../../shared/cluster/state.ts';
+import { specToDraft } from '../../../../shared/spec/draft/from-spec.ts';
+import { draftToSpec } from '../../../../shared/spec/draft/to-spec.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
-import { withAccessOf, withoutLogins } from '../../../../shared/spec/with-access.ts';
-import { otherThanUploaded, uploadedQuery } from '../../../../shared/templates/uploaded-config.ts';
+import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
+import { withCurrentAccess, withoutLogins } from '../../../../shared/spec/with-access.ts';
+import { diffUploadedConfig, uploadedConfigQuery } from '../../../../shared/templates/uploaded-config.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { type Observation, observeCluster } from '../../cluster/observe.ts';
-import { identity, nodeAddressOf, nodeObjectOf } from '../../cluster/record.ts';
+import { buildNodeIdentity, nodeAddressOf, findNodeObject } from '../../cluster/record.ts';
 import { type Fleet, withFleet, type ConnectOptions } from '../../hosts/fleet.ts';
-import { clusterMaterial, saveMaterial } from '../../cluster/material/cluster-material.ts';
+import { ensureClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { run } from '../../node/verbs.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
-import { savedAuthorities } from '../../secrets/pki/authorities.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { loadAuthorities } from '../../secrets/pki/authorities.ts';
 import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
-import { isBegun, saveRecord } from '../../workspace/record.ts';
+import { hasDeploymentStarted, saveRecord } from '../../workspace/record.ts';
 import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
-import { firstAsked } from '../existing-cluster.ts';
-import { readMaterial } from './read-material.ts';
-import { differ, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
+import { pickMasterToQuery } from '../existing-cluster.ts';
+import { readPkiFromMasters } from './read-pki.ts';
+import { recordsDiffer, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
 import type { NodeIdentity } from '../../../../shared/model/identity.ts';
-import { mastersIn, newestIn, type ReadReplica, readReplicas } from '../../cluster/replicas.ts';
-import { currentUser } from '../../hosts/reach.ts';
+import { recordedMasterNames, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
+import { currentUser } from '../../hosts/connection-context.ts';
 import { newRunId } from '../../workspace/run-id.ts';
 
-export interface Recovering {
+export interface RecoverOptions {
   /** A new workspace from which nothing was deployed. */
   readonly workspace: Workspace;
   /** How to reach the hosts. One master is enough if the masters store the spec; otherwise the whole spec is needed. */
@@ -47,7 +47,7 @@ export interface Recovering {
 }
 
 /** The recovered record, and warnings about what could not be recovered. */
-export interface Recovered {
+export interface RecoveryResult {
   readonly record: ClusterRecord;
   readonly warnings: readonly Problem[];
 }
@@ -59,37 +59,39 @@ export interface Recovered {
  * @throws {ProblemError} `recover.*`, `check.node-address`, `ssh.*`, `root.*`, `pki.*`, `cluster.identity-unknown`
  */
 export async function recover(
-  { workspace, spec: enteredSpec, yaml, reach, lost = {}, before, renames = false }: Recovering,
+  { workspace, spec: enteredSpec, yaml, reach, lost = {}, before, renames = false }: RecoverOptions,
   signal: AbortSignal,
-): Promise<Recovered> {
-  if (await isBegun(workspace.dir)) throw new ProblemError(problem('recover.in-use', { path: workspace.dir }));
+): Promise<RecoveryResult> {
+  if (await hasDeploymentStarted(workspace.dir)) throw new ProblemError(problem('recover.in-use', { path: workspace.dir }));
   const applied = await withHosts(enteredSpec, reach, signal, (fleet) => readAppliedSpec(enteredSpec, fleet, signal));
   const operatorSpec = applied && renames ? withAppliedNames(enteredSpec, applied) : enteredSpec;
   if (applied) refuseMisnamed(applied, operatorSpec);
   const extraHosts = operatorSpec.nodes.map(({ name }) => name);
-  const spec = applied === undefined ? operatorSpec : withAccessOf(applied, operatorSpec, extraHosts);
+  const spec = applied === undefined ? operatorSpec : withCurrentAccess(applied, operatorSpec, extraHosts);
   return withHosts(spec, reach, signal, async (fleet) => {
     const observation = await observeCluster(spec, fleet, signal);
     const uid = findClusterUid(observation);
-    throwAll(nics.run(siteOf(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
+    throwAll(nics.run(assembleSite(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
     const observedRecord = rebuildRecord(uid, observation, spec);
-    const record = withHistory(observedRecord, await readReplicas(uid, mastersIn(observedRecord), fleet, signal));
-    const knownState = { record, scope: existingClusterScope, first: firstAsked(observation.observed, record) };
-    const site = siteOf(record.spec, uid, observation.facts, noBundle.manifest, knownState);
+    const record = withHistory(observedRecord, await readReplicas(uid, recordedMasterNames(observedRecord), fleet, signal));
+    const knownState = { record, scope: existingClusterScope, first: pickMasterToQuery(observation.observed, record) };
+    const site = assembleSite(record.spec, uid, observation.facts, noBundle.manifest, knownState);
     await refuseConfigMismatch(site, fleet, signal);
 
-    const masterPki = await readMaterial(site, fleet, signal);
+    const masterPki = await readPkiFromMasters(site, fleet, signal);
     const { vault } = workspace;
     const storedSecrets = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lost };
     const pki = { certificates: masterPki.certificates, secrets: { ...storedSecrets, ...masterPki.secrets } };
     // refuse mismatched CA certificates and keys before anything is saved
-    savedAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
+    loadAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
     await before?.(record);
     await adoptCluster(workspace, { uid, name: record.spec.name });
-    await saveMaterial(workspace, pki, undefined);
+    await saveClusterPki(workspace, pki, undefined);
     // issue the admin certificate, which no host has
-    await clusterMaterial({ workspace, site, secrets: reach.secrets }, new Date(), signal);
-    await workspace.keepSpec(yaml !== undefined && matchesApplied(record.spec, operatorSpec) ? yaml : textOf(record.spec));
+    await ensureClusterPki({ workspace, site, secrets: reach.secrets }, new Date(), signal);
+    await workspace.saveSpec(
+      yaml !== undefined && matchesApplied(record.spec, operatorSpec) ? yaml : formatSpecYaml(record.spec),
+    );
     await saveRecord(workspace.dir, record);
     return { record, warnings: [...fleet.unreachable, ...missingKeyWarnings(pki.certificates, pki.secrets)] };
   });
@@ -100,7 +102,7 @@ const existingClusterScope: Site['scope'] = {
   joining: new Set(),
   started: new Set(),
   settings: new Set(),
-  ailing: new Set(),
+  brokenMasters: new Set(),
   left: new Set(),
 };
 
@@ -140,7 +142,7 @@ function findClusterUid({ facts }: Observation): string {
 
 /** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
 function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
-  const state = stateOf(uid, undefined, observed);
+  const state = deriveClusterState(uid, undefined, observed);
   if (answeringMasters(observed).length === 0 || state.kind !== 'standing')
     throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
   const objects = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
@@ -153,20 +155,20 @@ function rebuildRecord(uid: string, { observed, facts }: Observation, spec: Clus
     .map(({ name, address }) => `${name} ${address}`);
   if (unknownNodes.length > 0) throw new ProblemError(problem('recover.unknown-nodes', { nodes: unknownNodes }));
   // a spec entry without a Node object was removed since, or never joined
-  const rows = spec.nodes.filter((row) => nodeObjectOf(row, observed) !== undefined);
+  const rows = spec.nodes.filter((row) => findNodeObject(row, observed) !== undefined);
   const memberSpec = { ...spec, nodes: rows };
   const nodes = rows.map((row) => {
-    const name = nodeObjectOf(row, observed)?.name ?? facts.get(row.name)?.hostname ?? row.name;
-    return identity(memberSpec, row, name, true, observed);
+    const name = findNodeObject(row, observed)?.name ?? facts.get(row.name)?.hostname ?? row.name;
+    return buildNodeIdentity(memberSpec, row, name, true, observed);
   });
   const founder = nodes.find(({ master }) => master)?.name ?? '';
-  const seen = seenIn(observed);
+  const seen = observedUidAndRevision(observed);
   return { schema: recordSchema, stage: 'standing', founder, nodes, spec: memberSpec, left: [], ...(seen && { seen }) };
 }
 
 /** Adds what only the masters' replica of the record knows, such as an unfinished change. */
-function withHistory(observedRecord: ClusterRecord, replicas: readonly ReadReplica[]): ClusterRecord {
-  const replicated = newestIn(replicas)?.record();
+function withHistory(observedRecord: ClusterRecord, replicas: readonly LoadedReplica[]): ClusterRecord {
+  const replicated = findNewestReplica(replicas)?.record();
   if (replicated === undefined) return observedRecord;
   const findRecorded = ({ name, nodeAddress }: NodeIdentity) =>
     replicated.nodes.find((node) => node.name === name && node.nodeAddress === nodeAddress && node.joined);
@@ -180,7 +182,7 @@ function withHistory(observedRecord: ClusterRecord, replicas: readonly ReadRepli
   };
   const unknown = unknownGenerations(record, replicas);
   const earlier = [...unknown, ...(replicated.generations ?? [])];
-  return unknown.length > 0 || differ(replicated, record)
+  return unknown.length > 0 || recordsDiffer(replicated, record)
     ? nextGeneration(record, earlier, { run: newRunId(), by: currentUser() })
     : record;
 }
@@ -208,8 +210,8 @@ function refuseMisnamed(applied: ClusterSpec, operatorSpec: ClusterSpec): void {
 /** @throws {ProblemError} `recover.other-spec` if the kubeadm configuration in the cluster differs from the spec */
 async function refuseConfigMismatch(site: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {
   const [answer] =
-    (await nodes.get(site.first.name)?.ask([run(10, quickKubectl(site.first.layout, ...uploadedQuery))], signal)) ?? [];
-  const differences = otherThanUploaded(site, site.first, answer?.output ?? '') ?? [];
+    (await nodes.get(site.first.name)?.request([run(10, quickKubectl(site.first.layout, ...uploadedConfigQuery))], signal)) ?? [];
+  const differences = diffUploadedConfig(site, site.first, answer?.output ?? '') ?? [];
   if (differences.length > 0) throw new ProblemError(problem('recover.other-spec', { differences }));
 }
 
@@ -218,13 +220,13 @@ const matchesApplied = (applied: ClusterSpec, operatorSpec: ClusterSpec): boolea
   const names = applied.nodes.map(({ name }) => name);
   return (
     names.every((name) => operatorSpec.nodes.some((row) => row.name === name)) &&
-    differencesOf(applied, operatorSpec, names).length === 0
+    diffSpecs(applied, operatorSpec, names).length === 0
   );
 };
 
 /** Formats a spec as YAML, omitting default values. */
-export function textOf(spec: ClusterSpec): string {
-  const result = specOf(draftOf(spec));
+export function formatSpecYaml(spec: ClusterSpec): string {
+  const result = draftToSpec(specToDraft(spec));
   if ('problems' in result) throw new Error('a spec that was applied is valid');
   return result.text;
 }
@@ -236,7 +238,7 @@ function missingKeyWarnings(
 ): Problem[] {
   if (secrets[pkiNames.etcdAuthority.key] !== undefined) return [];
   const expiryDates = Object.entries(certificates).flatMap(([name, pem]) =>
-    /^pki\.etcd\..+\.crt$/.test(name) ? [describe(pem).notAfter.toISOString()] : [],
+    /^pki\.etcd\..+\.crt$/.test(name) ? [describeCertificate(pem).notAfter.toISOString()] : [],
   );
   return [problem('recover.no-etcd-key', { until: expiryDates.sort()[0] ?? '' })];
 }

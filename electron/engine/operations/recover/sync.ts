@@ -1,36 +1,36 @@
 import {
-  appliedElsewhere,
+  findSpecAppliedElsewhere,
   generationOf,
-  isUnvouched,
+  hasNoVersionData,
   nextGeneration,
   settingsChanged,
-  staleness,
+  checkRecordIsCurrent,
   unknownGenerations,
 } from '../../../../shared/cluster/generation.ts';
 import { type ClusterRecord, identityOf } from '../../../../shared/cluster/record.ts';
-import { answeringMasters, stateOf } from '../../../../shared/cluster/state.ts';
-import type { Synced } from '../../../../shared/cluster/synced.ts';
+import { answeringMasters, deriveClusterState } from '../../../../shared/cluster/state.ts';
+import type { SyncResult } from '../../../../shared/cluster/sync-result.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, nodeSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { siteOf } from '../../../../shared/cluster/site.ts';
-import { withAccessOf, withoutLogins } from '../../../../shared/spec/with-access.ts';
+import { assembleSite } from '../../../../shared/cluster/site.ts';
+import { withCurrentAccess, withoutLogins } from '../../../../shared/spec/with-access.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { type Observation, observeCluster } from '../../cluster/observe.ts';
-import { identity, nodeAddressOf, nodeObjectOf, recordOf } from '../../cluster/record.ts';
-import { mastersIn, newestIn, type ReadReplica, readReplicas } from '../../cluster/replicas.ts';
+import { buildNodeIdentity, nodeAddressOf, findNodeObject, loadOrDeriveRecord } from '../../cluster/record.ts';
+import { recordedMasterNames, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
 import { type Fleet, type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
-import { forgetNodes, saveMaterial, savedMaterial } from '../../cluster/material/cluster-material.ts';
-import { savedAuthorities } from '../../secrets/pki/authorities.ts';
+import { deleteNodeCredentials, saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
+import { loadAuthorities } from '../../secrets/pki/authorities.ts';
 import { saveApplied } from '../../workspace/save-applied.ts';
-import { saveFormerRecord, saveRecord, markSynced } from '../../workspace/record.ts';
+import { savePreviousRecord, saveRecord, markSynced } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { reachableSpec } from '../existing-cluster.ts';
-import { handOverKubeconfig } from '../hand-over.ts';
+import { loadSpecWithAccess } from '../existing-cluster.ts';
+import { writeAdminKubeconfig } from '../handover.ts';
 import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
-import { readMaterial } from './read-material.ts';
-import { textOf } from './recover.ts';
+import { readPkiFromMasters } from './read-pki.ts';
+import { formatSpecYaml } from './recover.ts';
 
 export interface SyncOptions {
   readonly workspace: Workspace;
@@ -50,7 +50,7 @@ export interface SyncOptions {
 export async function syncWorkspace(
   { workspace, spec: currentSpec, reach, who }: SyncOptions,
   signal: AbortSignal,
-): Promise<Synced> {
+): Promise<SyncResult> {
   const { uid } = workspace.cluster;
   const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, observation: Observation) => Promise<T>): Promise<T> =>
     withFleet(spec, reach, signal, async (fleet) => {
@@ -58,20 +58,20 @@ export async function syncWorkspace(
       return work(fleet, await observeCluster(spec, fleet, signal));
     });
 
-  const knownSpec = await reachableSpec(workspace, currentSpec);
+  const knownSpec = await loadSpecWithAccess(workspace, currentSpec);
   const { localRecord, replicas, observed } = await withHosts(knownSpec, async (fleet, observation) => ({
-    localRecord: await recordOf(workspace, observation),
+    localRecord: await loadOrDeriveRecord(workspace, observation),
     replicas: await readReplicas(uid, masterNames(knownSpec), fleet, signal),
     observed: observation.observed,
   }));
   if (replicas.length === 0) throw new ProblemError(problem('recover.no-cluster', { hosts: masterNames(knownSpec) }));
-  if (localRecord && staleness(localRecord, replicas, observed).length === 0)
+  if (localRecord && checkRecordIsCurrent(localRecord, replicas, observed).length === 0)
     return summarizeSync(localRecord, localRecord, false);
 
   const base = newestRecord(localRecord, replicas);
-  const applied = appliedElsewhere(base, replicas, observed);
+  const applied = findSpecAppliedElsewhere(base, replicas, observed);
   // without a spec on the masters, only the operator's spec says how to reach nodes that are missing from the record
-  const isDerived = applied !== undefined || isUnvouched(base, replicas);
+  const isDerived = applied !== undefined || hasNoVersionData(base, replicas);
   const extraHosts = isDerived && applied === undefined ? currentSpec.nodes.map(({ name }) => name) : [];
   const spec = withOwnAccess(applied ?? base.spec, currentSpec, extraHosts);
   return withHosts(spec, async (fleet, observation) => {
@@ -86,9 +86,9 @@ export async function syncWorkspace(
     await importMasterPki(workspace, record, summary.removed, fleet, observation, signal);
     const deployed = await latestDeployRequest(workspace);
     const { bundle = '', accepted = [] } = (await workspace.readDraft()) ?? deployed ?? {};
-    await saveApplied(workspace, textOf(withJoining(record, currentSpec)), { bundle, accepted });
-    await handOverKubeconfig(workspace, record.spec);
-    await saveFormerRecord(workspace, run);
+    await saveApplied(workspace, formatSpecYaml(withJoining(record, currentSpec)), { bundle, accepted });
+    await writeAdminKubeconfig(workspace, record.spec);
+    await savePreviousRecord(workspace, run);
     await markSynced(workspace, run);
     await saveRecord(workspace.dir, record);
     return summary;
@@ -110,8 +110,8 @@ function withJoining({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): 
 }
 
 /** The masters' newest record, unless the local one descends from it. @throws {ProblemError} if none is readable */
-function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly ReadReplica[]): ClusterRecord {
-  const newest = newestIn(replicas);
+function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly LoadedReplica[]): ClusterRecord {
+  const newest = findNewestReplica(replicas);
   const isReadable = newest !== undefined || replicas.every(({ generation }) => generation === undefined);
   if (localRecord && isReadable && (newest === undefined || unknownGenerations(localRecord, [newest]).length === 0))
     return localRecord;
@@ -127,7 +127,7 @@ function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly
 function withOwnAccess(replicated: ClusterSpec, currentSpec: ClusterSpec, extraHosts: readonly string[]): ClusterSpec {
   const isMoved = (row: ClusterSpec['nodes'][number]) =>
     replicated.nodes.some((node) => node.name === row.name && nodeAddressOf(node) !== nodeAddressOf(row));
-  return withAccessOf(
+  return withCurrentAccess(
     withoutLogins(replicated, currentSpec),
     { ...currentSpec, nodes: currentSpec.nodes.filter((row) => !isMoved(row)) },
     extraHosts,
@@ -137,14 +137,14 @@ function withOwnAccess(replicated: ClusterSpec, currentSpec: ClusterSpec, extraH
 /** Rebuilds the record after a change by an older release, which stored none on the masters: its nodes come from Kubernetes. */
 function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
-    throw new ProblemError(problem('recover.not-standing', { state: stateOf(uid, base, observed).kind }));
+    throw new ProblemError(problem('recover.not-standing', { state: deriveClusterState(uid, base, observed).kind }));
   const nodes = spec.nodes.flatMap((row) => {
     const recorded = identityOf(base, row.name);
     if (recorded?.nodeAddress === nodeAddressOf(row)) return [recorded];
-    const name = nodeObjectOf(row, observed)?.name;
+    const name = findNodeObject(row, observed)?.name;
     // a worker that joined with a token has no cluster marker and is not managed by Barque
     const isOurs = observed.hosts.some(({ host, mark }) => host === row.name && mark === uid);
-    return name !== undefined && isOurs ? [identity(spec, row, name, true, observed)] : [];
+    return name !== undefined && isOurs ? [buildNodeIdentity(spec, row, name, true, observed)] : [];
   });
   const rows = spec.nodes.filter(({ name }) => nodes.some((node) => node.name === name));
   const founder = identityOf({ nodes }, base.founder)?.name ?? nodes.find(({ master }) => master)?.name ?? base.founder;
@@ -164,13 +164,13 @@ async function importMasterPki(
 ): Promise<void> {
   const memberFacts = new Map([...facts].filter(([, { cluster }]) => cluster === workspace.cluster.uid));
   const spec = { ...record.spec, nodes: record.spec.nodes.filter(({ name }) => identityOf(record, name)) };
-  if (!mastersIn(record).some((name) => memberFacts.has(name)))
-    throw new ProblemError(problem('recover.no-cluster', { hosts: mastersIn(record) }));
-  const site = siteOf(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
+  if (!recordedMasterNames(record).some((name) => memberFacts.has(name)))
+    throw new ProblemError(problem('recover.no-cluster', { hosts: recordedMasterNames(record) }));
+  const site = assembleSite(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
     record,
   });
-  const masterPki = await readMaterial(site, fleet, signal);
-  const storedPki = await savedMaterial(workspace);
+  const masterPki = await readPkiFromMasters(site, fleet, signal);
+  const storedPki = await loadClusterPki(workspace);
   const mismatched = authorities
     .map(({ certificate }) => certificate)
     .filter((name) => [storedPki?.certificates[name], masterPki.certificates[name]].every((pem) => pem !== undefined))
@@ -178,16 +178,16 @@ async function importMasterPki(
   if (mismatched.length > 0) throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
   const secrets = { ...storedPki?.secrets, ...masterPki.secrets };
   const certificates = { ...storedPki?.certificates, ...masterPki.certificates };
-  savedAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
+  loadAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
   // this overwrites the certificates of an unfinished renewal, so it must issue new ones
   const renewal = await readRenewal(workspace.dir);
   if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false });
-  await forgetNodes(workspace, removed);
-  await saveMaterial(workspace, masterPki, await savedMaterial(workspace));
+  await deleteNodeCredentials(workspace, removed);
+  await saveClusterPki(workspace, masterPki, await loadClusterPki(workspace));
 }
 
 /** What has changed from one record to the next. A node that was replaced counts as removed and added. */
-function summarizeSync(previous: ClusterRecord | undefined, next: ClusterRecord, changed: boolean): Synced {
+function summarizeSync(previous: ClusterRecord | undefined, next: ClusterRecord, changed: boolean): SyncResult {
   const onlyIn = (record: ClusterRecord | undefined, other: ClusterRecord | undefined): string[] =>
     (record?.nodes ?? [])
       .filter(({ name, nodeAddress, machineId }) => {

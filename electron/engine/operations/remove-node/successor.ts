@@ -1,9 +1,9 @@
 import { changesBetween } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
-import { type ClusterRecord, joiningIn } from '../../../../shared/cluster/record.ts';
-import { siteOf } from '../../../../shared/cluster/site.ts';
-import { without } from '../../../../shared/operations/remove-node/leave.ts';
-import type { LeaveRequest } from '../../../../shared/operations/remove-node/request.ts';
+import { type ClusterRecord, listJoiningNodes } from '../../../../shared/cluster/record.ts';
+import { assembleSite } from '../../../../shared/cluster/site.ts';
+import { recordWithoutNodes } from '../../../../shared/operations/remove-node/remove-node.ts';
+import type { RemoveNodeRequest } from '../../../../shared/operations/remove-node/request.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import { runChecks } from '../../../../shared/preflight/run.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
@@ -12,17 +12,17 @@ import { resolveNode } from '../../../../shared/spec/resolve.ts';
 import { type Bundle, openBundle } from '../../bundle/bundle.ts';
 import { signatureFindings, unsignedAllowed } from '../../bundle/signature/trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
-import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
+import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import { type Fleet, withFleet } from '../../hosts/fleet.ts';
 import { fingerprint, forgetHostKey, type HostKeys } from '../../ssh/host-keys.ts';
 import { readRecord } from '../../workspace/record.ts';
-import { specIn } from '../../workspace/spec-text.ts';
-import { refuseOtherVersion } from '../apply/other-version.ts';
-import { firstAsked } from '../existing-cluster.ts';
+import { parseSpecOrThrow } from '../../workspace/spec-text.ts';
+import { refuseVersionMismatch } from '../apply/version-mismatch.ts';
+import { pickMasterToQuery } from '../existing-cluster.ts';
 import type { PrepareContext, Prepare } from '../prepared-run.ts';
 import { prepareWithPlanner } from '../cluster-operation.ts';
 
-type Successor = NonNullable<LeaveRequest['successor']>;
+type Successor = NonNullable<RemoveNodeRequest['successor']>;
 
 /** The inputs of the apply that follows the removal of the lost nodes. */
 interface PendingJoin extends Successor {
@@ -33,7 +33,7 @@ interface PendingJoin extends Successor {
   readonly inPlace: readonly NodeSpec[];
 }
 
-export const prepareRemoval: Prepare<LeaveRequest> = async (request, context, signal) => {
+export const prepareRemoval: Prepare<RemoveNodeRequest> = async (request, context, signal) => {
   await checkSuccessor(request, context, signal);
   return prepareWithPlanner(request, context, signal);
 };
@@ -42,18 +42,25 @@ export const prepareRemoval: Prepare<LeaveRequest> = async (request, context, si
  * Runs preflight on the replacement hosts before the lost nodes are removed, while those could still come back.
  * @throws {ProblemError} whatever would block their join, and `leave.successor-unfit`
  */
-async function checkSuccessor({ nodes, successor }: LeaveRequest, context: PrepareContext, signal: AbortSignal): Promise<void> {
+async function checkSuccessor(
+  { nodes, successor }: RemoveNodeRequest,
+  context: PrepareContext,
+  signal: AbortSignal,
+): Promise<void> {
   const { workspace, reach } = context;
   const storedRecord = await readRecord(workspace.dir);
   const lost = storedRecord?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];
   // the planner refuses names that it does not know
   if (successor === undefined || storedRecord?.stage !== 'standing' || lost.length < nodes.length) return;
-  const record = without(storedRecord, nodes);
+  const record = recordWithoutNodes(storedRecord, nodes);
   if (!record.nodes.some(({ master }) => master)) return;
-  const desiredSpec = withFrozenDefaults(successor.spec === undefined ? context.spec : specIn(successor.spec), storedRecord);
+  const desiredSpec = withFrozenDefaults(
+    successor.spec === undefined ? context.spec : parseSpecOrThrow(successor.spec),
+    storedRecord,
+  );
   const lostIds = lost.map((row) => knownHostId(storedRecord.spec, row));
   const inPlace = desiredSpec.nodes.filter(
-    (row) => joiningIn(desiredSpec, record).includes(row.name) && lostIds.includes(knownHostId(desiredSpec, row)),
+    (row) => listJoiningNodes(desiredSpec, record).includes(row.name) && lostIds.includes(knownHostId(desiredSpec, row)),
   );
   const hostKeys = allowNewHostKeys(
     reach.hostKeys,
@@ -85,9 +92,9 @@ async function preflightSuccessors(
   signal: AbortSignal,
 ): Promise<void> {
   const { uid, practice = false } = workspace.cluster;
-  const joining = joiningIn(wanted, record);
+  const joining = listJoiningNodes(wanted, record);
   stage('survey');
-  const [{ facts, observed }, fleet] = await withoutFaulty(connected, workersOf(wanted), (hosts) =>
+  const [{ facts, observed }, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(wanted), (hosts) =>
     observeForPreflight(wanted, hosts, signal),
   );
   const isOldHost = observed.hosts.some(
@@ -99,8 +106,8 @@ async function preflightSuccessors(
 
   stage('check');
   const { scope, refused } = changesBetween({ spec: wanted, record, state: { kind: 'standing' }, observed });
-  const site = siteOf(wanted, uid, facts, bundle.manifest, { record, scope, first: firstAsked(observed, record) });
-  await refuseOtherVersion({ ...site, spec: record.spec }, fleet, signal);
+  const site = assembleSite(wanted, uid, facts, bundle.manifest, { record, scope, first: pickMasterToQuery(observed, record) });
+  await refuseVersionMismatch({ ...site, spec: record.spec }, fleet, signal);
   throwAll(refused.filter(({ code }) => persistentRefusals.includes(code)));
   const findings = [
     ...(await signatureFindings(bundle, practice)),

@@ -4,21 +4,21 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type RenewalStrategy, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterState } from '../../../../shared/cluster/state.ts';
-import { mayDo, type RequestOf } from '../../../../shared/operations/requests.ts';
+import { isAllowedInState, type RequestOf } from '../../../../shared/operations/requests.ts';
 import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
-import { saveMaterial, savedMaterial } from '../../cluster/material/cluster-material.ts';
-import { findCluster, type ExistingCluster, reachableSpec } from '../existing-cluster.ts';
-import { handOver } from '../hand-over.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
+import { findCluster, type ExistingCluster, loadSpecWithAccess } from '../existing-cluster.ts';
+import { writeHandoverFiles } from '../handover.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
-import { contextsOf, type Deployment, diffPlan } from '../deployment.ts';
-import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
+import { createContextFactory, type Deployment, diffPlan } from '../deployment.ts';
+import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Prepare } from '../prepared-run.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
-import { withNewLeaves } from './new-leaves.ts';
-import { dropRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
+import { reissueLeafCertificates } from './reissue.ts';
+import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 /**
  * Renews certificates: issues them locally, signed by the cluster's existing CAs, and installs them on one master at a time
@@ -32,15 +32,15 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
 ) => {
   const unfinished = await readRenewal(workspace.dir);
   const requested = unfinished?.made ? unfinished : selectRenewal(request, spec);
-  const storedPki = await savedMaterial(workspace);
+  const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-  const reachable = await reachableSpec(workspace, spec);
+  const reachable = await loadSpecWithAccess(workspace, spec);
   const connected = await connect(reachable);
   stage('survey');
   // while one master restarts, the others must keep quorum and the endpoint; unreachable workers keep their certificates
-  const workers = workersOf(reachable);
+  const workers = listWorkerNames(reachable);
   throwAll(connected.unreachable.filter(({ host = '' }) => !workers.has(host)));
-  const [found, fleet] = await withoutFaulty(connected, workers, async (hosts) => {
+  const [found, fleet] = await retryWithoutFaultyHosts(connected, workers, async (hosts) => {
     const cluster = await findCluster(workspace, reachable, hosts, signal);
     if ('record' in cluster) refuseRenamed(cluster);
     return cluster;
@@ -51,7 +51,8 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   // the renewal record's keys: `made` is set once the certificates are issued, `manner` is the strategy
   const previousStrategy = unfinished?.made ? unfinished.manner : undefined;
   // halfway through an all-at-once renewal the API is down: the masters have new certificates and the kubelets old ones
-  const mayRenew = ({ kind }: ClusterState) => mayDo(kind, 'renew') || (kind === 'silent' && previousStrategy === 'together');
+  const mayRenew = ({ kind }: ClusterState) =>
+    isAllowedInState(kind, 'renew') || (kind === 'silent' && previousStrategy === 'together');
   if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
   refuseWipedMasters(state);
   const { record, site, stateIn } = found;
@@ -61,7 +62,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   // certificates that were issued with a wrong clock, or have expired since, must be reissued
   const isValid = ({ names }: (typeof leaves)[number]) => {
     const pem = storedPki.certificates[names.certificate];
-    const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describe(pem);
+    const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describeCertificate(pem);
     return notBefore <= now && now < notAfter;
   };
   const isIssued = unfinished?.made === true && leaves.every(isValid);
@@ -73,9 +74,9 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
 
   const { health } = await checkCluster(workspace, reachable, fleet, signal, found);
   stage('plan');
-  const pki = isIssued ? storedPki : await withNewLeaves(storedPki, site.spec, leaves, now, signal);
+  const pki = isIssued ? storedPki : await reissueLeafCertificates(storedPki, site.spec, leaves, now, signal);
   const plan = planRenewal(site, renewal, strategy);
-  const contextOf = contextsOf({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
+  const contextOf = createContextFactory({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
   stage('compare');
   const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
   const deployment: Deployment = {
@@ -96,7 +97,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
       if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === 'in-turns'))
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentState.kind }));
     },
-    finish: () => handOver({ workspace, plan, spec }),
+    finish: () => writeHandoverFiles({ workspace, plan, spec }),
     contextOf,
     bundle: noBundle,
     secrets: reach.secrets,
@@ -124,11 +125,11 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
         };
         // recorded first: an apply in between would install the certificates on all masters at once
         await saveRenewal(workspace.dir, { ...started, made: false });
-        await saveMaterial(workspace, pki, storedPki);
+        await saveClusterPki(workspace, pki, storedPki);
         await saveRenewal(workspace.dir, { ...started, made: true });
       } else if (strategy !== unfinished.manner) await saveRenewal(workspace.dir, { ...unfinished, manner: strategy });
     },
-    afterSuccess: () => dropRenewal(workspace.dir),
+    afterSuccess: () => deleteRenewal(workspace.dir),
   };
 };
 

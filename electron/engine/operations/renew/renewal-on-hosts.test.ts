@@ -3,21 +3,21 @@ import { type Leaf, leafGroups } from '../../../../shared/cluster/certificates/l
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
 import { planRenewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
-import { siteOf } from '../../../../shared/cluster/site.ts';
+import { assembleSite } from '../../../../shared/cluster/site.ts';
 import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { isSatisfied, diffPlan } from '../deployment.ts';
-import { materialOf } from '../../cluster/material/deferred-values.ts';
+import { createDeferredResolver } from '../../cluster/material/deferred-values.ts';
 import { runHealthCheck } from '../../cluster/health/health-check.ts';
 import { type ClusterPki, ensurePki } from '../../secrets/pki/cluster-pki.ts';
 import { reconcile } from '../../resources/reconcile.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { withNewLeaves } from './new-leaves.ts';
+import { reissueLeafCertificates } from './reissue.ts';
 
 const algorithm = 'ecdsa-p256';
-const spec = { ...specOf({ workers: 0 }), certificates: { ...specOf().certificates, algorithm } } as const;
-const site = siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+const spec = { ...buildTestSpec({ workers: 0 }), certificates: { ...buildTestSpec().certificates, algorithm } } as const;
+const site = assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec));
 const renewal = { groups: leafGroups, nodes: site.nodes.map((node) => node.name) };
 const leaves = renewedLeaves(site, renewal);
 const plan = planRenewal(site, renewal);
@@ -28,20 +28,20 @@ beforeAll(async () => {
   const policy = { algorithm, validity: spec.certificates.validity } as const;
   const wanted = { clusterName: 'demo', endpoint: 'https://10.0.0.5:6443', leaves: [], policy };
   const now = new Date('2026-01-01T00:00:00Z');
-  pki = await withNewLeaves(await ensurePki(undefined, wanted, now), spec, leaves, now, signal);
+  pki = await reissueLeafCertificates(await ensurePki(undefined, wanted, now), spec, leaves, now, signal);
 });
 
 const renewedFiles = ({ names, on }: Leaf): [path: string, text: string][] => {
   if (on === undefined) return [];
   const [certificate = '', key = ''] = [pki.certificates[names.certificate], pki.secrets[names.key]];
-  switch (on.lies.as) {
+  switch (on.storage.as) {
     case 'pair':
       return [
-        [on.lies.certificate, certificate],
-        [on.lies.key, key],
+        [on.storage.certificate, certificate],
+        [on.storage.key, key],
       ];
     case 'kubeconfig':
-      return [[on.lies.path, pki.secrets[names.kubeconfig ?? ''] ?? '']];
+      return [[on.storage.path, pki.secrets[names.kubeconfig ?? ''] ?? '']];
     case 'bundle':
       return [['/var/lib/kubelet/pki/kubelet-client-renewed.pem', certificate + key]];
   }
@@ -78,8 +78,8 @@ class Masters {
       node.units.set(unit, { active: 'active', enabled: 'enabled', stamp: 'old' });
     for (const pod of pods) this.#containers.set(`${name} ${pod}`, 'old');
     node.run = (argv) => this.#run(name, node, argv);
-    const ask = node.ask.bind(node);
-    node.ask = async (asks, abort) => {
+    const ask = node.request.bind(node);
+    node.request = async (asks, abort) => {
       if (++this.#roundTrips >= this.crashAt) throw new Error('died');
       for (const one of asks) if (one.verb === 'service') this.#onRestart(name, node, one.args[0] ?? '');
       return ask(asks, abort);
@@ -155,11 +155,11 @@ class Masters {
     if (!node) throw new Error(`no ${host}`);
     return {
       node,
-      resolve: materialOf({ pki: () => pki }),
+      resolve: createDeferredResolver({ pki: () => pki }),
       blobs: { size: () => 0, open: async function* () {} },
       cluster: clusterUid,
       emit: () => undefined,
-      prove: (resource, context) => runHealthCheck(resource, context, this.nodes),
+      runHealthCheck: (resource, context) => runHealthCheck(resource, context, this.nodes),
       signal,
     };
   }

@@ -3,34 +3,34 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { leavesOf } from '../../../../shared/cluster/certificates/leaves.ts';
+import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
-import { describe as inspect } from '../../secrets/pki/inspect.ts';
-import { withNewLeaves } from './new-leaves.ts';
-import { dropRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
-import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
+import { describeCertificate as inspect } from '../../secrets/pki/inspect.ts';
+import { reissueLeafCertificates } from './reissue.ts';
+import { deleteRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
+import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
 
 // an algorithm with fast key generation
 const algorithm = 'ecdsa-p256';
-const spec = { ...specOf(), certificates: { ...specOf().certificates, algorithm } } as const;
-const leaves = leavesOf(unsurveyed(spec));
+const spec = { ...buildTestSpec(), certificates: { ...buildTestSpec().certificates, algorithm } } as const;
+const leaves = listLeafCertificates(clusterFromSpec(spec));
 const { signal } = new AbortController();
 const [issuedAt, renewedAt] = [new Date('2026-01-01T08:00:00Z'), new Date('2026-12-01T08:00:00Z')];
 const wanted: WantedPki = {
   policy: { algorithm, validity: spec.certificates.validity },
   clusterName: spec.name,
   endpoint: 'https://10.0.0.5:6443',
-  leaves: wantedLeaves(unsurveyed(spec), new Set(['m2', 'm3', 'w1']), 'preparing'),
+  leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(['m2', 'm3', 'w1']), 'preparing'),
 };
 let before: ClusterPki;
 let after: ClusterPki;
 beforeAll(async () => {
   before = await ensurePki(undefined, wanted, issuedAt);
-  after = await withNewLeaves(before, spec, leaves, renewedAt, signal);
+  after = await reissueLeafCertificates(before, spec, leaves, renewedAt, signal);
 });
 
 describe('renewed certificates', () => {
@@ -74,7 +74,7 @@ describe('renewed certificates', () => {
 
   test('replace only the selected certificates', async () => {
     const selected = leaves.filter((leaf) => leaf.group === 'front-proxy');
-    const result = await withNewLeaves(before, spec, selected, renewedAt, signal);
+    const result = await reissueLeafCertificates(before, spec, selected, renewedAt, signal);
     const changed = Object.keys(result.certificates).filter((name) => result.certificates[name] !== before.certificates[name]);
     expect(changed.sort()).toEqual(['m1', 'm2', 'm3'].map((name) => `pki.front-proxy-client.${name}.crt`));
   });
@@ -101,7 +101,7 @@ describe('the renewal record', () => {
     expect(await readRenewal(dir)).toEqual(record);
     const error: unknown = await refuseUnfinishedRenewal(dir).catch((caught: unknown) => caught);
     expect(error instanceof ProblemError && error.problems[0].code).toBe('certificates.renewal-unfinished');
-    await dropRenewal(dir);
+    await deleteRenewal(dir);
     expect(await readRenewal(dir)).toBeUndefined();
     await refuseUnfinishedRenewal(dir);
   });

@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest';
-import { type Practice, practise } from '../../simulator/practise.fixture.ts';
+import { type Practice, startPractice } from '../../simulator/practice.fixture.ts';
 import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
 
 test('an unfinished renewal blocks apply, but not a new cluster on the same hosts', async () => {
-  practice = await practise(1, 0, 1000, 'memory');
+  practice = await startPractice(1, 0, 1000, 'memory');
   const { dir } = practice.workspace;
   expect((await practice.deploy()).result.problems).toEqual([]);
   await saveRenewal(dir, { begun: '2026-01-01T00:00:00Z', groups: ['etcd'], nodes: ['master-1'], made: false });

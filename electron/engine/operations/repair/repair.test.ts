@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { faultsIn } from '../../../../shared/cluster/health-report.ts';
+import { listFaults } from '../../../../shared/cluster/health-report.ts';
 import { isHealthy, toleratedFailures } from '../../../../shared/cluster/status.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { AnyRequest } from '../../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import type { Practice } from '../../simulator/practise.fixture.ts';
+import type { Practice } from '../../simulator/practice.fixture.ts';
 import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
-import { changesOf, type Deployment } from '../deployment.ts';
+import { listChangingSteps, type Deployment } from '../deployment.ts';
 
 const [m1, m2, m3, w1] = ['master-1', 'master-2', 'master-3', 'worker-1'];
 const manifest = (pod: string) => `${layout.staticPods}/${pod}.yaml`;
@@ -19,17 +19,17 @@ async function setUpCluster(options: ClusterOptions = {}) {
   const { practice, spec } = await savedCluster(3, 1, options);
   current = practice;
   const bundleFields = { bundle: practice.hosts.bundle, accepted: [] };
-  const health = async () => (await practice.statusNow(spec)).health ?? expect.unreachable();
-  const faults = async () => faultsIn(await health()).map(({ problem }) => `${problem.host ?? '-'} ${problem.code}`);
+  const health = async () => (await practice.readStatus(spec)).health ?? expect.unreachable();
+  const faults = async () => listFaults(await health()).map(({ problem }) => `${problem.host ?? '-'} ${problem.code}`);
   // a cluster loaded from a saved state starts up as after a boot
   await vi.waitFor(async () => expect(await faults()).toEqual([]), { timeout: 20_000 });
   const operate = async (request: AnyRequest) => {
     let deployment: Deployment | undefined;
-    const end = await practice.operate(request, { spec, decided: (planned) => void (deployment = planned) });
+    const end = await practice.operate(request, { spec, onPlanned: (planned) => void (deployment = planned) });
     const { warnings } = deployment ?? expect.unreachable();
     return {
       ...end,
-      steps: changesOf(deployment ?? expect.unreachable()).map(({ id }) => id),
+      steps: listChangingSteps(deployment ?? expect.unreachable()).map(({ id }) => id),
       warnings: warnings.map(({ problem }) => problem),
     };
   };
@@ -42,7 +42,7 @@ async function setUpCluster(options: ClusterOptions = {}) {
           : Promise.reject(error as Error),
     );
   const kubectl = (...args: string[]) => practice.run(m1, `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args);
-  return { practice, spec, bundleFields, health, faults, operate, refusal, kubectl, on: (host: string) => practice.harm(host) };
+  return { practice, spec, bundleFields, health, faults, operate, refusal, kubectl, on: (host: string) => practice.onHost(host) };
 }
 
 const succeeded = { outcome: 'success', problems: [] };
@@ -75,7 +75,7 @@ describe('a cluster with no Keepalived or scheduler on two masters, and a disabl
 
   it('is unhealthy, fails verify, and is repaired by apply', async () => {
     const { practice, spec, bundleFields, health, faults, operate, on, before } = await setUpBrokenCluster();
-    const status = await practice.statusNow(spec);
+    const status = await practice.readStatus(spec);
     expect([isHealthy(status), toleratedFailures(status)]).toEqual([false, 0]);
     expect((await health()).masters).toEqual([
       { host: m1, survives: 'no', lacks: ['endpoint', 'scheduler'] },
@@ -228,7 +228,7 @@ describe('a manual edit', () => {
     expect(on(w1).readFile(layout.kubeletConfig)).toBe(before);
     expect(
       on(w1)
-        .disks()
+        .listDiskContents()
         .filter((line) => line.startsWith(`${layout.state}/discarded/`) && line.includes('maxPods: 200')),
     ).toHaveLength(1);
   });
@@ -243,7 +243,7 @@ describe('a manual edit', () => {
       succeeded,
     );
     // Barque's own later writes do not count as edits
-    expect((await practice.statusNow(changed)).health?.findings.map(({ problem }) => problem.code)).not.toContain(
+    expect((await practice.readStatus(changed)).health?.findings.map(({ problem }) => problem.code)).not.toContain(
       'drift.file-edited',
     );
   });
@@ -268,7 +268,7 @@ describe('a manual edit', () => {
 
 describe('a reboot is refused for a host that would not come back', () => {
   const reboot = { operation: 'reboot', ordered: '20270101-000000', nodes: [w1] } satisfies AnyRequest;
-  type HostControl = ReturnType<Practice['harm']>;
+  type HostControl = ReturnType<Practice['onHost']>;
   it.each([
     ['cluster.host-renamed', (host: HostControl) => host.rename('app-07')],
     [
@@ -289,8 +289,8 @@ describe('the health check reports the host and the cause of', () => {
   type TestCluster = Awaited<ReturnType<typeof setUpCluster>>;
   it.each<[string, (testCluster: TestCluster) => unknown, string, object, string]>([
     ['a cordoned node', ({ kubectl }) => kubectl('cordon', w1), 'health.node-cordoned', { node: w1 }, 'healthy'],
-    ['a full disk', ({ practice }) => practice.hosts.inject(w1, 'disk-full'), 'health.disk-low', {}, 'failing'],
-    ['a wrong clock', ({ practice }) => practice.hosts.inject(w1, 'clock-skewed'), 'health.clock', {}, 'failing'],
+    ['a full disk', ({ practice }) => practice.hosts.injectFault(w1, 'disk-full'), 'health.disk-low', {}, 'failing'],
+    ['a wrong clock', ({ practice }) => practice.hosts.injectFault(w1, 'clock-skewed'), 'health.clock', {}, 'failing'],
     [
       'another address',
       ({ on }) => on(w1).reportAddress('10.90.7.7'),
@@ -325,10 +325,10 @@ describe('the health check reports the host and the cause of', () => {
     ['wrong-password', 'login'],
     ['host-key-changed', 'host-key'],
   ] as const)('%s, and reports the Ready node as unknown rather than lost or healthy', async (fault, reason) => {
-    const { practice, health } = await setUpCluster({ over: 'SSH' });
-    practice.hosts.inject(w1, fault);
+    const { practice, health } = await setUpCluster({ transport: 'SSH' });
+    practice.hosts.injectFault(w1, fault);
     const report = await health();
-    expect(faultsIn(report).map(({ problem }) => problem)).toEqual([
+    expect(listFaults(report).map(({ problem }) => problem)).toEqual([
       { code: 'health.login-refused', host: w1, params: { reason } },
     ]);
     expect(report).toMatchObject({ verdict: 'unknown', works: 'unknown', tolerates: 1 });

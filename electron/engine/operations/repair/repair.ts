@@ -1,9 +1,9 @@
 import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
-import { adviceDays } from '../../../../shared/cluster/advice.ts';
-import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
-import { meaningOf } from '../../../../shared/cluster/status.ts';
-import { nameAt } from '../../../../shared/cluster/backups/backup.ts';
-import { planOf } from '../../../../shared/operations/planner/plan.ts';
+import { adviceThresholdDays } from '../../../../shared/cluster/advice.ts';
+import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
+import { deriveDisplayState } from '../../../../shared/cluster/status.ts';
+import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
 import { healthGate, planRepair, type RepairPlan } from '../../../../shared/operations/repair/repair.ts';
 import { changeList } from '../../../../shared/operations/summary.ts';
@@ -13,21 +13,21 @@ import { problem, ProblemError, throwAll } from '../../../../shared/problems/pro
 import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
-import { saveMaterial, savedMaterial } from '../../cluster/material/cluster-material.ts';
-import { checkCluster, type Checked } from '../../cluster/status.ts';
-import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
+import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
+import { checkCluster, type ClusterCheckResult } from '../../cluster/status.ts';
+import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { checkSignature } from '../cluster-operation.ts';
-import { changesOf, contextsOf, type Deployment, type DeploymentOptions, diffPlan } from '../deployment.ts';
-import { findCluster, firstAsked, reachableSpec } from '../existing-cluster.ts';
-import { asWarnings, editsShown, withHealthGate } from '../health.ts';
+import { listChangingSteps, createContextFactory, type Deployment, type DeploymentOptions, diffPlan } from '../deployment.ts';
+import { findCluster, pickMasterToQuery, loadSpecWithAccess } from '../existing-cluster.ts';
+import { toHealthWarnings, describeManualEdits, withHealthGate } from '../health.ts';
 import type { Prepare } from '../prepared-run.ts';
-import { withNewLeaves } from '../renew/new-leaves.ts';
+import { reissueLeafCertificates } from '../renew/reissue.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
 import { isEndpointHostFault, updateEndpointHosts } from '../../../../shared/operations/planner/endpoint-hosts.ts';
 
-type Health = NonNullable<Checked['health']>;
+type Health = NonNullable<ClusterCheckResult['health']>;
 
 /** How long the final health check waits for nodes and pods to become Ready. */
 const settleSeconds = 180;
@@ -35,10 +35,12 @@ const settleSeconds = 180;
 /** Repairs what the health check finds. It needs neither the API nor, on nodes with a baseline, the bundle. */
 export const prepareRepair: Prepare<RepairRequest> = async (request, context, signal) => {
   const { workspace, stage } = context;
-  const spec = await reachableSpec(workspace, context.spec);
+  const spec = await loadSpecWithAccess(workspace, context.spec);
   const connected = await context.connect(withEndpointHosts(spec));
   stage('survey');
-  const [found, fleet] = await withoutFaulty(connected, workersOf(spec), (hosts) => findCluster(workspace, spec, hosts, signal));
+  const [found, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(spec), (hosts) =>
+    findCluster(workspace, spec, hosts, signal),
+  );
   const { health } = 'record' in found ? await checkCluster(workspace, spec, fleet, signal, found) : { health: undefined };
   if (!('record' in found) || health === undefined || found.state.kind === 'absent') {
     const { en, zh } = repairOperation.titles;
@@ -51,8 +53,8 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   throwAll(unknownNodes(found, request.nodes ?? []));
   stage('plan');
   const options = { ...context, spec, fleet, secrets: context.reach.secrets };
-  const deployment = await repairDeployment(options, repairOf(options, health, found.look.facts, request), signal);
-  const changes = changesOf(deployment);
+  const deployment = await buildRepairDeployment(options, buildRepair(options, health, found.look.facts, request), signal);
+  const changes = listChangingSteps(deployment);
   return {
     deployment,
     start: changes.length > 0 ? 'if-confirmed' : 'unasked',
@@ -66,49 +68,61 @@ export interface Repair extends RepairPlan {
   readonly health: Health;
 }
 
-export function repairOf(
+export function buildRepair(
   { workspace, bundle }: Pick<DeploymentOptions, 'workspace' | 'bundle'>,
   health: Health,
-  facts: Parameters<typeof siteOf>[2],
+  facts: Parameters<typeof assembleSite>[2],
   request: Pick<RepairRequest, 'nodes' | 'discardEdits'>,
 ): Repair {
   const { record, observed } = health;
   const none = new Set<never>();
-  const scope = { kind: 'follow', joining: none, started: none, settings: none, ailing: none, left: none } as const;
-  const site = siteOf(record.spec, workspace.cluster.uid, facts, bundle.manifest, {
+  const scope = { kind: 'follow', joining: none, started: none, settings: none, brokenMasters: none, left: none } as const;
+  const site = assembleSite(record.spec, workspace.cluster.uid, facts, bundle.manifest, {
     record,
     scope,
-    first: firstAsked(observed, record),
+    first: pickMasterToQuery(observed, record),
   });
   const hasBundle = bundle.manifest.kubernetes === record.spec.kubernetes.version;
-  return { ...planRepair(site, health, { ...request, hasBundle, ordered: nameAt(new Date()) }), site, health };
+  return { ...planRepair(site, health, { ...request, hasBundle, requestedAt: formatBackupName(new Date()) }), site, health };
 }
 
 /** Whether apply may repair. A shut-down cluster and a paused upgrade have their own commands to continue. */
 export const mayRepairInApply = ({ status }: Health): boolean =>
   ['standing', 'degraded', 'silent'].includes(status.state.kind) &&
-  meaningOf(status) !== 'shut-down' &&
+  deriveDisplayState(status) !== 'shut-down' &&
   status.condition?.kind !== 'upgrade-paused';
 
 /** Reissues the leaf certificates that a repair installs, if they are missing from the workspace or expire soon. */
-export async function withLeavesFor({ site, leaves }: Repair, storedPki: ClusterPki, signal: AbortSignal): Promise<ClusterPki> {
+export async function ensureRepairCertificates(
+  { site, leaves }: Repair,
+  storedPki: ClusterPki,
+  signal: AbortSignal,
+): Promise<ClusterPki> {
   const now = new Date();
   const isUsable = ({ names }: Leaf): boolean => {
     const pem = storedPki.certificates[names.certificate];
     const hasSecrets = [names.key, names.kubeconfig ?? names.key].every((name) => name in storedPki.secrets);
-    return pem !== undefined && hasSecrets && describe(pem).notAfter.getTime() - now.getTime() > adviceDays.renew * 86_400_000;
+    return (
+      pem !== undefined &&
+      hasSecrets &&
+      describeCertificate(pem).notAfter.getTime() - now.getTime() > adviceThresholdDays.renew * 86_400_000
+    );
   };
   const toIssue = leaves.filter((leaf) => !isUsable(leaf));
   if (toIssue.length === 0) return storedPki;
   refuseWrongClock(site.nodes.map(({ facts }) => facts));
-  return withNewLeaves(storedPki, site.spec, toIssue, now, signal);
+  return reissueLeafCertificates(storedPki, site.spec, toIssue, now, signal);
 }
 
 /**
  * Builds a standalone repair run, which ends with the health check.
  * @throws {ProblemError} `repair.restore-unfinished`, `pki.*`
  */
-export async function repairDeployment(options: DeploymentOptions, repair: Repair, signal: AbortSignal): Promise<Deployment> {
+export async function buildRepairDeployment(
+  options: DeploymentOptions,
+  repair: Repair,
+  signal: AbortSignal,
+): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
   const { health, excused } = repair;
   const { record, status } = health;
@@ -121,15 +135,18 @@ export async function repairDeployment(options: DeploymentOptions, repair: Repai
     endpointHosts: hasEndpointFault ? await probeEndpointHosts([spec], fleet.nodes, signal) : undefined,
   };
   const repairSteps = [...repair.steps, ...updateEndpointHosts(site, [])];
-  const plan = planOf(site, [...repairSteps, healthGate(site, repairSteps, excused, repairSteps.length > 0 ? settleSeconds : 0)]);
+  const plan = buildPlan(site, [
+    ...repairSteps,
+    healthGate(site, repairSteps, excused, repairSteps.length > 0 ? settleSeconds : 0),
+  ]);
   // if the keys were erased after the handover, everything else can still be repaired
   const needsKeys = repairSteps.some(({ resources }) =>
     resources.some((resource) => resource.kind === 'file' && typeof resource.content !== 'string'),
   );
-  const storedPki = needsKeys ? await savedMaterial(workspace) : { certificates: {}, secrets: {} };
+  const storedPki = needsKeys ? await loadClusterPki(workspace) : { certificates: {}, secrets: {} };
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-  const pki = await withLeavesFor(repair, storedPki, signal);
-  const contextOf = withHealthGate(contextsOf(options, site.cluster, { pki: () => pki }), options, record);
+  const pki = await ensureRepairCertificates(repair, storedPki, signal);
+  const contextOf = withHealthGate(createContextFactory(options, site.cluster, { pki: () => pki }), options, record);
   const faults = health.diagnoses
     .filter(({ severity, fix, isEdit }) => severity !== 'advice' || (fix && !isEdit))
     .map((diagnosis) => diagnosis.problem);
@@ -144,10 +161,10 @@ export async function repairDeployment(options: DeploymentOptions, repair: Repai
     // without repair steps, the final health check reports the faults
     warnings: [
       ...findings,
-      ...asWarnings([...(repairSteps.length > 0 ? faults : []), ...editsShown(health), ...repair.warnings]),
+      ...toHealthWarnings([...(repairSteps.length > 0 ? faults : []), ...describeManualEdits(health), ...repair.warnings]),
     ],
     // hosts are expected to change in the meantime, and every step observes its host again
-    confirm: () => saveMaterial(workspace, pki, storedPki),
+    confirm: () => saveClusterPki(workspace, pki, storedPki),
     finish: () => Promise.resolve(),
     adoptsFiles: true,
     contextOf,

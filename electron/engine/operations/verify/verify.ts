@@ -1,7 +1,7 @@
 import type { RequestOf } from '../../../../shared/operations/requests.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { prepareApply } from '../apply/apply.ts';
-import { changesOf } from '../deployment.ts';
+import { listChangingSteps } from '../deployment.ts';
 import type { Prepare } from '../prepared-run.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Prepare } from '../prepared-run.ts';
  */
 export const prepareVerify: Prepare<RequestOf<'verify'>> = async (request, context, signal) => {
   const apply = await prepareApply(request, context, signal);
-  const steps = changesOf(apply.deployment).map(({ id }) => id);
+  const steps = listChangingSteps(apply.deployment).map(({ id }) => id);
   if (steps.length > 0) throw new ProblemError(problem('run.not-finished', { steps }));
-  return { ...apply, provePods: true };
+  return { ...apply, forcePodNetworkTest: true };
 };

@@ -5,11 +5,11 @@ import type { Report } from '../../../../shared/reports/report.ts';
 import { reduce } from '../../../../shared/operations/run/reduce.ts';
 import { initialRunState } from '../../../../shared/operations/run/state.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { comparedWithBareHosts, samplePlan } from '../../../../shared/reports/runbook/plan.fixture.ts';
+import { diffAgainstEmptyHosts, samplePlan } from '../../../../shared/reports/runbook/plan.fixture.ts';
 import { changeSheet, deliveryDocument } from './delivery.ts';
 import { paragraph, wordPackage } from './word-package.ts';
 import { wordTemplate } from './word-templates.ts';
-import { testsOf } from '../../../../shared/reports/records.ts';
+import { listRunTests } from '../../../../shared/reports/records.ts';
 import { healthy, report as sample } from '../../../../shared/reports/report.fixture.ts';
 import { failedDrill } from '../../../../test/fixtures/drill.ts';
 
@@ -159,14 +159,14 @@ test('the delivery document marks a skipped test as not tested, with who skipped
     runFinished,
   ];
   const runs = [run.reduce(reduce, initialRunState)];
-  const tested = testsOf(runs[0], runs).map((result) => ({ ...result, digest: '' }));
+  const tested = listRunTests(runs[0], runs).map((result) => ({ ...result, digest: '' }));
   const text = extractText(deliveryDocument({ ...report, runs, tested }, 'en'));
   for (const expected of ['skipped: not tested', 'ops@laptop', 'It was not verified that every node is Ready.'])
     expect(text).toContain(expected);
 });
 
 test.each(['en', 'zh'] as const)('the change request (%s) has a section for each host', (language) => {
-  const text = extractText(changeSheet({ name: 'demo' }, comparedWithBareHosts(samplePlan), language));
+  const text = extractText(changeSheet({ name: 'demo' }, diffAgainstEmptyHosts(samplePlan), language));
   for (const expected of ['m1', 'w1', 'kubeadm join --config /etc/barque/kubeadm.yaml', 'barque-containerd.service'])
     expect(text).toContain(expected);
   expect(text).not.toMatch(/[{}]|undefined/);
@@ -177,7 +177,7 @@ test.each([
   ['zh', 'demo（演练模式）', '已通过'],
 ] as const)('documents mark a practice cluster next to its name, and label passed tests (%s)', (language, name, passedLabel) => {
   expect(extractText(deliveryDocument({ ...report, practice: true }, language))).toContain(name);
-  expect(extractText(changeSheet({ name: 'demo', practice: true }, comparedWithBareHosts(samplePlan), language))).toContain(name);
+  expect(extractText(changeSheet({ name: 'demo', practice: true }, diffAgainstEmptyHosts(samplePlan), language))).toContain(name);
   expect(extractText(deliveryDocument(report, language))).not.toContain(name);
   expect(extractText(deliveryDocument(report, language))).toContain(passedLabel);
 });

@@ -1,26 +1,33 @@
 import type { PlannedStep } from '../../../../shared/contract/plans.ts';
-import { markedName, type NamedCluster } from '../../../../shared/bundle/practice/words.ts';
+import { clusterDisplayName, type NamedCluster } from '../../../../shared/bundle/practice/labels.ts';
 import type { Language } from '../../../../shared/model/language.ts';
-import { findingRows, healthResult } from '../../../../shared/reports/health.ts';
-import { finishingRun, operationIn, type Report, statementLines } from '../../../../shared/reports/report.ts';
-import { reportWords } from '../../../../shared/reports/words.ts';
+import { findingRows, formatHealthResult } from '../../../../shared/reports/health.ts';
+import { findLatestFullRun, runOperationName, type Report, healthSummaryLines } from '../../../../shared/reports/report.ts';
+import { reportMessages } from '../../../../shared/reports/messages.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
-import { skipCost, wordsOf } from '../../../../shared/operations/step-kinds.ts';
+import { skipCost, stepLabel } from '../../../../shared/operations/step-kinds.ts';
 import { changesByHost } from '../../../../shared/reports/runbook/markdown.ts';
-import { runbookWords } from '../../../../shared/reports/runbook/markdown-words.ts';
+import { runbookMessages } from '../../../../shared/reports/runbook/markdown-messages.ts';
 import { fillWord, type WordData } from './fill-word.ts';
 import { isUserCertificate } from '../../../../shared/model/pki-names.ts';
 import { healthStatement, wordTemplate } from './word-templates.ts';
 import { wordDrawing } from './word-drawing.ts';
-import { drawingIn } from '../../../../shared/reports/html.ts';
-import { day, minute, zoneOf, type Made } from '../../../../shared/reports/local-time.ts';
-import { recordWords } from '../../../../shared/reports/record-words.ts';
-import { checkRows, checksLead, hostRows, pointRows, renewalRows, testRows } from '../../../../shared/reports/records.ts';
+import { drawReportTopology } from '../../../../shared/reports/html.ts';
+import { formatLocalDate, formatLocalTime, formatTimeZone, type DocumentTime } from '../../../../shared/reports/local-time.ts';
+import { recordMessages } from '../../../../shared/reports/record-messages.ts';
+import {
+  checkRows,
+  formatChecksIntro,
+  hostRows,
+  acceptedFindingRows,
+  renewalRows,
+  testRows,
+} from '../../../../shared/reports/records.ts';
 import { runReports } from '../../../../shared/reports/run-reports.ts';
 import type { RunState } from '../../../../shared/operations/run/state.ts';
 
 /** A custom template; `name` is used in error messages. */
-export interface OwnTemplate {
+export interface CustomTemplate {
   readonly name: string;
   readonly content: Uint8Array;
 }
@@ -31,21 +38,21 @@ export interface OwnTemplate {
  * among the accepted findings.
  * @throws {ProblemError} `document.template`
  */
-export function deliveryDocument(report: Report, language: Language, customTemplate?: OwnTemplate): Buffer {
-  const labels = reportWords[language];
+export function deliveryDocument(report: Report, language: Language, customTemplate?: CustomTemplate): Buffer {
+  const labels = reportMessages[language];
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted } = report;
-  const finishing = finishingRun(runs);
-  const { made: createdAt, health, checked, tested = [], owner = '' } = report;
-  const time = (at: number | undefined) => (at === undefined ? '' : minute(at, createdAt));
+  const finishing = findLatestFullRun(runs);
+  const { generatedAt: createdAt, health, checked, tested = [], owner = '' } = report;
+  const time = (at: number | undefined) => (at === undefined ? '' : formatLocalTime(at, createdAt));
   // a decision to skip a step is listed like an accepted finding
   const skipped = finishing === undefined ? [] : skippedSteps(finishing);
   const renewals = [...certificates].sort((a, b) => a.notAfter.localeCompare(b.notAfter) || a.name.localeCompare(b.name));
   const firstToExpire = renewals.find(({ name }) => !isUserCertificate(name));
   const findings = findingRows(health, language, 'cli');
   const points = [
-    ...pointRows(accepted, language),
+    ...acceptedFindingRows(accepted, language),
     ...skipped.map(({ title, host, skip }) => ({
-      finding: `${labels.status.skipped}: ${wordsOf(title, language)}`,
+      finding: `${labels.status.skipped}: ${stepLabel(title, language)}`,
       host,
       by: skip?.by ?? '',
       reason: skipCost(title, language) ?? '',
@@ -54,17 +61,17 @@ export function deliveryDocument(report: Report, language: Language, customTempl
   const findingsAsPoints = findings.map(({ host, cause, consequence, cure }) => ({
     finding: `${cause}\n${consequence}`,
     host,
-    by: recordWords[language].health.notAccepted,
+    by: recordMessages[language].health.notAccepted,
     reason: cure,
   }));
   const values: WordData = {
-    health: healthResult(health, createdAt, language),
-    healthDetails: statementLines(report, language).join('\n'),
+    health: formatHealthResult(health, createdAt, language),
+    healthDetails: healthSummaryLines(report, language).join('\n'),
     healthFindings: findings,
     healthFindingCount: findings.length,
-    cluster: markedName({ name: cluster.name, practice }, language),
-    made: recordWords[language].made(day(createdAt.at, createdAt), zoneOf(createdAt)),
-    topology: wordDrawing(drawingIn(report, language)),
+    cluster: clusterDisplayName({ name: cluster.name, practice }, language),
+    made: recordMessages[language].made(formatLocalDate(createdAt.at, createdAt), formatTimeZone(createdAt)),
+    topology: wordDrawing(drawReportTopology(report, language)),
     kubernetes: cluster.kubernetes,
     endpoint: cluster.endpoint,
     etcd: labels.topology(cluster.etcd),
@@ -77,7 +84,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     runs: [
       ...runs.map((run) => ({
         run: run.run,
-        operation: operationIn(report, run, language),
+        operation: runOperationName(report, run, language),
         begun: time(run.startedAt),
         ended: time(run.finishedAt),
         outcome: labels.outcome[run.status],
@@ -90,12 +97,12 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     proofs: testRows(tested, health, createdAt, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
     ...runReportData(runs, createdAt, language),
     checks: checked === undefined ? [] : checkRows(checked, language),
-    checksEvidence: checksLead(checked, language),
+    checksEvidence: formatChecksIntro(checked, language),
     renewals: renewalRows(certificates, owner, createdAt, language),
     firstExpiry: firstToExpire
-      ? `${firstToExpire.name}${firstToExpire.host === undefined ? '' : ` (${firstToExpire.host})`}, ${day(firstToExpire.notAfter, createdAt)}`
+      ? `${firstToExpire.name}${firstToExpire.host === undefined ? '' : ` (${firstToExpire.host})`}, ${formatLocalDate(firstToExpire.notAfter, createdAt)}`
       : '',
-    certificates: renewals.map(({ name, host = '', notAfter }) => ({ name, host, until: day(notAfter, createdAt) })),
+    certificates: renewals.map(({ name, host = '', notAfter }) => ({ name, host, until: formatLocalDate(notAfter, createdAt) })),
   };
   return fillWord(
     customTemplate?.content ?? wordTemplate('delivery', language),
@@ -119,15 +126,15 @@ export function changeSheet(
   cluster: NamedCluster,
   planned: readonly PlannedStep[],
   language: Language,
-  customTemplate?: OwnTemplate,
+  customTemplate?: CustomTemplate,
 ): Buffer {
-  const labels = runbookWords[language];
+  const labels = runbookMessages[language];
   const hosts = changesByHost(planned, language);
   const steps = hosts.flatMap((host) => host.steps);
   return fillWord(
     customTemplate?.content ?? wordTemplate('change-sheet', language),
     {
-      cluster: markedName(cluster, language),
+      cluster: clusterDisplayName(cluster, language),
       steps: steps.length,
       hostCount: hosts.length,
       // the number of irreversible steps; custom templates depend on the tag's name
@@ -135,7 +142,7 @@ export function changeSheet(
       hosts: hosts.map(({ host, steps: changes, services, undo }) => ({
         host,
         changes: changes.map(({ title, risk, does }) => ({ title, risk: labels.risk[risk], does: does.join('\n') })),
-        services: services.length === 0 ? labels.noServices : labels.listed(services),
+        services: services.length === 0 ? labels.noServices : labels.joinList(services),
         undo: undo.join('\n'),
       })),
     },
@@ -144,7 +151,7 @@ export function changeSheet(
 }
 
 /** Template data for each operation that has a report: a list with the report of its latest run, or an empty list. */
-const runReportData = (runs: readonly RunState[], createdAt: Made, language: Language): Record<string, object[]> =>
+const runReportData = (runs: readonly RunState[], createdAt: DocumentTime, language: Language): Record<string, object[]> =>
   Object.fromEntries(
     Object.entries(runReports).map(([operation, { covers, content, table }], index) => {
       const run = runs.findLast(covers);

@@ -15,7 +15,7 @@ const columnIndex = (letters: string): number =>
   Array.from(letters).reduce((n, letter) => n * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
 /** The merges in the XML of a sheet. */
-export function mergesIn(sheet: string): Merge[] {
+export function parseMerges(sheet: string): Merge[] {
   const merges: Merge[] = [];
   const pattern = /<(?:\w+:)?mergeCell\s[^<>]*?\bref\s*=\s*["']([A-Z]{1,3})(\d{1,7}):[A-Z]{1,3}(\d{1,7})["']/g;
   for (const [, letters = '', top = '', bottom = ''] of sheet.matchAll(pattern)) {

@@ -90,7 +90,7 @@ const sheets = {
 } as const;
 
 /** A column heading of the template, which the import recognises in the filled-in file. */
-export const titleOf = (column: Column, language: Language): string => columnHelp[column][language].title;
+export const columnTitle = (column: Column, language: Language): string => columnHelp[column][language].title;
 
 /** A workbook for a customer to fill in: one sheet for the nodes, and one that explains the columns. */
 export async function nodeTemplate(language: Language): Promise<{ name: string; content: Buffer }> {
@@ -100,7 +100,7 @@ export async function nodeTemplate(language: Language): Promise<{ name: string; 
     [
       {
         sheet: nodes,
-        data: [columns.map((column) => bold(titleOf(column, language)))],
+        data: [columns.map((column) => bold(columnTitle(column, language)))],
         columns: columns.map((column) => ({
           width: column === 'address' || column === 'labels' || column === 'taints' ? 24 : 16,
         })),

@@ -2,7 +2,7 @@ import readSheets from 'read-excel-file/node';
 import { limits } from '../../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { unpackBounded } from './bounded-archive.ts';
-import { mergesIn, sheetPaths, withMergesFilled, type Merge } from './merged-cells.ts';
+import { parseMerges, sheetPaths, withMergesFilled, type Merge } from './merged-cells.ts';
 
 /** Limits for a workbook. It may have titles and notes besides its nodes. */
 const max = { sheets: 20, rows: limits.nodes + 100, cells: 65, text: 4096, lastRow: 20_000, lastColumn: 512 };
@@ -18,7 +18,7 @@ export async function readWorkbook(content: Uint8Array, signal: AbortSignal): Pr
     if (/worksheets/i.test(name)) {
       const sheet = file.toString('latin1');
       checkExtent(sheet);
-      merges.set(name, mergesIn(sheet));
+      merges.set(name, parseMerges(sheet));
     } else if (/^xl\/(_rels\/)?workbook\.xml/.test(name)) parts.set(name, file.toString('latin1'));
   };
   await unpackBounded(content, onFile, signal);

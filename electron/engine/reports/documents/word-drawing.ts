@@ -1,5 +1,5 @@
 import type { Svg } from '../../../../shared/reports/topology/svg.ts';
-import { textWidth, xml } from './word-package.ts';
+import { textWidth, escapeXml } from './word-package.ts';
 
 const namespaces = [
   'xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"',
@@ -16,7 +16,7 @@ const flattenElements = (element: Svg): Svg[] => [
   element,
   ...element.children.flatMap((child) => (typeof child === 'string' ? [] : flattenElements(child))),
 ];
-const escapedText = ({ children }: Svg): string => xml(children.filter((child) => typeof child === 'string').join(''));
+const escapedText = ({ children }: Svg): string => escapeXml(children.filter((child) => typeof child === 'string').join(''));
 const paint = (colour: string | number | undefined): string =>
   colour === undefined ? '<a:noFill/>' : `<a:solidFill><a:srgbClr val="${String(colour).slice(1)}"/></a:solidFill>`;
 

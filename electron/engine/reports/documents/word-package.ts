@@ -1,26 +1,26 @@
 import PizZip from 'pizzip';
 
 /** Escapes text for XML, and removes characters that XML 1.0 does not allow. */
-export const xml = (text: string): string => printable(text).replace(/[<>&"']/g, (c) => `&#${c.charCodeAt(0)};`);
+export const escapeXml = (text: string): string => printable(text).replace(/[<>&"']/g, (c) => `&#${c.charCodeAt(0)};`);
 
 /** Removes control characters except line breaks and tabs; unpaired surrogates become U+FFFD. */
 export const printable = (text: string): string =>
   text.replace(/\p{Cs}/gu, '\ufffd').replace(/[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu, '');
 
 const run = (text: string, bold = false): string =>
-  `<w:r>${bold ? '<w:rPr><w:b/></w:rPr>' : ''}<w:t xml:space="preserve">${xml(text)}</w:t></w:r>`;
+  `<w:r>${bold ? '<w:rPr><w:b/></w:rPr>' : ''}<w:t xml:space="preserve">${escapeXml(text)}</w:t></w:r>`;
 
 /** A paragraph; the `Code` style is for commands. */
 export const paragraph = (text: string, style?: 'Title' | 'Heading1' | 'Code' | 'Cover' | 'Centred' | 'Lead'): string =>
   `<w:p>${style ? `<w:pPr><w:pStyle w:val="${style}"/></w:pPr>` : ''}${run(text)}</w:p>`;
 
 /** A bold title and a text in a frame. It uses no named style, so that it also works in custom templates. */
-export function framed(title: string, text: string, align: 'left' | 'center'): string {
+export function framedParagraph(title: string, text: string, align: 'left' | 'center'): string {
   const sides = ['top', 'left', 'bottom', 'right'].map(
     (side) => `<w:${side} w:val="single" w:sz="8" w:space="8" w:color="556372"/>`,
   );
   const layout = `<w:pBdr>${sides.join('')}</w:pBdr><w:spacing w:before="480" w:after="360" w:line="300" w:lineRule="auto"/><w:jc w:val="${align}"/>`;
-  const head = `<w:r><w:rPr><w:b/><w:sz w:val="26"/></w:rPr><w:t xml:space="preserve">${xml(title)}</w:t><w:br/></w:r>`;
+  const head = `<w:r><w:rPr><w:b/><w:sz w:val="26"/></w:rPr><w:t xml:space="preserve">${escapeXml(title)}</w:t><w:br/></w:r>`;
   return `<w:p><w:pPr>${layout}</w:pPr>${head}${run(text)}</w:p>`;
 }
 
@@ -58,7 +58,7 @@ export function table(
 }
 
 /** A row that is repeated for each entry of a list. */
-export const repeated = (list: string, tags: readonly string[]): string[] =>
+export const loopRow = (list: string, tags: readonly string[]): string[] =>
   tags.map((tag, i) => `${i === 0 ? `{#${list}}` : ''}{${tag}}${i === tags.length - 1 ? `{/${list}}` : ''}`);
 
 const namespace = 'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"';

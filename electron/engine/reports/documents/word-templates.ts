@@ -1,7 +1,7 @@
 import type { Language } from '../../../../shared/model/language.ts';
-import { framed, pageBreak, paragraph, repeated, table, wordPackage } from './word-package.ts';
-import { recordWords } from '../../../../shared/reports/record-words.ts';
-import { reportWords } from '../../../../shared/reports/words.ts';
+import { framedParagraph, pageBreak, paragraph, loopRow, table, wordPackage } from './word-package.ts';
+import { recordMessages } from '../../../../shared/reports/record-messages.ts';
+import { reportMessages } from '../../../../shared/reports/messages.ts';
 import { runReports } from '../../../../shared/reports/run-reports.ts';
 
 /** The built-in documents. Each can be replaced by a custom template with the same tags. */
@@ -69,15 +69,15 @@ const templateLabels = {
 } as const;
 
 /** The frame with the template tags for the health check's result. */
-export const healthStatement = (align: 'left' | 'center'): string => framed('{health}', '{healthDetails}', align);
+export const healthStatement = (align: 'left' | 'center'): string => framedParagraph('{health}', '{healthDetails}', align);
 
 /** Builds a built-in template: a Word document with docxtemplater tags. */
 export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
   const labels = templateLabels[language];
-  const recordLabels = recordWords[language];
+  const recordLabels = recordMessages[language];
   const recordColumns = recordLabels.recordColumns;
   const list = (name: string, columns: Readonly<Record<string, string>>, shares: readonly number[]) =>
-    table(Object.values(columns), [repeated(name, Object.keys(columns))], shares);
+    table(Object.values(columns), [loopRow(name, Object.keys(columns))], shares);
   const section = (title: string, ...content: readonly string[]) => [paragraph(title, 'Heading1'), ...content];
   const signatures = (parties: readonly string[]) =>
     section(
@@ -93,7 +93,7 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
       paragraph(labels.changesLead),
       paragraph('{#hosts}'),
       paragraph('{host}', 'Heading1'),
-      table(labels.step, [repeated('changes', ['title', 'risk', 'does'])], [3, 2, 8]),
+      table(labels.step, [loopRow('changes', ['title', 'risk', 'does'])], [3, 2, 8]),
       paragraph(labels.touched),
       paragraph(labels.undo),
       paragraph('{/hosts}'),
@@ -131,7 +131,7 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
     ...section(labels.assets, list('nodes', recordLabels.nodeColumns, [4, 4, 3, 7, 2, 3])),
     ...section(
       recordLabels.openPoints,
-      ...['{^accepted}', '{^healthFindings}', reportWords[language].noneAccepted, '{/healthFindings}', '{/accepted}'].map(
+      ...['{^accepted}', '{^healthFindings}', reportMessages[language].noneAccepted, '{/healthFindings}', '{/accepted}'].map(
         (text) => paragraph(text),
       ),
       paragraph('{#healthFindingCount}'),
@@ -148,16 +148,16 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
     ),
     ...section(
       labels.record,
-      table(labels.runs, [repeated('runs', ['operation', 'run', 'begun', 'ended', 'outcome'])], [4, 6, 3.6, 3.6, 2.4]),
+      table(labels.runs, [loopRow('runs', ['operation', 'run', 'begun', 'ended', 'outcome'])], [4, 6, 3.6, 3.6, 2.4]),
     ),
-    ...section(labels.versions, table(labels.parts, [repeated('versions', ['name', 'version'])], [2, 1])),
+    ...section(labels.versions, table(labels.parts, [loopRow('versions', ['name', 'version'])], [2, 1])),
     ...section(
       recordLabels.tests,
       paragraph('{#proofs}'),
       table(
         [recordColumns.purpose, '{proof}'],
         [
-          [reportWords[language].when, '{when} · {host}'],
+          [reportMessages[language].when, '{when} · {host}'],
           [recordColumns.steps, '{steps}'],
           [recordColumns.expected, '{expected}'],
           [recordColumns.found, '{found}'],
@@ -189,6 +189,6 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
     ),
     ...section(recordLabels.checks, paragraph('{checksEvidence}', 'Lead'), list('checks', recordColumns, [4, 6, 5, 5, 3.2])),
     ...signatures(labels.parties),
-    ...section(labels.appendix, table(labels.certificates, [repeated('certificates', ['name', 'host', 'until'])], [3, 1, 1])),
+    ...section(labels.appendix, table(labels.certificates, [loopRow('certificates', ['name', 'host', 'until'])], [3, 1, 1])),
   ]);
 }

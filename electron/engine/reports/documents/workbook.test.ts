@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import PizZip from 'pizzip';
 import { expect, test } from 'vitest';
 import writeWorkbook from 'write-excel-file/node';
-import { columnOf, columns } from '../../../../shared/spec/import/table/columns.ts';
+import { findColumn, columns } from '../../../../shared/spec/import/table/columns.ts';
 import { importWorkbook } from '../../../../shared/spec/import/nodes.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { zipOf } from '../export/zip.ts';
-import { nodeTemplate, titleOf } from './node-template.ts';
+import { buildZip } from '../export/zip.ts';
+import { nodeTemplate, columnTitle } from './node-template.ts';
 import { readWorkbook } from './read-workbook.ts';
-import { workbookOf } from './workbook.ts';
+import { buildWorkbook } from './workbook.ts';
 
 const { signal } = new AbortController();
 const refusal = async (content: Uint8Array): Promise<unknown> => {
@@ -22,12 +22,12 @@ const refusal = async (content: Uint8Array): Promise<unknown> => {
 
 test.each(['en', 'zh'] as const)("the import recognises the template's columns (%s)", async (language) => {
   const { content } = await nodeTemplate(language);
-  expect((await readWorkbook(content, signal))[0]?.rows[0]?.map(columnOf)).toEqual(columns);
-  expect(columns.map((column) => columnOf(titleOf(column, language)))).toEqual(columns);
+  expect((await readWorkbook(content, signal))[0]?.rows[0]?.map(findColumn)).toEqual(columns);
+  expect(columns.map((column) => findColumn(columnTitle(column, language)))).toEqual(columns);
 });
 
 test('a workbook that was filled in is imported; errors are reported by cell', async () => {
-  const head = columns.map((column) => titleOf(column, 'zh'));
+  const head = columns.map((column) => columnTitle(column, 'zh'));
   const row = (name: string, address: string, port: number | null, role: string) => [
     name,
     address,
@@ -100,7 +100,7 @@ test('merged cells apply to every host row that they span', async () => {
 
 test('tables become a workbook in which no text is a formula', async () => {
   const rows = [['=1+1', 4.2], ['+HYPERLINK("http://10.0.0.1")', 0], ['']];
-  const content = await workbookOf([
+  const content = await buildWorkbook([
     { title: 'Hosts', head: ['Name', 'Offset'], rows },
     { title: 'Findings', head: ['What'], rows: [] },
   ]);
@@ -116,7 +116,7 @@ test('tables become a workbook in which no text is a formula', async () => {
 });
 
 test('a zip bomb is refused', async () => {
-  const zeros = await zipOf([{ path: 'xl/worksheets/sheet1.xml', content: new Uint8Array(40_000_000) }], undefined, signal);
+  const zeros = await buildZip([{ path: 'xl/worksheets/sheet1.xml', content: new Uint8Array(40_000_000) }], undefined, signal);
   expect(zeros.length).toBeLessThan(100_000);
   expect(await refusal(zeros)).toBe('import.too-large');
 });
@@ -134,10 +134,12 @@ test.each(['XFD1048576', 'A1048576', 'XFD1', '&#88;FD9'])(
 
 test('archives with too many entries, oversized files and non-workbooks are refused', async () => {
   const many = Array.from({ length: 300 }, (_, i) => ({ path: `f${i}`, content: new Uint8Array(1) }));
-  expect(await refusal(await zipOf(many, undefined, signal))).toBe('import.too-large');
+  expect(await refusal(await buildZip(many, undefined, signal))).toBe('import.too-large');
   expect(await refusal(new Uint8Array(5_000_000))).toBe('import.too-large');
   expect(await refusal(Buffer.from('PK\u0003\u0004 no'))).toBe('import.unreadable');
-  expect(await refusal(await zipOf([{ path: 'a.txt', content: Buffer.from('a') }], undefined, signal))).toBe('import.unreadable');
+  expect(await refusal(await buildZip([{ path: 'a.txt', content: Buffer.from('a') }], undefined, signal))).toBe(
+    'import.unreadable',
+  );
 });
 
 test('a damaged workbook is either read or refused', async () => {
@@ -154,7 +156,7 @@ test('a damaged workbook is either read or refused', async () => {
 });
 
 test('a sheet prints one page wide', async () => {
-  for (const content of [(await nodeTemplate('en')).content, await workbookOf([{ title: 'a', head: ['b'], rows: [[1]] }])])
+  for (const content of [(await nodeTemplate('en')).content, await buildWorkbook([{ title: 'a', head: ['b'], rows: [[1]] }])])
     expect(new PizZip(content).file('xl/worksheets/sheet1.xml')?.asText()).toMatch(
       /fitToPage="1".*<\/sheetData>.*fitToWidth="1" fitToHeight="0"/s,
     );

@@ -19,7 +19,7 @@ export const onePageWide = {
 };
 
 /** A workbook with tables. Heading rows are bold and stay visible. Text stays text, even if it looks like a formula. */
-export const workbookOf = (sheets: readonly Sheet[]): Promise<Buffer> =>
+export const buildWorkbook = (sheets: readonly Sheet[]): Promise<Buffer> =>
   writeWorkbook(
     sheets.map(({ title, head, rows }) => ({
       sheet: title,

@@ -4,12 +4,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { paperSpec, siteOf } from '../../../../shared/reports/classic/site.fixture.ts';
+import { classicSpecText, parseClassicSite } from '../../../../shared/reports/classic/site.fixture.ts';
 import { writeClassic } from './classic.ts';
 
 /** A user name that a shell would execute if it were not quoted. The schema allows it. */
 const login = "o'ps$(reboot)`reboot`;reboot";
-const { spec } = siteOf(paperSpec.replace('user: ops', `user: ${JSON.stringify(login)}`));
+const { spec } = parseClassicSite(classicSpecText.replace('user: ops', `user: ${JSON.stringify(login)}`));
 let folder: string;
 let written: string;
 beforeAll(async () => {

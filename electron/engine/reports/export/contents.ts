@@ -1,20 +1,20 @@
 import { createHash } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { kubeadmLayout, type LayoutFile, paperLayout } from '../../../../shared/cluster/certificates/layouts.ts';
+import { kubeadmLayout, type LayoutFile, cfsslLayout } from '../../../../shared/cluster/certificates/layouts.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { readmeText } from '../../../../shared/reports/readme.ts';
 import { reportFiles } from '../../../../shared/reports/files.ts';
 import type { Report } from '../../../../shared/reports/report.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import { powerSheets } from '../documents/power-sheets.ts';
-import { codeOf, unusable } from '../../util/durable-file.ts';
-import { readPlain } from '../../util/own-file.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { buildShutdownInstructions } from '../documents/shutdown-instructions.ts';
+import { errnoCode, unusablePathError } from '../../util/durable-file.ts';
+import { readRegularFile } from '../../util/owned-file.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { joiningByHand } from '../../secrets/pki/identities.ts';
+import { manualJoinIdentity } from '../../secrets/pki/identities.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { withServer } from '../../secrets/pki/kubeconfig.ts';
 import { pkcs12 } from './pkcs12.ts';
@@ -23,7 +23,7 @@ import { checksFileOf } from '../../workspace/journal/saved-checks.ts';
 import { evidenceFiles } from '../../../../shared/reports/records.ts';
 
 /** The content of an export besides the workspace's own files. */
-export interface Material {
+export interface ExportInputs {
   readonly spec: ClusterSpec;
   readonly report: Report;
   readonly certificates: Readonly<Record<string, string>>;
@@ -33,10 +33,10 @@ export interface Material {
 }
 
 /** Every file of an export, sorted by path. Contains no secrets unless `material.secrets` is given. */
-export async function contentsOf(workspace: Workspace, material: Material): Promise<ArchiveFile[]> {
+export async function collectExportFiles(workspace: Workspace, material: ExportInputs): Promise<ArchiveFile[]> {
   const { spec, report, certificates, secrets, passphrase } = material;
-  const cluster = unsurveyed(spec);
-  const classic = layoutFiles('etcd-pem', paperLayout(cluster), certificates, secrets);
+  const cluster = clusterFromSpec(spec);
+  const classic = layoutFiles('etcd-pem', cfsslLayout(cluster), certificates, secrets);
   const admin = secrets === undefined ? [] : adminFiles(report.cluster.endpoint, certificates, secrets, passphrase);
   const readme = {
     cluster: spec.name,
@@ -50,7 +50,10 @@ export async function contentsOf(workspace: Workspace, material: Material): Prom
     textFile('README.en.md', readmeText(readme, 'en')),
     textFile('README.zh.md', readmeText(readme, 'zh')),
     ...reportFiles(report).map(([path, content]) => textFile(path, content)),
-    ...powerSheets(spec, report.practice === true).map(([path, content]) => ({ path, content: Buffer.from(content) })),
+    ...buildShutdownInstructions(spec, report.practice === true).map(([path, content]) => ({
+      path,
+      content: Buffer.from(content),
+    })),
     textFile('cluster.yaml', await workspace.readSpec()),
     ...layoutFiles('kubeadm', kubeadmLayout(cluster), certificates, secrets),
     ...classic,
@@ -89,7 +92,7 @@ const valueFiles = (contents: Readonly<Record<string, string>>): ArchiveFile[] =
  */
 async function manualJoinCredentials(spec: ClusterSpec, pki: ClusterPki): Promise<Readonly<Record<string, string>>> {
   if (pki.secrets[pkiNames.kubernetesAuthority.key] === undefined) return {};
-  const credential = await joinCredential(pki, spec, joiningByHand, new Date()).catch((error: unknown) => {
+  const credential = await joinCredential(pki, spec, manualJoinIdentity, new Date()).catch((error: unknown) => {
     // an expired CA cannot sign, but must still be exported
     if (error instanceof ProblemError) return undefined;
     throw error;
@@ -123,9 +126,9 @@ function adminFiles(
 
 const readJournals = async (workspace: Workspace): Promise<ArchiveFile[]> => {
   const read = (await workspace.runs()).map(async (run): Promise<ArchiveFile[]> => {
-    const content = await readPlain(workspace.journalOf(run));
+    const content = await readRegularFile(workspace.journalOf(run));
     if (content === undefined) return [];
-    const checks = await readPlain(checksFileOf(workspace, run));
+    const checks = await readRegularFile(checksFileOf(workspace, run));
     const paths = evidenceFiles(run);
     return [{ path: paths.journal, content }, ...(checks === undefined ? [] : [{ path: paths.checks, content: checks }])];
   });
@@ -135,14 +138,14 @@ const readJournals = async (workspace: Workspace): Promise<ArchiveFile[]> => {
 /** The regular files below a directory; links and missing files are left out. */
 async function readFilesBelow(directory: string, root: string): Promise<ArchiveFile[]> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true }).catch((error: unknown) => {
-    if (codeOf(error) === 'ENOENT') return [];
-    throw unusable(directory, error);
+    if (errnoCode(error) === 'ENOENT') return [];
+    throw unusablePathError(directory, error);
   });
   const read = entries
     .filter((entry) => entry.isFile())
     .map(async ({ parentPath, name }): Promise<ArchiveFile[]> => {
       const path = join(parentPath, name);
-      const content = await readPlain(path);
+      const content = await readRegularFile(path);
       return content === undefined ? [] : [{ path: `${root}/${relative(directory, path).split(sep).join('/')}`, content }];
     });
   return (await Promise.all(read)).flat();

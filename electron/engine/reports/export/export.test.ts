@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { exampleSpec } from '../../../../shared/spec/example.ts';
 import { parseSpec } from '../../../../shared/spec/parse.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { savedMaterial } from '../../cluster/material/cluster-material.ts';
-import { handOverSummary } from '../../operations/hand-over.ts';
+import { loadClusterPki } from '../../cluster/material/cluster-material.ts';
+import { buildHandoverSummary } from '../../operations/handover.ts';
 import { ensurePki } from '../../secrets/pki/cluster-pki.ts';
 import { openJournal } from '../../workspace/journal/journal.ts';
 import { createWorkspace, type Workspace } from '../../workspace/workspace.ts';
@@ -37,7 +37,7 @@ beforeAll(async () => {
     {
       clusterName: spec.name,
       endpoint: 'https://10.0.0.5:6443',
-      leaves: wantedLeaves(unsurveyed(spec), new Set(['w1']), 'preparing'),
+      leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(['w1']), 'preparing'),
       policy: { algorithm: 'ecdsa-p256', validity: spec.certificates.validity },
     },
     new Date('2026-01-02T03:04:05Z'),
@@ -115,7 +115,7 @@ describe('an export', () => {
 
   test('with keys has exactly the files that the plan’s script refers to', async () => {
     const files = await unzip((await runExport({ keys: true })).path);
-    const { certificates, secrets } = (await savedMaterial(workspace)) ?? {};
+    const { certificates, secrets } = (await loadClusterPki(workspace)) ?? {};
     const stored = Object.entries({ ...certificates, ...secrets }).map(([name, content]) => [`values/${name}`, content]);
     const inValues = [...files].filter(([name]) => name.startsWith('values/'));
     expect(inValues.filter(([name]) => !name.startsWith('values/join.'))).toEqual(stored.sort());
@@ -210,12 +210,12 @@ describe('the handover summary', () => {
     const [first, ...rest] = spec.nodes;
     if (first === undefined) throw new Error('the example has nodes');
     const behindNat: ClusterSpec = { ...spec, nodes: [{ ...first, address: '192.0.2.1', nodeAddress: '10.0.0.99' }, ...rest] };
-    const { nodes } = await handOverSummary(workspace, behindNat, healthy, 'en', signal);
+    const { nodes } = await buildHandoverSummary(workspace, behindNat, healthy, 'en', signal);
     expect(nodes.map(({ address }) => address)).toEqual(['10.0.0.99', ...rest.map((node) => node.nodeAddress ?? node.address)]);
   });
 
   test('has the endpoint, the nodes, the certificates and the files, and writes the report in both languages', async () => {
-    const summary = await handOverSummary(workspace, spec, healthy, 'zh', signal);
+    const summary = await buildHandoverSummary(workspace, spec, healthy, 'zh', signal);
     expect(summary.nodes).toHaveLength(spec.nodes.length);
     expect(summary.files.map((file) => file.path)).toEqual(
       expect.arrayContaining(['hosts/m1/etc/hosts', 'report.en.md', 'report.zh.md']),

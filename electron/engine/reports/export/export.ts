@@ -1,16 +1,16 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { PresentHealth } from '../../../../shared/reports/health.ts';
+import type { CurrentHealth } from '../../../../shared/reports/health.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { passphraseFault } from '../../../../shared/model/passphrase.ts';
-import { savedCertificates, savedMaterial } from '../../cluster/material/cluster-material.ts';
+import { validateExportPassphrase } from '../../../../shared/model/passphrase.ts';
+import { loadCertificates, loadClusterPki } from '../../cluster/material/cluster-material.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { contentsOf } from './contents.ts';
+import { collectExportFiles } from './contents.ts';
 import { gatherReport } from './report.ts';
-import { refuseForeignKeys } from '../../secrets/pki/authorities.ts';
-import { writeOut } from './write-out.ts';
-import { zipOf } from './zip.ts';
+import { validateAuthorityKeys } from '../../secrets/pki/authorities.ts';
+import { writeExportFile } from './write-export-file.ts';
+import { buildZip } from './zip.ts';
 
 /** The options of an export. */
 export interface ExportRequest {
@@ -21,7 +21,7 @@ export interface ExportRequest {
   /** Encrypts every file in it. */
   readonly passphrase?: string | undefined;
   /** The health check that was just run for this export. */
-  readonly health: PresentHealth;
+  readonly health: CurrentHealth;
 }
 
 /**
@@ -35,16 +35,16 @@ export async function exportCluster(
   { to, keys, passphrase, health }: ExportRequest,
   signal: AbortSignal,
 ): Promise<{ readonly path: string; readonly size: number }> {
-  const fault = passphrase === undefined ? undefined : passphraseFault(passphrase);
+  const fault = passphrase === undefined ? undefined : validateExportPassphrase(passphrase);
   if (fault !== undefined) throw new ProblemError(problem('export.passphrase', { fault }));
-  const certificates = await savedCertificates(workspace);
+  const certificates = await loadCertificates(workspace);
   if (Object.keys(certificates).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const report = await gatherReport(workspace, spec, health, signal);
-  const secrets = keys ? ((await savedMaterial(workspace))?.secrets ?? {}) : undefined;
+  const secrets = keys ? ((await loadClusterPki(workspace))?.secrets ?? {}) : undefined;
   if (secrets !== undefined)
-    refuseForeignKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
-  const files = await contentsOf(workspace, { spec, report, certificates, secrets, passphrase });
-  const archive = await zipOf(files, passphrase, signal);
-  const path = await writeOut(to, join(workspace.exports, `${spec.name}.zip`), archive);
+    validateAuthorityKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
+  const files = await collectExportFiles(workspace, { spec, report, certificates, secrets, passphrase });
+  const archive = await buildZip(files, passphrase, signal);
+  const path = await writeExportFile(to, join(workspace.exports, `${spec.name}.zip`), archive);
   return { path, size: (await stat(path)).size };
 }

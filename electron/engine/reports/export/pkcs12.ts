@@ -1,7 +1,7 @@
 import { createHmac, createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import forge from 'node-forge';
 import type { KeyedCertificate } from '../../secrets/pki/certificate.ts';
-import { decode, encode, explicit, integer, nothing, octets, oid, sequence, set, type Asn1 } from '../../secrets/pki/der.ts';
+import { decode, encode, explicit, integer, asn1Null, octets, oid, sequence, set, type Asn1 } from '../../secrets/pki/der.ts';
 
 // RFC 7292. node-forge's own PKCS#12 functions support only RSA keys; this one supports every key that OpenSSL knows.
 
@@ -9,7 +9,7 @@ const data = oid('1.2.840.113549.1.7.1');
 const shroudedKeyBag = oid('1.2.840.113549.1.12.10.1.2');
 const certificateBag = oid('1.2.840.113549.1.12.10.1.3');
 const x509Certificate = oid('1.2.840.113549.1.9.22.1');
-const sha256 = sequence(oid('2.16.840.1.101.3.4.2.1'), nothing);
+const sha256 = sequence(oid('2.16.840.1.101.3.4.2.1'), asn1Null);
 
 /** The key derivation iterations, for the key's encryption (OpenSSL's default) and for the MAC. */
 const iterations = 2048;

@@ -3,29 +3,29 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { acceptance } from '../../../../shared/spec/draft/draft.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { outsideUrl } from '../../../../shared/spec/resolve.ts';
+import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import type { PresentHealth } from '../../../../shared/reports/health.ts';
-import { finishingRun, isRepair, type Report } from '../../../../shared/reports/report.ts';
+import type { CurrentHealth } from '../../../../shared/reports/health.ts';
+import { findLatestFullRun, isRepair, type Report } from '../../../../shared/reports/report.ts';
 import type { RunState } from '../../../../shared/operations/run/state.ts';
 import * as core from '../../../../shared/plan/steps/core.ts';
 import { openBundle } from '../../bundle/bundle.ts';
-import { summariesOf } from '../../cluster/certificates/summaries.ts';
-import { readOwnJson, readPlain } from '../../util/own-file.ts';
-import { savedCertificates } from '../../cluster/material/cluster-material.ts';
+import { summarizeCertificates } from '../../cluster/certificates/summaries.ts';
+import { readOwnedJson, readRegularFile } from '../../util/owned-file.ts';
+import { loadCertificates } from '../../cluster/material/cluster-material.ts';
 import { latestDeployRequest, readRunRequest } from '../../workspace/journal/run-request.ts';
-import { runState } from '../../workspace/journal/run-state.ts';
+import { readRunState } from '../../workspace/journal/run-state.ts';
 import { readKeyRecords } from '../../workspace/key-custody/records.ts';
 import { readScan } from '../../workspace/scan.ts';
 import { readConnectivityChecks } from '../../workspace/connectivity-checks.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { finding } from '../../../../shared/contract/plans.ts';
-import { type Accepted, type Tested, testsOf } from '../../../../shared/reports/records.ts';
+import { type AcceptedFinding, type TestRecord, listRunTests } from '../../../../shared/reports/records.ts';
 import { checksFileOf, readChecks } from '../../workspace/journal/saved-checks.ts';
 import { readOwner } from '../../workspace/owner.ts';
-import { choiceOf, networkChoices } from '../../../../shared/components/chosen.ts';
+import { findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
 import { unusedImages } from '../../../../shared/needs/unused-images.ts';
-import { type RunName, runNameOf } from '../../../../shared/operations/requests.ts';
+import { type RunName, buildRunName } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
 import { endpointHostAddress, endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
 
@@ -33,7 +33,7 @@ import { endpointHostAddress, endpointHostRows } from '../../../../shared/spec/e
 export async function gatherReport(
   workspace: Workspace,
   spec: ClusterSpec,
-  health: PresentHealth,
+  health: CurrentHealth,
   signal: AbortSignal,
 ): Promise<Report> {
   const { network } = spec;
@@ -44,8 +44,8 @@ export async function gatherReport(
   const operations = new Map<string, RunName>();
   for (const run of await workspace.runs()) {
     const runRequest = await readRunRequest(workspace, run).catch(() => undefined);
-    if (runRequest) operations.set(run, runNameOf(runRequest));
-    const state = await runState(workspace, run, signal).catch((error: unknown) => {
+    if (runRequest) operations.set(run, buildRunName(runRequest));
+    const state = await readRunState(workspace, run, signal).catch((error: unknown) => {
       // damaged old journals must not prevent a handover
       if (error instanceof ProblemError && error.problems[0].code === 'run.journal-broken') return undefined;
       throw error;
@@ -56,20 +56,20 @@ export async function gatherReport(
   const hardware = await collectHardware(workspace, spec, runs);
   const now = new Date();
   return {
-    made: { at: now.getTime(), offset: -now.getTimezoneOffset() },
+    generatedAt: { at: now.getTime(), offset: -now.getTimezoneOffset() },
     health,
     cluster: {
       name: spec.name,
       kubernetes: spec.kubernetes.version,
       etcd: spec.etcd.topology,
-      endpoint: outsideUrl(spec),
+      endpoint: externalApiUrl(spec),
     },
     practice: workspace.cluster.practice === true,
     networks: {
       pods: network.podSubnet,
       services: network.serviceSubnet,
       dnsDomain: network.dnsDomain,
-      plugin: choiceOf(networkChoices, network.plugin.kind).name,
+      plugin: findChoice(networkChoices, network.plugin.kind).name,
     },
     project: await readProject(workspace.dir),
     operations,
@@ -85,7 +85,7 @@ export async function gatherReport(
       roles: [spec.endpoint.kind],
     })),
     versions: await readVersions(request?.bundle, spec, signal),
-    certificates: summariesOf(spec, await savedCertificates(workspace)),
+    certificates: summarizeCertificates(spec, await loadCertificates(workspace)),
     runs,
     unreadable,
     checked: await findPreflightResults(workspace, runs),
@@ -93,7 +93,7 @@ export async function gatherReport(
     owner: await readOwner(workspace.dir),
     accepted: await collectAcceptances(workspace),
     // the connectivity checks
-    xrays: await readConnectivityChecks(workspace.dir),
+    connectivityChecks: await readConnectivityChecks(workspace.dir),
     scan: await readScan(workspace.dir),
     erasure: erased && { at: erased.at, by: erased.by, erased: [...erased.secrets, ...erased.files] },
   };
@@ -101,7 +101,7 @@ export async function gatherReport(
 
 const hashFile = async (path: string): Promise<string> =>
   createHash('sha256')
-    .update((await readPlain(path)) ?? '')
+    .update((await readRegularFile(path)) ?? '')
     .digest('hex');
 
 /** The preflight results of the last run in which nodes joined, or else the latest: many checks skip existing nodes. */
@@ -130,8 +130,8 @@ async function collectHardware(workspace: Workspace, { nodes }: ClusterSpec, run
   return hardware;
 }
 
-async function collectTests(workspace: Workspace, runs: readonly RunState[]): Promise<Tested[]> {
-  const tests = testsOf(finishingRun(runs), runs);
+async function collectTests(workspace: Workspace, runs: readonly RunState[]): Promise<TestRecord[]> {
+  const tests = listRunTests(findLatestFullRun(runs), runs);
   const digests = new Map<string, string>();
   for (const { run } of tests) if (!digests.has(run)) digests.set(run, await hashFile(workspace.journalOf(run)));
   return tests.map((test) => ({ ...test, digest: digests.get(test.run) ?? '' }));
@@ -141,9 +141,9 @@ const acceptedFile = z.array(z.looseObject({ acceptance, finding: finding.option
 
 /** The findings accepted in any run, each with its latest reason; they stay listed after a change of bundle. */
 async function collectAcceptances(workspace: Workspace): Promise<Report['accepted']> {
-  const latest = new Map<string, Accepted>();
+  const latest = new Map<string, AcceptedFinding>();
   for (const run of await workspace.runs())
-    for (const { acceptance: accepted, finding: acceptedFinding } of (await readOwnJson(
+    for (const { acceptance: accepted, finding: acceptedFinding } of (await readOwnedJson(
       join(workspace.dir, 'runs', run, 'accepted.json'),
       acceptedFile,
     )) ?? [])

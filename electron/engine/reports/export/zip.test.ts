@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { zipOf } from './zip.ts';
+import { buildZip } from './zip.ts';
 
 const signal = new AbortController().signal;
 const files = [
@@ -17,27 +17,27 @@ const has7z = spawnSync('7z', ['i']).status === 0;
 async function archive(passphrase?: string): Promise<{ directory: string; path: string }> {
   const directory = mkdtempSync(join(tmpdir(), 'barque-zip-'));
   const path = join(directory, 'demo.zip');
-  writeFileSync(path, await zipOf(files, passphrase, signal));
+  writeFileSync(path, await buildZip(files, passphrase, signal));
   return { directory, path };
 }
 const sevenZip = (args: readonly string[]) => execFileSync('7z', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 
 describe('an archive', () => {
   test('of the same files has the same bytes, and is compressed', async () => {
-    const [one, two] = [await zipOf(files, undefined, signal), await zipOf(files, undefined, signal)];
+    const [one, two] = [await buildZip(files, undefined, signal), await buildZip(files, undefined, signal)];
     expect(Buffer.from(one).equals(Buffer.from(two))).toBe(true);
     expect(one.length).toBeLessThan(1500);
   });
 
   test('with a passphrase has no readable content, and different bytes each time', async () => {
     const plain = [{ path: 'ca.key', content: Buffer.from('not compressible: 0123456789') }];
-    const [one, two] = [await zipOf(plain, 'secret', signal), await zipOf(plain, 'secret', signal)];
+    const [one, two] = [await buildZip(plain, 'secret', signal), await buildZip(plain, 'secret', signal)];
     expect(Buffer.from(one).includes('0123456789')).toBe(false);
     expect(Buffer.from(one).equals(Buffer.from(two))).toBe(false);
   });
 
   test('is not built after cancellation', async () => {
-    await expect(zipOf(files, undefined, AbortSignal.abort())).rejects.toThrow('aborted');
+    await expect(buildZip(files, undefined, AbortSignal.abort())).rejects.toThrow('aborted');
   });
 });
 

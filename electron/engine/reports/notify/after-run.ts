@@ -1,7 +1,7 @@
 import { webhookSecret } from '../../../../shared/spec/draft/secret-names.ts';
 import type { Language } from '../../../../shared/model/language.ts';
 import { type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { journalEnds } from '../../workspace/journal/journal-ends.ts';
+import { readJournalEnds } from '../../workspace/journal/journal-ends.ts';
 import { readRunRequest } from '../../workspace/journal/run-request.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { sendNotification } from './send.ts';
@@ -12,7 +12,7 @@ import { variantOf } from '../../../../shared/operations/requests.ts';
  * depends on it. Must be called before the vault may lock itself again.
  * @returns the problems that prevented sending
  */
-export async function announceRun(
+export async function notifyRunResult(
   workspace: Workspace,
   run: string,
   language: Language | undefined,
@@ -24,7 +24,7 @@ export async function announceRun(
     .finally(release);
   if (webhook === undefined) return [];
   try {
-    const ends = await journalEnds(workspace.journalOf(run));
+    const ends = await readJournalEnds(workspace.journalOf(run));
     if (ends?.end === undefined) return [];
     const { at, outcome, problems } = ends.end;
     const request = await readRunRequest(workspace, run);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { problem } from '../../../../shared/problems/problem.ts';
-import { bodyFor, notificationText, type RunNotification, serviceAt } from './message.ts';
+import { buildWebhookBody, notificationText, type RunNotification, detectService } from './message.ts';
 
 const connectionLost = problem(
   'ssh.connection-lost',
@@ -27,15 +27,15 @@ test('summarises a run in a few lines, with the first problems and their hosts',
 });
 
 test('detects the service from the webhook’s hostname alone, and uses its message format', () => {
-  const detect = (address: string) => serviceAt(new URL(address));
+  const detect = (address: string) => detectService(new URL(address));
   expect(detect('https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=1')).toBe('wecom');
   expect(detect('https://oapi.dingtalk.com/robot/send?access_token=1')).toBe('dingtalk');
   expect(detect('https://open.feishu.cn/open-apis/bot/v2/hook/1')).toBe('feishu');
   expect(detect('https://example.com/open.feishu.cn')).toBe('json');
   expect(detect('https://evil-open.feishu.cn.example.com/')).toBe('json');
-  expect(bodyFor('wecom', 'text', notification)).toEqual({ msgtype: 'text', text: { content: 'text' } });
-  expect(bodyFor('feishu', 'text', notification)).toEqual({ msg_type: 'text', content: { text: 'text' } });
-  const json = JSON.stringify(bodyFor('json', 'text', notification));
+  expect(buildWebhookBody('wecom', 'text', notification)).toEqual({ msgtype: 'text', text: { content: 'text' } });
+  expect(buildWebhookBody('feishu', 'text', notification)).toEqual({ msg_type: 'text', content: { text: 'text' } });
+  const json = JSON.stringify(buildWebhookBody('json', 'text', notification));
   expect(json).toContain('"outcome":"failed"');
   expect(json).not.toContain('a secret');
 });

@@ -69,7 +69,7 @@ function runText(
 type Service = 'wecom' | 'dingtalk' | 'feishu' | 'json';
 
 /** The service that a webhook belongs to, by its host; any other gets plain JSON. */
-export function serviceAt({ hostname }: URL): Service {
+export function detectService({ hostname }: URL): Service {
   const isInDomain = (domain: string) => hostname === domain || hostname.endsWith(`.${domain}`);
   if (isInDomain('qyapi.weixin.qq.com')) return 'wecom';
   if (isInDomain('oapi.dingtalk.com') || isInDomain('api.dingtalk.com')) return 'dingtalk';
@@ -77,7 +77,7 @@ export function serviceAt({ hostname }: URL): Service {
 }
 
 /** Builds the request body in the service's format. */
-export function bodyFor(service: Service, text: string, notification: Notification): object {
+export function buildWebhookBody(service: Service, text: string, notification: Notification): object {
   switch (service) {
     case 'wecom':
     case 'dingtalk':

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { RunNotification } from './message.ts';
 import { sendNotification } from './send.ts';
-import { service } from './service.fixture.ts';
+import { startWebhookServer } from './service.fixture.ts';
 
 const notification: RunNotification = {
   cluster: 'prod',
@@ -20,16 +20,16 @@ const trySend = (url: string) =>
   );
 
 test('sends a message once, as JSON', async () => {
-  const { got, url } = await service(200);
+  const { got, url } = await startWebhookServer(200);
   expect(await trySend(url)).toBe('sent');
   expect(got).toHaveLength(1);
   expect(got[0]).toContain('"text":"Barque · prod: Cluster verified');
 });
 
 test('reports an HTTP error, a redirect, a closed port and an invalid URL without revealing the secret URL', async () => {
-  const refusing = await service(404);
-  const other = await service(200);
-  const redirecting = await service(307, { location: other.url });
+  const refusing = await startWebhookServer(404);
+  const other = await startWebhookServer(200);
+  const redirecting = await startWebhookServer(307, { location: other.url });
   const problems = [
     await trySend(refusing.url),
     await trySend(redirecting.url),

@@ -2,11 +2,11 @@ import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { Language } from '../../../../shared/model/language.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import { post } from '../../bundle/fetch/request.ts';
 import { ProxyError } from '../../bundle/fetch/tunnel.ts';
-import { codeOf } from '../../util/durable-file.ts';
-import { bodyFor, notificationText, type Notification, serviceAt } from './message.ts';
+import { errnoCode } from '../../util/durable-file.ts';
+import { buildWebhookBody, notificationText, type Notification, detectService } from './message.ts';
 
 /** How long a service may take to respond. */
 const timeoutMs = 10_000;
@@ -37,19 +37,19 @@ export async function sendNotification(
   if (url === undefined || !/^https?:$/.test(url.protocol)) throw new ProblemError(problem('notify.no-address', {}));
   const notSent = (reason: string) =>
     new ProblemError(problem('notify.not-sent', { host: url.host, reason: reason.slice(0, 200) }));
-  const service = serviceAt(url);
+  const service = detectService(url);
   const text = notificationText(notification, language ?? (service === 'json' ? 'en' : 'zh'));
   const abort = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
   let responseText: string;
   try {
-    const { status, body } = await post(url, JSON.stringify(bodyFor(service, text, notification)), abort);
+    const { status, body } = await post(url, JSON.stringify(buildWebhookBody(service, text, notification)), abort);
     responseText = await readBody(body);
     if (status < 200 || status > 299) throw notSent(`HTTP ${status}`);
   } catch (error) {
     if (error instanceof ProblemError || signal.aborted) throw error;
     throw notSent(abort.aborted ? 'ETIMEDOUT' : errorReason(error));
   }
-  const response = responseSchema.safeParse(jsonIn(responseText));
+  const response = responseSchema.safeParse(tryParseJson(responseText));
   if (service === 'json' || !response.success) return;
   const { errcode = 0, code = errcode, errmsg, msg = errmsg } = response.data;
   if (code !== 0) throw notSent(`${code} ${msg ?? ''}`.trim());
@@ -65,4 +65,5 @@ async function readBody(body: Readable): Promise<string> {
 }
 
 /** The error code of a failed request; never its message, which can contain the URL. */
-const errorReason = (error: unknown): string => (error instanceof ProxyError ? error.message : (codeOf(error) ?? 'ECONNRESET'));
+const errorReason = (error: unknown): string =>
+  error instanceof ProxyError ? error.message : (errnoCode(error) ?? 'ECONNRESET');

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import { onTestFinished } from 'vitest';
 
 /** A webhook server that answers every request in the same way. `got` collects the requests. */
-export async function service(status: number, headers: Record<string, string> = {}) {
+export async function startWebhookServer(status: number, headers: Record<string, string> = {}) {
   const got: string[] = [];
   const server = createServer((request, response) => {
     request.setEncoding('utf8');

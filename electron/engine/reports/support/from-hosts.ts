@@ -1,4 +1,4 @@
-import { declaredHosts, networkOf } from '../../../../shared/components/chosen.ts';
+import { declaredHosts, resolveNetwork } from '../../../../shared/components/chosen.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../../shared/spec/resolve.ts';
@@ -8,9 +8,9 @@ import { probe } from '../../node/facts.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { quickKubectl } from '../../cluster/health/kubernetes.ts';
-import { probeQueryOf } from '../../cluster/survey/survey.ts';
+import { buildSpecFactsQuery } from '../../cluster/survey/survey.ts';
 import { printable } from '../../../runtime/printable.ts';
-import type { Part } from './fit.ts';
+import type { SupportFile } from './size-limit.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 const unitsOn = ({ layout }: Node): string[] => [
@@ -34,7 +34,7 @@ const journalQuery = (count: number, ...filter: readonly string[]) =>
  * out.
  */
 function podLogsQuery(count: number, { network }: ClusterSpec) {
-  const namespaces = ['kube-system', ...networkOf(network.plugin).namespaces];
+  const namespaces = ['kube-system', ...resolveNetwork(network.plugin).namespaces];
   const nameFilters = namespaces.flatMap((namespace) => ['-o', '-name', `*_${namespace}_*.log`]).slice(1);
   const linesPerFile = String(Math.ceil(count / 5));
   // these symlinks exist even if the logs are in another directory
@@ -55,10 +55,10 @@ function podLogsQuery(count: number, { network }: ClusterSpec) {
 }
 
 /** Collects the facts and logs of all reachable hosts, and the API server's lists of nodes, pods and events. */
-export async function partsFromHosts(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
-  const parts: Part[] = [];
+export async function collectFromHosts(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<SupportFile[]> {
+  const parts: SupportFile[] = [];
   const count = Math.max(logLines.least, Math.min(logLines.most, Math.floor(logLines.all / Math.max(1, fleet.nodes.size))));
-  const query = probeQueryOf(spec);
+  const query = buildSpecFactsQuery(spec);
   await concurrently([...fleet.nodes], concurrency, async ([host, node]) => {
     const facts = await unlessHostLost(probe(node, query, signal), signal);
     if (facts !== undefined)
@@ -78,7 +78,7 @@ export async function partsFromHosts(spec: ClusterSpec, fleet: Fleet, signal: Ab
   return [...parts, ...(await collectFromMaster(spec, fleet, signal))];
 }
 
-async function collectFromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
+async function collectFromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<SupportFile[]> {
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).flatMap(({ name }) => fleet.nodes.get(name) ?? []);
   for (const node of masters) {
     const [nodes = '', pods = '', events = ''] = await runQueries(
@@ -105,7 +105,8 @@ const runQueries = async (
   node: Node,
   queries: readonly ReturnType<typeof run>[],
   signal: AbortSignal,
-): Promise<readonly string[]> => ((await unlessHostLost(node.ask(queries, signal), signal)) ?? []).map(({ output }) => output);
+): Promise<readonly string[]> =>
+  ((await unlessHostLost(node.request(queries, signal), signal)) ?? []).map(({ output }) => output);
 
 /** Resolves to undefined if the host is lost: support bundles are made for broken clusters. */
 const unlessHostLost = <T>(answer: Promise<T>, signal: AbortSignal): Promise<T | undefined> =>

@@ -6,7 +6,7 @@ import { specYaml } from '../../../../shared/spec/parse.ts';
 import { masked } from '../../workspace/journal/mask.ts';
 
 /** The placeholder for a file that cannot be parsed, so that its secrets cannot be located. */
-export const leftOut = `${masked} (left out: it could not be parsed)`;
+export const unparsablePlaceholder = `${masked} (left out: it could not be parsed)`;
 
 /** The spec keys whose content is free-form. */
 const freeFormKeys: readonly string[] = ['values', 'merge'];
@@ -27,18 +27,18 @@ export class Redactor {
     const document = text.length > limits.specCharacters ? undefined : tryParseYaml(specYaml(text));
     const redacted = this.#redactFreeForm(document);
     // a misspelt or unknown key may have a secret below it
-    return clusterSpec.safeParse(document).success ? dump(redacted, { lineWidth: -1, noRefs: true }) : leftOut;
+    return clusterSpec.safeParse(document).success ? dump(redacted, { lineWidth: -1, noRefs: true }) : unparsablePlaceholder;
   }
 
   draft(text: string): string {
     const { data } = draft.safeParse(tryParseJson(text));
-    return data === undefined ? leftOut : this.#redactJson(data, 'more', (more) => this.#redactExtraYaml(more));
+    return data === undefined ? unparsablePlaceholder : this.#redactJson(data, 'more', (more) => this.#redactExtraYaml(more));
   }
 
   /** Redacts a run's request, which is stored as `order.json`. */
   order(text: string): string {
     const request = tryParseJson(text);
-    return isMap(request) ? this.#redactJson(request, 'spec', (spec) => this.spec(spec)) : leftOut;
+    return isMap(request) ? this.#redactJson(request, 'spec', (spec) => this.spec(spec)) : unparsablePlaceholder;
   }
 
   /** Formats JSON, redacting the YAML texts stored under `key`. */
@@ -52,7 +52,7 @@ export class Redactor {
   #redactExtraYaml(text: string): string {
     if (text.trim() === '') return '';
     const document = tryParseYaml(text);
-    return isMap(document) ? dump(this.#redactAll(document, ''), { lineWidth: -1, noRefs: true }) : leftOut;
+    return isMap(document) ? dump(this.#redactAll(document, ''), { lineWidth: -1, noRefs: true }) : unparsablePlaceholder;
   }
 
   #redactFreeForm(value: unknown): unknown {

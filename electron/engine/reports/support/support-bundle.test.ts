@@ -6,13 +6,13 @@ import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { emptyDraft, emptyNode } from '../../../../shared/spec/draft/draft.ts';
 import { exampleSpec } from '../../../../shared/spec/example.ts';
-import type { Ask } from '../../node/ask.ts';
+import type { NodeRequest } from '../../node/request.ts';
 import type { Node } from '../../node/node.ts';
-import { practise } from '../../simulator/practise.fixture.ts';
+import { startPractice } from '../../simulator/practice.fixture.ts';
 import { createWorkspace, type Workspace } from '../../workspace/workspace.ts';
-import { leftOut } from './redact.ts';
-import { addressMask, redactSecretLike } from './conceal.ts';
-import { endOf, zipWithin } from './fit.ts';
+import { unparsablePlaceholder } from './redact.ts';
+import { addressMask, redactSecretLike } from './redact-patterns.ts';
+import { tailLines, zipWithin } from './size-limit.ts';
 import { writeSupportBundle } from './support-bundle.ts';
 
 const { signal } = new AbortController();
@@ -31,7 +31,7 @@ async function unzip(zip: Uint8Array): Promise<Map<string, string>> {
 
 /** Wraps a host so that these lines appear in its facts, in every log and in all kubectl output. */
 function withInjectedOutput(node: Node, lines: readonly string[]): Node {
-  const plant = (query: Ask<unknown>) => {
+  const plant = (query: NodeRequest<unknown>) => {
     const { verb, args, read } = query;
     const isLog = verb === 'run' && /journalctl|\/var\/log\/containers| wide$| events /.test(args.join(' '));
     if (!isLog && verb !== 'facts') return;
@@ -42,15 +42,15 @@ function withInjectedOutput(node: Node, lines: readonly string[]): Node {
   };
   return {
     ...node,
-    ask: (asks, abort) => {
+    request: (asks, abort) => {
       asks.forEach(plant);
-      return node.ask(asks, abort);
+      return node.request(asks, abort);
     },
   };
 }
 
 test('leaks none of fifty planted secrets into the support bundle, in any file or encoding', async () => {
-  const practice = await practise(1, 0, 1000, 'memory');
+  const practice = await startPractice(1, 0, 1000, 'memory');
   onTestFinished(() => practice.close());
   const { workspace, spec } = practice;
   const canaries = Array.from({ length: 50 }, (_, i) => `marked-${i}-${randomBytes(9).toString('base64url')}`);
@@ -74,10 +74,10 @@ test('leaks none of fifty planted secrets into the support bundle, in any file o
   const journal = workspace.journalOf(run);
   await mkdir(dirname(journal), { recursive: true });
   await writeFile(journal, forms.map((line) => `${JSON.stringify({ line })}\n`).join(''));
-  await workspace.keepDraft({ ...emptyDraft('practice'), extraSans: `${forms.join('\n')}\n10.0.0.11` });
+  await workspace.saveDraft({ ...emptyDraft('practice'), extraSans: `${forms.join('\n')}\n10.0.0.11` });
 
   const request = { to: join(dir, 'support.zip'), hideAddresses: false, version: '1' };
-  const fleet = await practice.reach();
+  const fleet = await practice.connect();
   onTestFinished(() => fleet.close());
   const nodes = new Map([...fleet.nodes].map(([name, node]) => [name, withInjectedOutput(node, forms)]));
   const { path } = await writeSupportBundle(workspace, spec, { ...fleet, nodes }, request, signal);
@@ -144,7 +144,7 @@ merge:
       spec,
       JSON.stringify({ schema, ...request }),
       async (workspace, journal) => {
-        await workspace.keepDraft({
+        await workspace.saveDraft({
           ...emptyDraft('shop'),
           more: settings,
           nodes: [{ ...emptyNode('n1'), more: 'pin: 907856' }],
@@ -167,7 +167,11 @@ merge:
       writeFile(join(dir, 'draft.json'), settings),
     );
     expect(leaked).toEqual([]);
-    expect(['cluster.yaml', 'draft.json', 'order.json'].map((name) => files.get(name))).toEqual([leftOut, leftOut, leftOut]);
+    expect(['cluster.yaml', 'draft.json', 'order.json'].map((name) => files.get(name))).toEqual([
+      unparsablePlaceholder,
+      unparsablePlaceholder,
+      unparsablePlaceholder,
+    ]);
   });
 });
 
@@ -201,5 +205,5 @@ test('shrinks an oversized support bundle by dropping only the oldest log lines'
   expect(texts.get('a.log')?.endsWith('the last line')).toBe(true);
   expect(texts.get('a.log')?.length).toBeGreaterThan(5_000);
   expect(texts.get('b.json')).toBe('{"whole": true}');
-  expect(endOf('one\ntwo\nthree', 7)).toBe('three');
+  expect(tailLines('one\ntwo\nthree', 7)).toBe('three');
 });

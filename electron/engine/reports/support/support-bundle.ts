@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import type { Problem } from '../../../../shared/problems/problem.ts';
-import { statusOf } from '../../cluster/status.ts';
-import { writeOut } from '../export/write-out.ts';
-import { openPlain } from '../../util/own-file.ts';
+import { queryClusterStatus } from '../../cluster/status.ts';
+import { writeExportFile } from '../export/write-export-file.ts';
+import { openRegularFile } from '../../util/owned-file.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { type Mask, maskGrowing } from '../../workspace/journal/mask.ts';
+import { type Mask, createLiveMask } from '../../workspace/journal/mask.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { Redactor } from './redact.ts';
-import { addressMask, redactSecretLike } from './conceal.ts';
-import { type Part, zipWithin } from './fit.ts';
-import { partsFromHosts } from './from-hosts.ts';
+import { addressMask, redactSecretLike } from './redact-patterns.ts';
+import { type SupportFile, zipWithin } from './size-limit.ts';
+import { collectFromHosts } from './from-hosts.ts';
 
 /** The README that tells the recipient what a support bundle contains. */
 const supportReadme = (hideAddresses: boolean): string =>
@@ -87,23 +87,23 @@ export async function writeSupportBundle(
     ...stored.parts,
     ...(spec === undefined || fleet === undefined ? [] : await collectFromCluster(workspace, spec, fleet, signal)),
   ];
-  const parts: Part[] = [];
+  const parts: SupportFile[] = [];
   for (const part of rawParts) parts.push({ ...part, path: hide(part.path), text: await maskPart(part, hide, signal) });
   const readme = { path: 'README.txt', text: supportReadme(hideAddresses), isLog: false };
   const zip = await zipWithin([readme, ...parts.sort((a, b) => (a.path < b.path ? -1 : 1))], maxBundleBytes, signal);
-  const path = await writeOut(to, join(exports, `${cluster.name}-support.zip`), zip);
+  const path = await writeExportFile(to, join(exports, `${cluster.name}-support.zip`), zip);
   return { path, size: (await stat(path)).size, unreachable: fleet?.unreachable ?? [] };
 }
 
 function buildMask(secrets: readonly string[], hideAddresses: boolean): Mask {
   // most files are JSON
-  const known = maskGrowing(new Set(secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])));
+  const known = createLiveMask(new Set(secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])));
   const addresses = hideAddresses ? addressMask() : (text: string) => text;
   return (text) => addresses(redactSecretLike(known(text)));
 }
 
 /** Masks a file in chunks: tens of megabytes at once would block the event loop. */
-async function maskPart({ path, text }: Part, hide: Mask, signal: AbortSignal): Promise<string> {
+async function maskPart({ path, text }: SupportFile, hide: Mask, signal: AbortSignal): Promise<string> {
   const masked: string[] = [];
   // a secret can span several lines of a text, but not of a journal, where each line is JSON
   const chunkLength = path.endsWith('.jsonl') ? 500_000 : text.length;
@@ -117,14 +117,14 @@ async function maskPart({ path, text }: Part, hide: Mask, signal: AbortSignal): 
   return masked.join('');
 }
 
-const jsonPart = (path: string, content: object): Part => ({
+const jsonPart = (path: string, content: object): SupportFile => ({
   path,
   text: `${JSON.stringify(content, undefined, 2)}\n`,
   isLog: false,
 });
 
 /** The files of the workspace, and the values that were redacted in them. */
-async function collectFromWorkspace(workspace: Workspace): Promise<{ parts: Part[]; redacted: string[] }> {
+async function collectFromWorkspace(workspace: Workspace): Promise<{ parts: SupportFile[]; redacted: string[] }> {
   const redactor = new Redactor();
   const latest = (await workspace.runs()).slice(-maxRuns);
   const files = [
@@ -135,7 +135,7 @@ async function collectFromWorkspace(workspace: Workspace): Promise<{ parts: Part
       { path: `runs/${run}/order.json`, from: join(workspace.journalOf(run), '..', 'order.json'), kind: 'order' as const },
     ]),
   ];
-  const read = files.map(async ({ path, from, kind }): Promise<Part[]> => {
+  const read = files.map(async ({ path, from, kind }): Promise<SupportFile[]> => {
     const text = await readTail(from);
     return text === undefined ? [] : [{ path, text: kind === 'log' ? text : redactor[kind](text), isLog: kind === 'log' }];
   });
@@ -145,16 +145,21 @@ async function collectFromWorkspace(workspace: Workspace): Promise<{ parts: Part
   return { parts, redacted: [...redactor.values].filter((value) => !redactedSpec.includes(value)) };
 }
 
-async function collectFromCluster(workspace: Workspace, spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
+async function collectFromCluster(
+  workspace: Workspace,
+  spec: ClusterSpec,
+  fleet: Fleet,
+  signal: AbortSignal,
+): Promise<SupportFile[]> {
   const unreachable = fleet.unreachable.length === 0 ? [] : [jsonPart('not-reached.json', fleet.unreachable)];
   if (fleet.nodes.size === 0) return unreachable;
-  const status = await statusOf(workspace, spec, fleet, signal);
-  return [jsonPart('status.json', status), ...unreachable, ...(await partsFromHosts(spec, fleet, signal))];
+  const status = await queryClusterStatus(workspace, spec, fleet, signal);
+  return [jsonPart('status.json', status), ...unreachable, ...(await collectFromHosts(spec, fleet, signal))];
 }
 
 /** Reads the tail of a file, starting at a whole line; undefined if the file does not exist. */
 async function readTail(path: string): Promise<string | undefined> {
-  const file = await openPlain(path);
+  const file = await openRegularFile(path);
   if (file === undefined) return undefined;
   try {
     const { size } = await file.stat();

@@ -8,7 +8,7 @@ import { type KeySource, newKeyPair, privatePem, publicPem } from './key.ts';
 import { pkiNames, type PairNames } from '../../../../shared/model/pki-names.ts';
 
 /** A stored certificate and its key; either may be missing. */
-export interface KeptPair {
+export interface StoredPair {
   readonly certificate: string | undefined;
   readonly key: string | undefined;
 }
@@ -24,7 +24,7 @@ export interface Authorities {
 }
 
 /** The CA for a role, with its key. @throws {ProblemError} `pki.authority-unusable` without its key */
-export function signerIn(authorities: Authorities, role: Signer): Authority {
+export function requireSigner(authorities: Authorities, role: Signer): Authority {
   const { certificate, key } = authorities[role];
   if (key === undefined) throw unusable(authorityNames[role].certificate, 'incomplete');
   return { certificate, key };
@@ -64,7 +64,7 @@ export async function createAuthorities(clock: Date, policy = defaultPolicy, par
  * The CAs of an existing cluster; undefined if it has none at all. A damaged or expired CA is a `ProblemError` and never
  * replaced, since that would lock out the existing cluster.
  */
-export function savedAuthorities(stored: (names: PairNames) => KeptPair, clock: Date): Authorities | undefined {
+export function loadAuthorities(stored: (names: PairNames) => StoredPair, clock: Date): Authorities | undefined {
   const all = Object.values(authorityNames).map(stored);
   if (all.every(({ certificate, key }) => certificate === undefined && key === undefined)) return undefined;
   const validated = (names: PairNames) => validateAuthority(names.certificate, stored(names), clock);
@@ -84,7 +84,7 @@ const unusable = (authority: string, fault: AuthorityFault) =>
 /** Requires both certificate and key, and checks with `matches` that they belong together. */
 function validatePair(
   name: string,
-  { certificate, key }: KeptPair,
+  { certificate, key }: StoredPair,
   matches: (certificate: string, key: string) => boolean,
 ): KeyedCertificate {
   if (certificate === undefined || key === undefined) throw unusable(name, 'incomplete');
@@ -98,16 +98,16 @@ function validatePair(
   return { certificate, key };
 }
 
-const validateCertificatePair = (name: string, stored: KeptPair): KeyedCertificate =>
+const validateCertificatePair = (name: string, stored: StoredPair): KeyedCertificate =>
   validatePair(name, stored, (certificate, key) => new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key)));
 
 /** Checks that every CA has its matching key, ignoring validity dates. @throws {ProblemError} `pki.authority-unusable` */
-export function refuseForeignKeys(stored: (names: PairNames) => KeptPair): void {
+export function validateAuthorityKeys(stored: (names: PairNames) => StoredPair): void {
   for (const [role, names] of Object.entries(authorityNames))
     (role === 'serviceAccount' ? validateSigningKeys : validateCertificatePair)(names.certificate, stored(names));
 }
 
-function validateAuthority(name: string, stored: KeptPair, clock: Date): Authority {
+function validateAuthority(name: string, stored: StoredPair, clock: Date): Authority {
   const authority = validateCertificatePair(name, stored);
   const { validFrom, validTo } = new X509Certificate(authority.certificate);
   const [notBefore, notAfter] = [new Date(validFrom), new Date(validTo)];
@@ -118,5 +118,5 @@ function validateAuthority(name: string, stored: KeptPair, clock: Date): Authori
   return authority;
 }
 
-const validateSigningKeys = (name: string, stored: KeptPair): KeyedCertificate =>
+const validateSigningKeys = (name: string, stored: StoredPair): KeyedCertificate =>
   validatePair(name, stored, (publicKey, key) => createPublicKey(publicKey).equals(createPublicKey(createPrivateKey(key))));

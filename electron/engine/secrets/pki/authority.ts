@@ -1,5 +1,12 @@
 import { createPrivateKey, createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { distinguishedName, extensionOf, extensions, keyIdentifier, partsOf, signCertificate } from './certificate.ts';
+import {
+  distinguishedName,
+  findExtension,
+  extensions,
+  keyIdentifier,
+  parseCertificateParts,
+  signCertificate,
+} from './certificate.ts';
 import type { KeyedCertificate, Validity } from './certificate.ts';
 import { bytesOf, sequence, type Asn1 } from './der.ts';
 import { type KeySource, newKeyPair, privatePem } from './key.ts';
@@ -31,9 +38,9 @@ export async function createAuthority(content: AuthorityContent, parent?: Author
   const certificate = signCertificate(
     {
       subject,
-      issuer: subjectOf(issuer),
+      issuer: encodedSubject(issuer),
       publicKey,
-      validity: within(content.validity, issuer),
+      validity: capValidity(content.validity, issuer),
       extensions: authorityExtensions(publicKey, { pathLength: 0, issuer }),
     },
     createPrivateKey(parent.key),
@@ -48,7 +55,7 @@ export async function createAuthority(content: AuthorityContent, parent?: Author
  */
 export function selfSigned(authority: Authority): string {
   const { validFrom, validTo } = new X509Certificate(authority.certificate);
-  const subject = subjectOf(new X509Certificate(authority.certificate));
+  const subject = encodedSubject(new X509Certificate(authority.certificate));
   const privateKey = createPrivateKey(authority.key);
   const publicKey = createPublicKey(privateKey);
   const validity = { notBefore: new Date(validFrom), notAfter: new Date(validTo) };
@@ -59,20 +66,20 @@ export function selfSigned(authority: Authority): string {
 }
 
 /** The name of a CA, encoded as in the certificates that it signs. */
-export function subjectOf(authority: X509Certificate): Asn1 {
-  const subject = partsOf(authority)?.subject;
+export function encodedSubject(authority: X509Certificate): Asn1 {
+  const subject = parseCertificateParts(authority)?.subject;
   if (!subject) throw new TypeError('an authority is a version 3 certificate');
   return subject;
 }
 
 /** The key identifier of a CA: the one in its certificate, since issuers compute it differently, or else the default hash. */
 export function keyIdentifierOf(authority: X509Certificate): Buffer {
-  const stated = extensionOf(authority, '2.5.29.14');
+  const stated = findExtension(authority, '2.5.29.14');
   return stated ? bytesOf(stated) : keyIdentifier(authority.publicKey);
 }
 
 /** Shortens a validity period so that a certificate does not outlive its issuer. */
-export function within({ notBefore, notAfter }: Validity, issuer: X509Certificate): Validity {
+export function capValidity({ notBefore, notAfter }: Validity, issuer: X509Certificate): Validity {
   const end = new Date(issuer.validTo);
   return { notBefore, notAfter: notAfter < end ? notAfter : end };
 }

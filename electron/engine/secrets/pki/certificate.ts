@@ -16,10 +16,10 @@ import {
   set,
   time,
   utf8,
-  yes,
+  asn1True,
 } from './der.ts';
 import type { Asn1 } from './der.ts';
-import { signatureOf } from './key.ts';
+import { signatureAlgorithmFor } from './key.ts';
 
 /** A certificate and its private key (PKCS#8), both PEM. */
 export interface KeyedCertificate {
@@ -56,7 +56,7 @@ export const distinguishedName = (commonName: string, organizations: readonly st
   );
 
 const extension = (id: string, critical: boolean, value: Asn1): Asn1 =>
-  sequence(oid(id), ...(critical ? [yes] : []), octets(encode(value)));
+  sequence(oid(id), ...(critical ? [asn1True] : []), octets(encode(value)));
 
 const keyUsages = { digitalSignature: 0x80, keyEncipherment: 0x20, keyCertSign: 0x04, cRLSign: 0x02 };
 const purposes = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' };
@@ -74,7 +74,7 @@ export const extensions = {
     extension(
       '2.5.29.19',
       true,
-      sequence(...(authority ? [yes] : []), ...(pathLength === undefined ? [] : [integer(Uint8Array.of(pathLength))])),
+      sequence(...(authority ? [asn1True] : []), ...(pathLength === undefined ? [] : [integer(Uint8Array.of(pathLength))])),
     ),
 
   keyUsage: (...usages: (keyof typeof keyUsages)[]) => {
@@ -124,7 +124,7 @@ export interface CertificateContent {
  * @throws {TypeError} if the key is neither RSA nor ECDSA with a NIST curve
  */
 export function signCertificate(content: CertificateContent, issuerKey: KeyObject): string {
-  const algorithm = signatureOf(issuerKey);
+  const algorithm = signatureAlgorithmFor(issuerKey);
   if (!algorithm) throw new TypeError('an authority has an RSA or ECDSA key');
   const toBeSigned = sequence(
     explicit(0, integer(Uint8Array.of(2))),
@@ -141,7 +141,7 @@ export function signCertificate(content: CertificateContent, issuerKey: KeyObjec
 }
 
 /** The subject and the extensions of a version 3 certificate as DER, for use as an issuer and for exact comparisons. */
-export function partsOf(certificate: X509Certificate): { subject: Asn1; extensions: Asn1 } | undefined {
+export function parseCertificateParts(certificate: X509Certificate): { subject: Asn1; extensions: Asn1 } | undefined {
   const toBeSigned = children(children(decode(certificate.raw))[0]);
   const subject = toBeSigned[5];
   const extensions = children(toBeSigned.find((node) => isTagged(node, 3)))[0];
@@ -149,8 +149,8 @@ export function partsOf(certificate: X509Certificate): { subject: Asn1; extensio
 }
 
 /** The value of one of a certificate's extensions, by its dotted identifier. */
-export function extensionOf(certificate: X509Certificate, id: string): Asn1 | undefined {
-  const all = children(partsOf(certificate)?.extensions).map(children);
+export function findExtension(certificate: X509Certificate, id: string): Asn1 | undefined {
+  const all = children(parseCertificateParts(certificate)?.extensions).map(children);
   const found = all.find(([name]) => name && encode(name).equals(encode(oid(id))));
   const value = found?.at(-1);
   return value && decode(bytesOf(value));

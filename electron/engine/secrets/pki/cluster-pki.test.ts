@@ -4,25 +4,25 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { defaultPolicy } from './authorities.ts';
 import { DAY, HOUR } from './certificate.ts';
 import { clusterPki, ensurePki, type ClusterPki, type WantedPki } from './cluster-pki.ts';
-import { describe as inspect } from './inspect.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { describeCertificate as inspect } from './inspect.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 
 const now = new Date('2026-03-01T08:00:00Z');
 const after = (milliseconds: number) => new Date(now.getTime() + milliseconds);
-const cluster = unsurveyed(specOf());
+const cluster = clusterFromSpec(buildTestSpec());
 const joining = new Set(['m2', 'm3', 'w1']);
 const noneJoining = new Set<string>();
 const wanted: WantedPki = {
   clusterName: 'harbour',
   endpoint: 'https://10.0.0.100:6443',
-  leaves: wantedLeaves(cluster, joining, 'preparing'),
+  leaves: selectLeavesToIssue(cluster, joining, 'preparing'),
   policy: { ...defaultPolicy, algorithm: 'ecdsa-p256' },
 };
 /** The options of a resumed deployment with no node left to join. */
-const resumed: WantedPki = { ...wanted, leaves: wantedLeaves(cluster, noneJoining, 'founding') };
+const resumed: WantedPki = { ...wanted, leaves: selectLeavesToIssue(cluster, noneJoining, 'founding') };
 
 let pki: ClusterPki;
 beforeAll(async () => {
@@ -111,7 +111,7 @@ describe('an existing PKI', () => {
 
   test('gets new leaf certificates only for a host with a new address', async () => {
     const nodes = cluster.nodes.map((node) => (node.name === 'm2' ? { ...node, nodeAddress: '10.0.0.22' } : node));
-    const leaves = wantedLeaves({ ...cluster, nodes }, noneJoining, 'founding');
+    const leaves = selectLeavesToIssue({ ...cluster, nodes }, noneJoining, 'founding');
     const moved = await ensurePki(pki, { ...resumed, leaves }, now);
     expect(changes(pki, moved)).toEqual(
       ['peer', 'server'].flatMap((use) => [`pki.etcd.m2.${use}.crt`, `pki.etcd.m2.${use}.key`]),
@@ -123,7 +123,7 @@ describe('an existing PKI', () => {
     const apiServer = (source: ClusterPki, master: string) => source.certificates[pkiNames.apiServer(master).certificate];
     const later = await ensurePki(pki, resumed, after(350 * DAY));
     expect(apiServer(later, 'm1')).toBe(apiServer(pki, 'm1'));
-    const rejoining = { ...resumed, leaves: wantedLeaves(cluster, new Set(['m2']), 'founding') };
+    const rejoining = { ...resumed, leaves: selectLeavesToIssue(cluster, new Set(['m2']), 'founding') };
     const reissued = await ensurePki(pki, rejoining, after(350 * DAY));
     expect(apiServer(reissued, 'm2')).not.toBe(apiServer(pki, 'm2'));
     expect(apiServer(reissued, 'm1')).toBe(apiServer(pki, 'm1'));

@@ -7,14 +7,14 @@ import {
   authorityNames,
   createAuthorities,
   defaultPolicy,
-  savedAuthorities,
-  signerIn,
+  loadAuthorities,
+  requireSigner,
   type Authorities,
-  type KeptPair,
+  type StoredPair,
   type Policy,
 } from './authorities.ts';
 import { selfSigned, type Authority } from './authority.ts';
-import { lasting } from './identities.ts';
+import { lifetimeInDays } from './identities.ts';
 import { issuerText, subjectText } from './inspect.ts';
 import { kubeconfig } from './kubeconfig.ts';
 import { parentCertificate } from './parent.ts';
@@ -47,7 +47,7 @@ export interface WantedPki {
  * The CA certificate for clients outside of the nodes: the cluster's CA, or, if the company's CA signed that, the self-signed
  * certificate with the same key, which every client accepts.
  */
-export const anchorOf = (certificates: Readonly<Record<string, string>>): string | undefined =>
+export const trustAnchor = (certificates: Readonly<Record<string, string>>): string | undefined =>
   certificates[kubernetesAnchor] ?? certificates[pkiNames.kubernetesAuthority.certificate];
 
 /**
@@ -67,7 +67,7 @@ export async function ensurePki(
 ): Promise<ClusterPki> {
   signal?.throwIfAborted();
   const result: ClusterPki = { certificates: { ...existing?.certificates }, secrets: { ...existing?.secrets } };
-  const stored = (names: PairNames): KeptPair => ({
+  const stored = (names: PairNames): StoredPair => ({
     certificate: result.certificates[names.certificate],
     key: result.secrets[names.key],
   });
@@ -77,7 +77,7 @@ export async function ensurePki(
   };
 
   const { policy = defaultPolicy, parent } = wanted;
-  const saved = savedAuthorities(stored, clock);
+  const saved = loadAuthorities(stored, clock);
   if (saved) requireSameParent(saved, parent?.certificate);
   const authorities = saved ?? (await createAuthorities(clock, policy, await parent?.read()));
   for (const role of ['etcd', 'kubernetes', 'front-proxy', 'serviceAccount'] as const) {
@@ -87,15 +87,15 @@ export async function ensurePki(
   signal?.throwIfAborted();
 
   const { clusterName: cluster, endpoint: server } = wanted;
-  const ensureLeaf = async ({ names, signer, identity, on, anew }: ResolvedLeaf): Promise<void> => {
+  const ensureLeaf = async ({ names, signer, identity, on, reissue }: ResolvedLeaf): Promise<void> => {
     const { certificate = '', key = '' } = stored(names);
     const old = { certificate, key };
-    const isNeverReissued = anew === 'never' && certificate !== '' && key !== '';
+    const isNeverReissued = reissue === 'never' && certificate !== '' && key !== '';
     const current = isNeverReissued || isCurrent(old, authorities[signer], identity, clock);
-    const leaf = current ? old : await issue(signerIn(authorities, signer), identity, clock, policy.algorithm);
+    const leaf = current ? old : await issue(requireSigner(authorities, signer), identity, clock, policy.algorithm);
     store(names, leaf);
     if (!names.kubeconfig) return;
-    const target = { cluster, server, ...trustOf({ on }, result.certificates) };
+    const target = { cluster, server, ...kubeconfigTrust({ on }, result.certificates) };
     result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...leaf });
   };
   await Promise.all(wanted.leaves.map((leaf) => ensureLeaf(withLifetime(leaf, policy))));
@@ -106,13 +106,13 @@ export async function ensurePki(
  * The CA that a leaf certificate's kubeconfig trusts, and its server if that is not the endpoint. On a master, kubeadm uses a
  * kubeconfig only if it has the master's CA certificate.
  */
-export function trustOf(
+export function kubeconfigTrust(
   { on }: Pick<Leaf, 'on'>,
   certificates: Readonly<Record<string, string>>,
 ): { readonly ca: string; readonly server?: string } {
   const own = certificates[pkiNames.kubernetesAuthority.certificate] ?? '';
-  if (on === undefined) return { ca: anchorOf(certificates) ?? own };
-  return { ca: own, ...(on.lies.as === 'kubeconfig' && { server: on.lies.server }) };
+  if (on === undefined) return { ca: trustAnchor(certificates) ?? own };
+  return { ca: own, ...(on.storage.as === 'kubeconfig' && { server: on.storage.server }) };
 }
 
 interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
@@ -120,8 +120,8 @@ interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
 }
 
 function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): ResolvedLeaf {
-  const { lifetime, margin } = lasting(validity.leaves);
-  return { ...leaf, identity: { ...identity, lifetime, margin: leaf.anew === 'when-ended' ? 0 : margin } };
+  const { lifetime, margin } = lifetimeInDays(validity.leaves);
+  return { ...leaf, identity: { ...identity, lifetime, margin: leaf.reissue === 'when-ended' ? 0 : margin } };
 }
 
 /** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */

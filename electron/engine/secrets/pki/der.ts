@@ -19,8 +19,8 @@ export const oid = (dotted: string): Asn1 => primitive(Type.OID, asn1.oidToDer(d
 export const utf8 = (text: string): Asn1 => primitive(Type.UTF8, bytes(Buffer.from(text)));
 export const octets = (data: Uint8Array): Asn1 => primitive(Type.OCTETSTRING, bytes(data));
 export const bits = (data: Uint8Array, unused = 0): Asn1 => primitive(Type.BITSTRING, String.fromCharCode(unused) + bytes(data));
-export const yes = primitive(Type.BOOLEAN, '\xff');
-export const nothing = primitive(Type.NULL, '');
+export const asn1True = primitive(Type.BOOLEAN, '\xff');
+export const asn1Null = primitive(Type.NULL, '');
 
 /** Context tags by number: node-forge's types only know them as the universal types with the same numbers. */
 const contextTags = { 0: Type.NONE, 2: Type.INTEGER, 3: Type.BITSTRING, 7: Type.ODESC } as const;

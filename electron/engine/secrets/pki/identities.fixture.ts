@@ -1,4 +1,4 @@
-import { lasting } from './identities.ts';
+import { lifetimeInDays } from './identities.ts';
 import type { Identity } from './leaf.ts';
 
 /** Examples of every kind of identity: a server with names, clients with and without groups. */
@@ -16,14 +16,14 @@ export const etcdMember = ({ hostname, addresses, names = [] }: EtcdHost): Ident
   commonName: hostname,
   sans: { dns: distinct([hostname, 'localhost', ...names]), ip: distinct([...addresses, '127.0.0.1']) },
   purposes: ['server', 'client'],
-  ...lasting(365),
+  ...lifetimeInDays(365),
 });
 
 export const etcdClient: Identity = {
   commonName: 'kube-apiserver-etcd-client',
   sans: noNames,
   purposes: ['client'],
-  ...lasting(365),
+  ...lifetimeInDays(365),
 };
 
 export const admin: Identity = {
@@ -31,5 +31,5 @@ export const admin: Identity = {
   organizations: ['kubeadm:cluster-admins'],
   sans: noNames,
   purposes: ['client'],
-  ...lasting(365),
+  ...lifetimeInDays(365),
 };

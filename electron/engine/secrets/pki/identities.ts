@@ -2,7 +2,7 @@ import { DAY, MINUTE } from './certificate.ts';
 import type { Identity } from './leaf.ts';
 
 /** Valid for this many days, and renewed in the last 30 of them, or in the last third of a short validity. */
-export const lasting = (days: number): Pick<Identity, 'lifetime' | 'margin'> => ({
+export const lifetimeInDays = (days: number): Pick<Identity, 'lifetime' | 'margin'> => ({
   lifetime: days * DAY,
   margin: Math.min(30, days / 3) * DAY,
 });
@@ -14,7 +14,7 @@ export const namedUser = ({ user, groups, days }: { user: string; groups: readon
   organizations: groups,
   sans: noNames,
   purposes: ['client'],
-  ...lasting(days),
+  ...lifetimeInDays(days),
 });
 
 const shortLivedClient = { sans: noNames, purposes: ['client'], margin: 0 } as const;
@@ -24,7 +24,7 @@ const shortLivedClient = { sans: noNames, purposes: ['client'], margin: 0 } as c
  * and get a kubelet certificate for its own name only. It cannot be revoked, so it is short-lived and signed when the join
  * begins.
  */
-export const joining = (hostname: string): Identity => ({
+export const joinIdentity = (hostname: string): Identity => ({
   ...shortLivedClient,
   commonName: `system:node:${hostname}`,
   organizations: ['system:nodes'],
@@ -32,7 +32,7 @@ export const joining = (hostname: string): Identity => ({
 });
 
 /** The identity for manual joins, valid for a day. Like kubeadm's tokens, it can get a kubelet certificate for any node. */
-export const joiningByHand: Identity = {
+export const manualJoinIdentity: Identity = {
   ...shortLivedClient,
   commonName: 'system:bootstrap:by-hand',
   organizations: ['system:bootstrappers:kubeadm:default-node-token'],

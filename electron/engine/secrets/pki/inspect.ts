@@ -24,11 +24,11 @@ export const issuerText = (certificate: X509Certificate): string => oneLine(cert
 /**
  * Parses a certificate; throws if it is invalid. Cached, because every health check reads the same ones, and a CA once per node.
  */
-export const certificateIn = memoized((pem) => new X509Certificate(pem));
+export const parseCertificatePem = memoized((pem) => new X509Certificate(pem));
 
 /** The fields of a certificate. Throws the error of node:crypto if `pem` is invalid. */
-export function describe(pem: string): CertificateDescription {
-  const certificate = certificateIn(pem);
+export function describeCertificate(pem: string): CertificateDescription {
+  const certificate = parseCertificatePem(pem);
   const publicKey = certificate.publicKey.export({ type: 'spki', format: 'der' });
   return {
     subject: subjectText(certificate),

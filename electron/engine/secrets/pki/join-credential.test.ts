@@ -3,12 +3,12 @@ import { load } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import type { KeyAlgorithm } from '../../../../shared/spec/cluster-spec.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { MINUTE } from './certificate.ts';
 import { defaultPolicy } from './authorities.ts';
 import { ensurePki } from './cluster-pki.ts';
-import { describe as inspect } from './inspect.ts';
-import { joining } from './identities.ts';
+import { describeCertificate as inspect } from './inspect.ts';
+import { joinIdentity } from './identities.ts';
 import { joinCredential } from './join-credential.ts';
 
 const policy = { ...defaultPolicy, algorithm: 'ecdsa-p256' as const };
@@ -20,8 +20,8 @@ const config = z.object({
   users: z.array(z.object({ user: z.object({ 'client-certificate-data': z.base64() }) })),
 });
 async function certificateAt(now: Date, algorithm: KeyAlgorithm = 'ecdsa-p256') {
-  const spec = { ...specOf(), certificates: { ...specOf().certificates, algorithm } };
-  const { clusters, users } = config.parse(load(await joinCredential(await pki, spec, joining('w1'), now)));
+  const spec = { ...buildTestSpec(), certificates: { ...buildTestSpec().certificates, algorithm } };
+  const { clusters, users } = config.parse(load(await joinCredential(await pki, spec, joinIdentity('w1'), now)));
   const pem = Buffer.from(users[0]?.user['client-certificate-data'] ?? '', 'base64').toString();
   return {
     server: clusters[0]?.cluster.server,

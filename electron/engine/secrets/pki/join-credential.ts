@@ -1,7 +1,7 @@
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { endpointUrl } from '../../../../shared/spec/resolve.ts';
-import { savedAuthorities } from './authorities.ts';
+import { loadAuthorities } from './authorities.ts';
 import type { ClusterPki } from './cluster-pki.ts';
 import { kubeconfig } from './kubeconfig.ts';
 import { type Identity, issue } from './leaf.ts';
@@ -9,11 +9,11 @@ import { type Identity, issue } from './leaf.ts';
 /**
  * The join credential of a node: a kubeconfig with a client certificate. It is signed when the join begins, so that it cannot expire during a pause or
  * a slow transfer, and it is not saved on the operator's machine.
- * @param identity `joining` or `joiningByHand`
+ * @param identity `joining` or `manualJoinIdentity`
  * @throws {ProblemError} `pki.authority-*`, `certificates.none`
  */
 export async function joinCredential(pki: ClusterPki, spec: ClusterSpec, identity: Identity, now: Date): Promise<string> {
-  const authorities = savedAuthorities(
+  const authorities = loadAuthorities(
     (names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }),
     now,
   );

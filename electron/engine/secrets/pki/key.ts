@@ -1,7 +1,7 @@
 import { generateKeyPair, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import type { KeyAlgorithm } from '../../../../shared/spec/cluster-spec.ts';
-import { nothing, oid, sequence, type Asn1 } from './der.ts';
+import { asn1Null, oid, sequence, type Asn1 } from './der.ts';
 
 export interface KeyPair {
   readonly publicKey: KeyObject;
@@ -18,7 +18,7 @@ const generators: Record<KeyAlgorithm, () => Promise<KeyPair>> = {
   'ecdsa-p384': () => generate('ec', { namedCurve: 'P-384' }),
 };
 
-/** The source of new keys: an algorithm, or a pool of pregenerated keys (`keysAhead`). */
+/** The source of new keys: an algorithm, or a pool of pregenerated keys (`pregenerateKeys`). */
 export type KeySource = KeyAlgorithm | (() => Promise<KeyPair>);
 
 /** Creates a key on another thread; several calls in parallel use several cores. */
@@ -31,7 +31,7 @@ export interface SignatureAlgorithm {
 }
 
 // RFC 4055 5 and RFC 5758 3.2: RSA has a NULL for parameters, ECDSA has none
-const rsa: SignatureAlgorithm = { hash: 'sha256', identifier: sequence(oid('1.2.840.113549.1.1.11'), nothing) };
+const rsa: SignatureAlgorithm = { hash: 'sha256', identifier: sequence(oid('1.2.840.113549.1.1.11'), asn1Null) };
 const curves = new Map<string | undefined, SignatureAlgorithm>([
   ['prime256v1', { hash: 'sha256', identifier: sequence(oid('1.2.840.10045.4.3.2')) }],
   ['secp384r1', { hash: 'sha384', identifier: sequence(oid('1.2.840.10045.4.3.3')) }],
@@ -42,7 +42,7 @@ const curves = new Map<string | undefined, SignatureAlgorithm>([
  * The signature algorithm for a key, with a hash as strong as the key. Undefined for keys that Kubernetes' components may not
  * support.
  */
-export const signatureOf = (key: KeyObject): SignatureAlgorithm | undefined =>
+export const signatureAlgorithmFor = (key: KeyObject): SignatureAlgorithm | undefined =>
   key.asymmetricKeyType === 'rsa' ? rsa : curves.get(key.asymmetricKeyDetails?.namedCurve);
 
 export const privatePem = (key: KeyObject): string => key.export({ type: 'pkcs8', format: 'pem' }).toString();

@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { keyIdentifierOf, subjectOf as authorityName, within, type Authority } from './authority.ts';
-import { extensions, distinguishedName, partsOf, signCertificate, validFor } from './certificate.ts';
+import { keyIdentifierOf, encodedSubject as authorityName, capValidity, type Authority } from './authority.ts';
+import { extensions, distinguishedName, parseCertificateParts, signCertificate, validFor } from './certificate.ts';
 import type { AlternativeNames, KeyedCertificate, Purpose } from './certificate.ts';
 import { encode, sequence, type Asn1 } from './der.ts';
 import { type KeySource, newKeyPair, privatePem } from './key.ts';
@@ -45,7 +45,7 @@ export async function issue(
       subject: buildSubject(identity),
       issuer: authorityName(issuer),
       publicKey,
-      validity: within(validFor(identity.lifetime, clock), issuer),
+      validity: capValidity(validFor(identity.lifetime, clock), issuer),
       extensions: buildExtensions(identity, publicKey, issuer),
     },
     createPrivateKey(authority.key),
@@ -67,7 +67,7 @@ export function isCurrent(
     const certificate = new X509Certificate(leaf.certificate);
     const privateKey = createPrivateKey(leaf.key);
     const issuer = new X509Certificate(authority.certificate);
-    const parts = partsOf(certificate);
+    const parts = parseCertificateParts(certificate);
     const expected = buildExtensions(identity, createPublicKey(privateKey), issuer);
     const end = Date.parse(certificate.validTo);
     return (

@@ -8,14 +8,14 @@ import { kubernetesAnchor, pkiNames } from '../../../../shared/model/pki-names.t
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { createAuthority, selfSigned, type Authority } from './authority.ts';
 import { DAY, validFor } from './certificate.ts';
-import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
-import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
-import { joining } from './identities.ts';
+import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
+import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
+import { joinIdentity } from './identities.ts';
 import { joinCredential } from './join-credential.ts';
 import { ensurePki, type ClusterPki, type WantedPki } from './cluster-pki.ts';
 import { etcdMember } from './identities.fixture.ts';
-import { describe as inspect } from './inspect.ts';
+import { describeCertificate as inspect } from './inspect.ts';
 import { isCurrent, issue } from './leaf.ts';
 import { parentWarnings, readParent } from './parent.ts';
 
@@ -195,7 +195,7 @@ describe("the certificates of a cluster with a company's CA", () => {
   const wanted: WantedPki = {
     clusterName: 'harbour',
     endpoint: 'https://10.0.0.100:6443',
-    leaves: wantedLeaves(unsurveyed(specOf({ masters: 1 })), new Set(['w1']), 'preparing'),
+    leaves: selectLeavesToIssue(clusterFromSpec(buildTestSpec({ masters: 1 })), new Set(['w1']), 'preparing'),
     policy,
   };
   let pki: ClusterPki;
@@ -216,7 +216,7 @@ describe("the certificates of a cluster with a company's CA", () => {
   test('joining nodes trust the same CA as the masters, other programs the self-signed version', async () => {
     const embedded = (conf: string | undefined) =>
       Buffer.from(/certificate-authority-data: (\S+)/.exec(conf ?? '')?.[1] ?? '', 'base64').toString();
-    expect(embedded(await joinCredential(pki, specOf(), joining('w1'), now))).toBe(
+    expect(embedded(await joinCredential(pki, buildTestSpec(), joinIdentity('w1'), now))).toBe(
       pki.certificates[pkiNames.kubernetesAuthority.certificate],
     );
     expect(embedded(pki.secrets[pkiNames.admin.kubeconfig])).toBe(pki.certificates[kubernetesAnchor]);

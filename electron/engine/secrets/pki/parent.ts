@@ -2,10 +2,10 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import type { ParentFault } from '../../../../shared/problems/pki.ts';
 import { problem, ProblemError, type Problem } from '../../../../shared/problems/problem.ts';
 import type { Authority } from './authority.ts';
-import { DAY, extensionOf } from './certificate.ts';
+import { DAY, findExtension } from './certificate.ts';
 import { bytesOf, children } from './der.ts';
 import { subjectText } from './inspect.ts';
-import { privatePem, signatureOf } from './key.ts';
+import { privatePem, signatureAlgorithmFor } from './key.ts';
 
 /** The company's CA, as the operator provides it. */
 export interface ParentMaterial {
@@ -26,7 +26,7 @@ export function readParent({ certificate: pem, key, passphrase }: ParentMaterial
   const privateKey = readKey(key, passphrase);
   if (!privateKey) throw refuse('key-unreadable');
   if (!certificate.checkPrivateKey(privateKey)) throw refuse('mismatch');
-  if (!signatureOf(privateKey)) throw refuse('key-kind');
+  if (!signatureAlgorithmFor(privateKey)) throw refuse('key-kind');
   if (!certificate.ca || !maySign(certificate)) throw refuse('not-an-authority');
   if (readPathLength(certificate) === 0) throw refuse('no-room');
   const time = clock.getTime();
@@ -65,13 +65,13 @@ function readKey(key: string, passphrase: string | undefined): KeyObject | undef
 
 /** Whether the key may sign certificates: it says so, or does not limit its usage (RFC 5280 4.2.1.3). */
 function maySign(certificate: X509Certificate): boolean {
-  const usage = extensionOf(certificate, '2.5.29.15');
+  const usage = findExtension(certificate, '2.5.29.15');
   // the first byte counts the unused bits; keyCertSign is the sixth bit
   return usage === undefined || ((bytesOf(usage)[1] ?? 0) & 0x04) !== 0;
 }
 
 /** How many CAs may follow in the chain (RFC 5280 4.2.1.9); undefined if there is no limit. */
 function readPathLength(certificate: X509Certificate): number | undefined {
-  const [, length] = children(extensionOf(certificate, '2.5.29.19'));
+  const [, length] = children(findExtension(certificate, '2.5.29.19'));
   return length && Number(`0x${bytesOf(length).toString('hex')}`);
 }

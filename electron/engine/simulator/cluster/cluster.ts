@@ -1,4 +1,4 @@
-import { orAborted } from '../../ssh/abort.ts';
+import { raceAbort } from '../../ssh/abort.ts';
 import type { Clock } from '../machine/clock.ts';
 import type { Etcd } from './etcd.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -47,6 +47,6 @@ export class PracticeCluster {
 
   /** Waits until a condition is true. @throws the signal's reason */
   async waitUntil(condition: () => boolean, signal: AbortSignal): Promise<void> {
-    while (!condition()) await orAborted(new Promise<void>((resolve) => this.#waiters.push(resolve)), signal);
+    while (!condition()) await raceAbort(new Promise<void>((resolve) => this.#waiters.push(resolve)), signal);
   }
 }

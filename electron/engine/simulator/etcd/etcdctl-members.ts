@@ -6,10 +6,10 @@ import type { Call } from '../program/program.ts';
 
 /** `member add NAME --peer-urls=URL [--learner]`, `member remove ID`, `member promote ID`. */
 export function changeMembers(call: Call, local: RunningMember, [, verb, target = '']: readonly string[]): number {
-  const { argv, machine, cluster, complain } = call;
+  const { argv, machine, cluster, printError } = call;
   const { etcd } = local;
   const fail = (reason: string) => {
-    complain(`Error: ${reason}\n`);
+    printError(`Error: ${reason}\n`);
     return 1;
   };
   const report = (member: EtcdMember, action: string) => {

@@ -7,14 +7,14 @@ import { hexDigest } from '../machine/file-tree.ts';
 import { changeMembers } from './etcdctl-members.ts';
 import { buildSnapshot } from './snapshot.ts';
 import { compact, disarm } from './space.ts';
-import { type Call, type Program, takes } from '../program/program.ts';
+import { type Call, type Program, simulateDelay } from '../program/program.ts';
 
 /** An etcdctl command after it has connected to a member. */
 export type MemberCommand = (call: Call, local: RunningMember) => number | Promise<number>;
 
 /** Prints an error as etcdctl does; returns the exit status. */
-export function fail({ complain }: Call, reason: string): number {
-  complain(`Error: ${reason}\n`);
+export function fail({ printError }: Call, reason: string): number {
+  printError(`Error: ${reason}\n`);
   return 1;
 }
 
@@ -26,20 +26,20 @@ export const withTlsFiles =
       .flatMap((name) => findOption(call.argv, name) ?? [])
       .find((path) => call.machine.files.read(path) === undefined);
     if (missing !== undefined) return fail(call, `open ${missing}: no such file or directory`);
-    await takes(call, 60);
+    await simulateDelay(call, 60);
     return command(call);
   };
 
 /** Runs a command if the member at `--endpoints`, or else the local one, accepts the connection. */
 export const withMember = (command: MemberCommand): Program =>
   withTlsFiles((call) => {
-    const { argv, machine, cluster, complain } = call;
+    const { argv, machine, cluster, printError } = call;
     const target = findTargetMachine(call);
     const local = target && findRunningMember(cluster, target);
     if (!local) return timeOut(call);
     const tlsError = findTlsError(machine, local, findOption(argv, 'cert'));
     if (tlsError === undefined) return command(call, local);
-    complain(
+    printError(
       `{"level":"warn","msg":"retrying of unary invoker failed","error":"authentication handshake failed: ${tlsError}"}\n`,
     );
     return timeOut(call);
@@ -133,7 +133,7 @@ function findTlsError(machine: Machine, { machine: target }: RunningMember, cert
 
 const readEndpoint = (argv: readonly string[]): string => findOption(argv, 'endpoints') ?? '127.0.0.1:2379';
 
-function health({ argv, cluster, print, complain }: Call, local: RunningMember, members?: readonly EtcdMember[]): number {
+function health({ argv, cluster, print, printError }: Call, local: RunningMember, members?: readonly EtcdMember[]): number {
   const hasLeader = findEtcdWithLeader(cluster, local.machine) !== undefined;
   const up = listRunningMembers(cluster, local.etcd).map(({ member }) => member.id);
   const isHealthy = ({ id, learner }: EtcdMember) => hasLeader && !learner && up.includes(id);
@@ -147,11 +147,11 @@ function health({ argv, cluster, print, complain }: Call, local: RunningMember, 
     }));
   if (argv.includes('json')) print(`${JSON.stringify(results)}\n`);
   if (hasLeader && results.every((one) => one.health)) return 0;
-  complain('Error: unhealthy cluster\n');
+  printError('Error: unhealthy cluster\n');
   return 1;
 }
 
-function printStatus({ argv, cluster, print, complain }: Call, local: RunningMember, wholeCluster: boolean): number {
+function printStatus({ argv, cluster, print, printError }: Call, local: RunningMember, wholeCluster: boolean): number {
   const responding = wholeCluster ? listRunningMembers(cluster, local.etcd) : [local];
   const states = responding.map((member) => {
     const hasLeader = findEtcdWithLeader(cluster, member.machine) !== undefined;
@@ -159,7 +159,7 @@ function printStatus({ argv, cluster, print, complain }: Call, local: RunningMem
   });
   print(`${stringifyWithBigInt(states)}\n`);
   if (!wholeCluster || responding.length === local.etcd.members.length) return 0;
-  complain(`Failed to get the status of an endpoint (${deadlineError})\n`);
+  printError(`Failed to get the status of an endpoint (${deadlineError})\n`);
   return 1;
 }
 
@@ -211,11 +211,11 @@ function printFirstKey({ print }: Call, { etcd }: RunningMember, prefix: string)
 }
 
 /** Only the leader can move its leadership. */
-function moveLeader({ cluster, print, complain }: Call, local: RunningMember, id: string): number {
+function moveLeader({ cluster, print, printError }: Call, local: RunningMember, id: string): number {
   const { etcd, member } = local;
   const transferee = listRunningMembers(cluster, etcd).find((one) => one.member.id === id && !one.member.learner);
   if (!transferee || etcd.leader !== member.id) {
-    complain(
+    printError(
       transferee ? 'Error: no leader endpoint given at [https://127.0.0.1:2379]\n' : 'Error: etcdserver: bad leader transferee\n',
     );
     return 1;

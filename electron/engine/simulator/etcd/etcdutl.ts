@@ -1,7 +1,7 @@
 import { hexDigest } from '../machine/file-tree.ts';
 import { Etcd, createEtcd } from '../cluster/etcd.ts';
 import { deserializeStore } from '../cluster/saved-store.ts';
-import { type Call, type Program, takes } from '../program/program.ts';
+import { type Call, type Program, simulateDelay } from '../program/program.ts';
 import { writeData } from './data-directory.ts';
 import { parseInitialCluster } from './settings.ts';
 import { readSnapshot } from './snapshot.ts';
@@ -10,15 +10,15 @@ import { readSnapshot } from './snapshot.ts';
 
 /** The commands of etcdutl that Barque uses: `snapshot status PATH -w json` and `snapshot restore PATH`. */
 export const etcdutl: Program = async (call) => {
-  const { argv, machine, complain } = call;
+  const { argv, machine, printError } = call;
   const [, , command = '', path = ''] = argv;
   const fail = (reason: string) => {
-    complain(`Error: ${reason}\n`);
+    printError(`Error: ${reason}\n`);
     return 1;
   };
   const content = machine.files.read(path);
   if (content === undefined) return fail(`stat ${path}: no such file or directory`);
-  await takes(call, 300);
+  await simulateDelay(call, 300);
   const snapshot = readSnapshot(content);
   if ('error' in snapshot) return fail(snapshot.error);
   if (command === 'status') {

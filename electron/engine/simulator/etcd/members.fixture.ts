@@ -37,7 +37,7 @@ export class Members {
   constructor(count: number) {
     const clock = manualClock();
     this.cluster = new PracticeCluster(clock);
-    const size = { cpus: 2, memoryKib: 4_000_000, diskKib: 50_000_000, card: 'eth0', prefix: 24, gateway: '10.0.0.254' };
+    const size = { cpus: 2, memoryKib: 4_000_000, diskKib: 50_000_000, nic: 'eth0', prefix: 24, gateway: '10.0.0.254' };
     for (let i = 1; i <= count; i++) {
       const machine = new Machine({ ...size, name: `m${i}`, role: 'master', address: `10.0.0.${i}` }, clock);
       for (const program of ['etcd', 'etcdctl']) machine.files.write(`${layout.bin}/${program}`, 0o755, 'practice');
@@ -120,7 +120,7 @@ export class Members {
     let errors = '';
     const argv = [`${layout.bin}/etcdctl`, '--endpoints=https://127.0.0.1:2379', ...words];
     const print = (text: string | Buffer) => void (output += text.toString());
-    const status = await execute({ ...this.#host(name), argv, print, complain: (text) => void (errors += text) });
+    const status = await execute({ ...this.#host(name), argv, print, printError: (text) => void (errors += text) });
     return { status, output, errors };
   }
 }

@@ -2,7 +2,7 @@ import { formatAddresses } from '../host/addresses.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { vips } from '../endpoints/endpoints.ts';
 import { findContainer } from '../machine/containers.ts';
-import { firewalls } from '../../../../shared/components/firewall/opened.ts';
+import { firewalls } from '../../../../shared/components/firewall/resources.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Helper } from './helper.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -55,7 +55,7 @@ export async function printFacts(helper: Helper, [mark = '', ...queries]: readon
     ['firewalls', formatFirewallUnits(machine)],
     ['ufw', machine.firewall === 'ufw' ? 'ENABLED=yes\n' : undefined],
     ['resolver', `/etc/resolv.conf\nnameserver ${machine.config.gateway}\n`],
-    ['cards', `lo 0x9 65536 00:00:00:00:00:00 unknown -\n${machine.config.card} 0x1003 1500 ${machine.mac} up virtio_net\n`],
+    ['cards', `lo 0x9 65536 00:00:00:00:00:00 unknown -\n${machine.config.nic} 0x1003 1500 ${machine.mac} up virtio_net\n`],
     ['addresses', formatAddresses(cluster, machine)],
     ['programs', lines(programs.filter((name) => hasProgram(helper, name)))],
     ['present', lines(present)],
@@ -86,7 +86,7 @@ function formatArpTable(machine: Machine, macs: ReadonlyMap<string, string | und
   const known = [...macs].filter(([address, mac]) => mac !== undefined && !address.startsWith('127.'));
   return lines([
     'IP address       HW type     Flags       HW address            Mask     Device',
-    ...known.map(([address, mac = '']) => `${address}        0x1         0x2         ${mac}     *        ${machine.config.card}`),
+    ...known.map(([address, mac = '']) => `${address}        0x1         0x2         ${mac}     *        ${machine.config.nic}`),
   ]);
 }
 
@@ -98,8 +98,8 @@ const toHex = (address: string): string =>
     .map((byte) => Number(byte).toString(16).padStart(2, '0').toUpperCase())
     .join('');
 
-function formatRoutes({ config: { card, gateway } }: Machine): string {
-  return `Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n${card}\t00000000\t${toHex(gateway)}\t0003\t0\t0\t0\t00000000\t0\t0\t0\n`;
+function formatRoutes({ config: { nic, gateway } }: Machine): string {
+  return `Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n${nic}\t00000000\t${toHex(gateway)}\t0003\t0\t0\t0\t00000000\t0\t0\t0\n`;
 }
 
 /** The ports of sshd and of the cluster's components. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
 
 const index = z.object({
   manifests: z.array(z.object({ digest: z.string(), annotations: z.record(z.string(), z.string()).default({}) })),
@@ -18,13 +18,13 @@ export interface Imported {
  */
 export function importArchive(archive: Buffer, storedBlobs: ReadonlySet<string>): Imported | string {
   const entries = parseTar(archive);
-  const listed = index.safeParse(jsonIn(entries.get('index.json')?.toString() ?? ''));
+  const listed = index.safeParse(tryParseJson(entries.get('index.json')?.toString() ?? ''));
   if (!entries.has('oci-layout') || !listed.success) return 'unrecognized image format';
   const blobs = [...entries.keys()].filter((name) => name.startsWith('blobs/')).map((name) => name.slice(6).replace('/', ':'));
   const available = new Set([...storedBlobs, ...blobs]);
   const images = new Map<string, string>();
   for (const { digest, annotations } of listed.data.manifests) {
-    const parsed = manifest.safeParse(jsonIn(entries.get(`blobs/${digest.replace(':', '/')}`)?.toString() ?? ''));
+    const parsed = manifest.safeParse(tryParseJson(entries.get(`blobs/${digest.replace(':', '/')}`)?.toString() ?? ''));
     const required = [digest, ...(parsed.success ? [parsed.data.config.digest, ...parsed.data.layers.map((l) => l.digest)] : [])];
     const missing = required.find((blob) => !available.has(blob));
     if (missing !== undefined) return `content digest ${missing}: not found`;

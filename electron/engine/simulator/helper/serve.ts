@@ -1,5 +1,5 @@
 import type { ConnectedHost } from './helper.ts';
-import { handleRequest, changing, payloadSizes } from './verbs.ts';
+import { handleRequest, mutatingVerbs, payloadSizes } from './verbs.ts';
 import { decodeToken, encodeAnswer, type Input } from './wire.ts';
 
 /** Receives the helper's answers; resolves when the connection has accepted them. */
@@ -20,13 +20,13 @@ export async function serveHelper(input: Input, write: Write, host: ConnectedHos
     const [id = '', verb = '', ...tokens] = line.split(' ').filter((word) => word !== '');
     const args = tokens.map(decodeToken);
     // this fault breaks a connection in the middle of a step
-    if (host.machine.faults.has('connection-lost') && changing.has(verb)) return disconnectStatus;
+    if (host.machine.faults.has('connection-lost') && mutatingVerbs.has(verb)) return disconnectStatus;
     const sizeIndex = payloadSizes.get(verb);
     const payload = sizeIndex === undefined ? Buffer.alloc(0) : await input.bytes(Number(args[sizeIndex]));
     // the payload is incomplete, so nothing of it is stored
     if (payload === undefined || host.signal.aborted) return 1;
     const { status = 0, output = '', errors = '' } = await handleRequest(helper, verb, args, payload);
-    if (changing.has(verb)) host.machine.touch();
+    if (mutatingVerbs.has(verb)) host.machine.touch();
     await write(encodeAnswer(id, status, Buffer.from(output), Buffer.from(errors)));
     if (sizeIndex !== undefined && status !== 0) return 0;
   }

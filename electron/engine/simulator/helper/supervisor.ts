@@ -1,4 +1,4 @@
-import { orAborted } from '../../ssh/abort.ts';
+import { raceAbort } from '../../ssh/abort.ts';
 import type { Helper, Reply } from './helper.ts';
 import { unitKey, type Machine, type SupervisedCommand } from '../machine/machine.ts';
 import { execute } from '../program/execute.ts';
@@ -48,7 +48,7 @@ export async function startCommand(
         programs,
         signal: stopped.signal,
         print: append,
-        complain: append,
+        printError: append,
       });
       if (command.state !== 'running') return;
       command.state = 'finished';
@@ -86,7 +86,7 @@ export async function waitForCommand(
     const timeout = new AbortController();
     const timer = setTimeout(() => timeout.abort(), seconds * 1000);
     // only the end of the wait matters, not its result
-    await orAborted(command.ended, AbortSignal.any([signal, timeout.signal])).catch(() => undefined);
+    await raceAbort(command.ended, AbortSignal.any([signal, timeout.signal])).catch(() => undefined);
     clearTimeout(timer);
   }
   const status = command.state === 'finished' ? ` ${command.status ?? 0}` : '';
@@ -119,7 +119,7 @@ export async function runProgram(
     programs,
     signal: AbortSignal.any([signal, timeout.signal]),
     print: (text) => void output.push(Buffer.from(text)),
-    complain: (text) => void (errors += text),
+    printError: (text) => void (errors += text),
   });
   clearTimeout(timer);
   return { status: timeout.signal.aborted ? timedOut : status, output: Buffer.concat(output), errors };

@@ -22,7 +22,7 @@ export const payloadSizes: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Requests that change something or wait for a change: a fault that breaks the connection does so here. */
-export const changing: ReadonlySet<string> = new Set(
+export const mutatingVerbs: ReadonlySet<string> = new Set(
   'put blob install mkdir link move remove import pin unpin sysctl modprobe swapoff hostname service start stop wait note clear inventory'.split(
     ' ',
   ),

@@ -4,7 +4,7 @@ import type { Machine } from '../machine/machine.ts';
 
 /** `ip -o -4 addr show`, optionally for one address. */
 export function formatAddresses(cluster: PracticeCluster, machine: Machine, only?: string): string {
-  const { card: nic, address, prefix } = machine.config;
+  const { nic, address, prefix } = machine.config;
   const assigned = vips.flatMap((vip) => (vip.isAssigned(cluster, machine) ? (vip.read(machine) ?? []) : []));
   const addresses = [
     { number: 1, name: 'lo', address: '127.0.0.1', prefix: '8', scope: 'host' },

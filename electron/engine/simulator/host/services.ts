@@ -1,5 +1,5 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { kubeletClient } from '../../../../shared/cluster/certificates/leaves.ts';
+import { kubeletClientCertPath } from '../../../../shared/cluster/certificates/leaves.ts';
 import { hasExpired, readExpiry } from '../machine/certificate-expiry.ts';
 import { preserveContainers } from '../machine/containers.ts';
 import { durations } from '../machine/durations.ts';
@@ -55,7 +55,7 @@ export async function startUnit({ machine, cluster, programs, signal }: Host, na
   if (/^Type=oneshot$/m.test(text)) {
     let journal = '';
     const log = (output: string | Buffer) => void (journal += output.toString());
-    const status = await execute({ argv, machine, cluster, programs, signal, print: log, complain: log });
+    const status = await execute({ argv, machine, cluster, programs, signal, print: log, printError: log });
     if (status !== 0) {
       markFailed(journal);
       return;
@@ -94,7 +94,7 @@ function findStartError(machine: Machine, name: string, program: string): string
   if (machine.swapKib > 0)
     return '"command failed" err="failed to run Kubelet: running with swap on is not supported, please disable swap"\n';
   // a running kubelet tolerates an expired certificate, but a new one does not start with it, and neither do its static pods
-  return hasExpired(machine, readExpiry(machine, kubeletClient(layout)))
+  return hasExpired(machine, readExpiry(machine, kubeletClientCertPath(layout)))
     ? '"command failed" err="failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory"\n'
     : undefined;
 }

@@ -1,4 +1,4 @@
-import { firewallPaths } from '../../../../shared/components/firewall/opened.ts';
+import { firewallPaths } from '../../../../shared/components/firewall/resources.ts';
 import { execute } from '../program/execute.ts';
 import type { Call, Program } from '../program/program.ts';
 

@@ -11,12 +11,12 @@ import { recordRevisions } from '../endpoints/endpoint.ts';
 import { endpoints } from '../endpoints/endpoints.ts';
 import { findEtcdFailure } from '../etcd/members.ts';
 import { formatAddresses } from './addresses.ts';
-import { kubeadmPrograms } from '../../../../shared/catalog/kubeadm-programs.ts';
+import { allKubeadmBinaries } from '../../../../shared/catalog/kubeadm-binaries.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
 import type { Machine } from '../machine/machine.ts';
 import { execute } from '../program/execute.ts';
-import { type Call, type Program, takes } from '../program/program.ts';
+import { type Call, type Program, simulateDelay } from '../program/program.ts';
 
 /** `printf FORMAT ARGUMENT...` of a script: %s, %% and backslash escapes; the format is repeated while there are arguments. */
 function printf(format: string, args: readonly string[]): Buffer {
@@ -86,10 +86,10 @@ function filterContainers(machine: Machine, filter: string): string[] {
  * `ctr plugins ls`, `containers ls --quiet FILTER`, `containers info` and `tasks kill --signal SIGNAL ID`. SIGHUP makes an endpoint's
  * container reload its configuration; otherwise a signal ends the container.
  */
-const ctr: Program = ({ argv, machine, print, complain }) => {
+const ctr: Program = ({ argv, machine, print, printError }) => {
   if (argv.includes('plugins')) {
     if (!machine.isActive(layout.containerdUnit)) {
-      complain(`ctr: cannot access socket ${layout.containerdSocket}: no such file or directory\n`);
+      printError(`ctr: cannot access socket ${layout.containerdSocket}: no such file or directory\n`);
       return 1;
     }
     print('TYPE                     ID     PLATFORMS    STATUS    \nio.containerd.grpc.v1    cri    -            ok        \n');
@@ -117,16 +117,16 @@ const ctr: Program = ({ argv, machine, print, complain }) => {
     return 0;
   }
   if (argv.includes('kill') && killContainer(machine, id)) return 0;
-  complain(`ctr: container "${id}" in namespace "k8s.io": not found\n`);
+  printError(`ctr: container "${id}" in namespace "k8s.io": not found\n`);
   return 1;
 };
 
 /** `find FILE -newer OTHER`: the file, if it was changed later. */
-function findNewer({ argv, machine, print, complain }: Call): number {
+function findNewer({ argv, machine, print, printError }: Call): number {
   const [, path = '', , reference = ''] = argv;
   const [file, other] = [path, reference].map((name) => machine.files.at(name, true));
   if (!file || !other) {
-    complain(`find: '${file ? reference : path}': No such file or directory\n`);
+    printError(`find: '${file ? reference : path}': No such file or directory\n`);
     return 1;
   }
   if (file.since > other.since) print(`${path}\n`);
@@ -183,10 +183,10 @@ const find: Program = (call) => {
 const readNodeName = ({ files, hostname }: Machine): string =>
   /"hostname": "(.+)"/.exec(files.text(layout.identity) ?? '')?.[1] ?? hostname;
 
-export const ls: Program = ({ argv, machine, print, complain }) => {
+export const ls: Program = ({ argv, machine, print, printError }) => {
   const path = argv.at(-1) ?? '/';
   if (machine.files.at(path, true)?.type !== 'directory') {
-    complain(`ls: cannot access '${path}': No such file or directory\n`);
+    printError(`ls: cannot access '${path}': No such file or directory\n`);
     return 2;
   }
   print(
@@ -198,13 +198,13 @@ export const ls: Program = ({ argv, machine, print, complain }) => {
   return 0;
 };
 
-const cat: Program = ({ argv: [, ...paths], machine, print, complain }) => {
+const cat: Program = ({ argv: [, ...paths], machine, print, printError }) => {
   let status = 0;
   for (const path of paths) {
     const content = machine.files.read(path);
     if (content) print(content);
     else {
-      complain(`cat: ${path}: No such file or directory\n`);
+      printError(`cat: ${path}: No such file or directory\n`);
       status = 1;
     }
   }
@@ -212,11 +212,11 @@ const cat: Program = ({ argv: [, ...paths], machine, print, complain }) => {
 };
 
 /** The two uses of sed: printing the certificates of a PEM file, and the one in a kubeconfig. */
-const sed: Program = ({ argv, machine, print, complain }) => {
+const sed: Program = ({ argv, machine, print, printError }) => {
   const [, , script = '', path = ''] = argv;
   const text = machine.files.text(path);
   if (text === undefined) {
-    complain(`sed: can't read ${path}: No such file or directory\n`);
+    printError(`sed: can't read ${path}: No such file or directory\n`);
     return 2;
   }
   const matches = script.includes('BEGIN CERTIFICATE')
@@ -261,14 +261,14 @@ const skipOptions =
     execute({ ...call, argv: call.argv.slice(1 + count) });
 
 const sleep: Program = async (call) => {
-  await takes(call, Number(call.argv[1]) * 1000);
+  await simulateDelay(call, Number(call.argv[1]) * 1000);
   return 0;
 };
 
 /** Programs on every practice host. */
 export const systemPrograms: ReadonlyMap<string, Program> = new Map<string, Program>([
   // kubeadm's preflight checks look for these but do not run them
-  ...kubeadmPrograms.map((name): [string, Program] => [name, () => 0]),
+  ...allKubeadmBinaries.map((name): [string, Program] => [name, () => 0]),
   ...filePrograms,
   ['sh', sh],
   // its only script is the connectivity check, and the simulated network passes all traffic

@@ -1,13 +1,13 @@
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Authority } from '../../secrets/pki/authority.ts';
 import type { KeyedCertificate } from '../../secrets/pki/certificate.ts';
-import { lasting } from '../../secrets/pki/identities.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
+import { lifetimeInDays } from '../../secrets/pki/identities.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
 import { issue, type Identity } from '../../secrets/pki/leaf.ts';
 import type { Machine } from '../machine/machine.ts';
 import { KubeadmError } from './error.ts';
-import { type Call, takes } from '../program/program.ts';
+import { type Call, simulateDelay } from '../program/program.ts';
 
 // kubeadm signs real certificates in practice too, so that they can be inspected as on a real master.
 
@@ -19,7 +19,7 @@ const clientIdentity = (commonName: string, ...organizations: string[]): Identit
   organizations,
   sans: noSans,
   purposes: ['client'],
-  ...lasting(365),
+  ...lifetimeInDays(365),
 });
 
 const admin = clientIdentity('kubernetes-admin', 'kubeadm:cluster-admins');
@@ -31,7 +31,7 @@ const superAdmin = clientIdentity('kubernetes-super-admin', 'system:masters');
  */
 const kubelet = (hostname: string, days = 365): Identity => ({
   ...clientIdentity(`system:node:${hostname}`, 'system:nodes'),
-  ...lasting(days),
+  ...lifetimeInDays(days),
 });
 
 /** A CA on a machine; undefined if it is missing. */
@@ -88,7 +88,7 @@ export async function writeMasterCertificates(call: Call, stackedEtcd: boolean, 
   requireSans(names, machine.files.text(`${pki}/apiserver.crt`));
   for (const [name, authority, identity] of leaves) {
     print(`[certs] Generating "${name}" certificate and key\n`);
-    await takes(call, 300);
+    await simulateDelay(call, 300);
     await writePair(machine, `${pki}/${name}`, `${pki}/${authority}`, identity);
   }
   print('[certs] Using the existing "sa" key\n');
@@ -97,7 +97,7 @@ export async function writeMasterCertificates(call: Call, stackedEtcd: boolean, 
 /** kubeadm only uses a certificate that has every name of the stored ClusterConfiguration. @throws {KubeadmError} */
 function requireSans(names: readonly string[], certificate: string | undefined): void {
   if (certificate === undefined || certificate === '') return;
-  const sans = describe(certificate).sans.map((name) => name.replace(/^(DNS|IP Address):/, ''));
+  const sans = describeCertificate(certificate).sans.map((name) => name.replace(/^(DNS|IP Address):/, ''));
   const missing = names.find((name) => !sans.includes(name));
   if (missing !== undefined)
     throw new KubeadmError(
@@ -135,7 +135,7 @@ export async function writeMasterKubeconfigs(
     const issued = await sign(machine, `${pki}/ca`, identity);
     machine.files.write(path, 0o600, buildKubeconfig(machine, server, identity, issued));
   }
-  await takes(call, 500);
+  await simulateDelay(call, 500);
 }
 
 function buildKubeconfig(

@@ -1,7 +1,7 @@
 import { dump, loadAll } from 'js-yaml';
 import { z } from 'zod';
 import type { KubeObject } from '../cluster/kube-store.ts';
-import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
+import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
 
 const taint = z.object({ key: z.string(), value: z.string().optional(), effect: z.string() });
 /** Extra arguments: a map up to v1beta3, a list of names and values since v1beta4. */
@@ -103,7 +103,7 @@ export const stackedFlags = (config: z.infer<typeof etcd>): string[] =>
 
 /** The tags of the images that belong to a configuration's version. */
 function findImageTags({ kubernetesVersion }: ClusterDocument): ReturnType<typeof kubeadmTags> | undefined {
-  const release = releaseOf(kubernetesVersion.slice(1));
+  const release = findRelease(kubernetesVersion.slice(1));
   return release && kubeadmTags(release);
 }
 

@@ -1,4 +1,4 @@
-import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
+import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
 import { repositories } from '../../../../shared/catalog/repositories.ts';
 import { connectToApi } from '../kubernetes/connect.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
@@ -16,7 +16,7 @@ import {
   waitForControlPlane,
   buildApiUrl,
 } from './node.ts';
-import { type Call, takes } from '../program/program.ts';
+import { type Call, simulateDelay } from '../program/program.ts';
 
 /** `kubeadm init`. Existing data in its etcd stay, except for the objects that kubeadm itself uploads. @throws {KubeadmError} */
 export async function init(call: Call, documents: InitDocuments, ignored: readonly string[]): Promise<void> {
@@ -31,7 +31,7 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
     throw new KubeadmError(
       'error execution phase preflight: [ERROR ExternalEtcdVersion]: Get "https://127.0.0.1:2379/version": dial tcp 127.0.0.1:2379: connect: connection refused',
     );
-  await takes(call, 2_000);
+  await simulateDelay(call, 2_000);
   await writeMasterCertificates(call, dataDir !== undefined, config.apiServer.certSANs);
   await writeMasterKubeconfigs(call, `https://${config.controlPlaneEndpoint}`, buildApiUrl(documents.localAPIEndpoint), true);
   writeControlPlane(call, config);
@@ -47,7 +47,7 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
   );
   await waitForControlPlane(call);
   const { address = '', port = '' } = /^(?<address>.+):(?<port>\d+)$/.exec(config.controlPlaneEndpoint)?.groups ?? {};
-  await takes(call, 1_500);
+  await simulateDelay(call, 1_500);
   const connection = connectToApi(cluster, address, port, machine);
   if ('error' in connection)
     throw new KubeadmError(
@@ -65,8 +65,8 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
     `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [node-role.kubernetes.io/control-plane]\n`,
   );
   print('[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n');
-  await takes(call, 1_500);
-  const release = releaseOf(version.replace(/^v/, ''));
+  await simulateDelay(call, 1_500);
+  const release = findRelease(version.replace(/^v/, ''));
   const dns = { name: 'coredns', image: `${repositories.coredns}:${release ? kubeadmTags(release).coredns : 'latest'}` };
   apply({ ...systemObject('apps/v1', 'Deployment', 'coredns'), spec: { template: { spec: { containers: [dns] } } } });
   print('[addons] Applied essential addon: CoreDNS\n');

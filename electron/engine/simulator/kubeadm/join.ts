@@ -15,7 +15,7 @@ import {
   waitForControlPlane,
   buildApiUrl,
 } from './node.ts';
-import { type Call, takes } from '../program/program.ts';
+import { type Call, simulateDelay } from '../program/program.ts';
 
 /** `kubeadm join` for a master or a worker. @throws {KubeadmError} */
 export async function joinNode(
@@ -40,7 +40,7 @@ export async function joinNode(
     listIgnoredChecks(ignored, nodeRegistration),
     undefined,
   );
-  await takes(call, 1_500);
+  await simulateDelay(call, 1_500);
   const connection = connectToApi(cluster, address, port, machine);
   if ('error' in connection)
     throw fail('preflight', `${discoveryError}: failed to request the cluster-info ConfigMap: ${connection.error}`);
@@ -64,7 +64,7 @@ export async function joinNode(
     await startKubelet(call);
   }
   print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
-  await takes(call, 2_500);
+  await simulateDelay(call, 2_500);
   await writeKubeletCertificates(call, apiMachine, server, readSigningDays(config));
   registerNode(call, etcd, nodeRegistration, version, false);
   if (isMaster) {

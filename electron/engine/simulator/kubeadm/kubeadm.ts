@@ -33,7 +33,7 @@ export const kubeadm: Program = async (call) => {
     return 0;
   } catch (error) {
     if (!(error instanceof KubeadmError)) throw error;
-    call.complain(`${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
+    call.printError(`${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
     return error.status;
   }
 };

@@ -6,7 +6,7 @@ import type { Etcd } from '../cluster/etcd.ts';
 import { type ClusterDocument, buildCommand, components, buildLabelsAndTaints, type Registration } from './config.ts';
 import { KubeadmError } from './error.ts';
 import { type Attempt, listMissingImages, findPreflightErrors } from './preflight.ts';
-import { type Call, takes } from '../program/program.ts';
+import { type Call, simulateDelay } from '../program/program.ts';
 
 /** The preflight checks of a node. `ignored` are names in lower case. @throws {KubeadmError} with the errors */
 export function runPreflight(
@@ -89,11 +89,11 @@ export async function startKubelet(call: Call): Promise<void> {
     0o644,
     `KUBELET_KUBEADM_ARGS="--node-ip=${machine.config.address}"\n`,
   );
-  await takes(call, 1_000);
+  await simulateDelay(call, 1_000);
   machine.setUnit(layout.kubeletUnit, { active: 'active', enabled: true, runs: `${layout.bin}/kubelet` });
   cluster.notify();
   print('[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s\n');
-  await takes(call, 500);
+  await simulateDelay(call, 500);
   print('[kubelet-check] The kubelet is healthy after 501.4ms\n');
 }
 
@@ -109,7 +109,7 @@ export async function waitForControlPlane(call: Call): Promise<void> {
       throw new KubeadmError(
         'error execution phase wait-control-plane: failed while waiting for the control plane to start: kube-apiserver check failed',
       );
-    await takes(call, 500);
+    await simulateDelay(call, 500);
   }
   print(`[control-plane-check] kube-apiserver is healthy after ${durations.apiServer / 1000}.004s\n`);
 }

@@ -3,7 +3,7 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { etcdManifest } from '../etcd/settings.ts';
 import { connectToApi } from '../kubernetes/connect.ts';
 import { parseServerUrl } from '../kubernetes/kube-view.ts';
-import { type Call, takes } from '../program/program.ts';
+import { type Call, simulateDelay } from '../program/program.ts';
 import { buildCommand, components, type InitDocuments, stackedDataDir, stackedFlags, stackedTag } from './config.ts';
 import { KubeadmError } from './error.ts';
 import { buildPodManifest } from './node.ts';
@@ -18,7 +18,7 @@ export async function controlPlanePhase(
   const component = components.find((one) => one === `kube-${name}`);
   if (component === undefined) throw new KubeadmError(`invalid phase "${name}"`);
   print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
-  await takes({ machine, signal }, 300);
+  await simulateDelay({ machine, signal }, 300);
   machine.files.write(
     `${layout.staticPods}/${component}.yaml`,
     0o600,
@@ -35,7 +35,7 @@ export async function etcdPhase(call: Call, { nodeRegistration, cluster }: InitD
   const dataDir = stackedDataDir(etcd);
   if (dataDir === undefined)
     throw new KubeadmError('etcd static pod manifest cannot be generated for cluster using external etcd');
-  await takes(call, 300);
+  await simulateDelay(call, 300);
   machine.files.write(
     etcdManifest,
     0o600,
@@ -59,7 +59,7 @@ export async function kubeletConfigPhase(
   const stored = connection.etcd.store.object('ConfigMap', 'kube-system', 'kubelet-config')?.object;
   // the simulated init uploads no kubelet-config, so the node's file is used until the settings change
   const text = kubeletConfig.safeParse(stored).data?.data.kubelet ?? machine.files.text(layout.kubeletConfig) ?? '';
-  await takes({ machine, signal }, 300);
+  await simulateDelay({ machine, signal }, 300);
   machine.files.write('/var/lib/kubelet/config.yaml', 0o644, text);
   print('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n');
 }

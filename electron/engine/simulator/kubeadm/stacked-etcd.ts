@@ -5,7 +5,7 @@ import type { Machine } from '../machine/machine.ts';
 import { type ClusterDocument, stackedFlags, stackedTag } from './config.ts';
 import { KubeadmError } from './error.ts';
 import { buildPodManifest, writeStaticPod } from './node.ts';
-import { type Call, takes } from '../program/program.ts';
+import { type Call, simulateDelay } from '../program/program.ts';
 
 // Facts: kubeadm's cmd/kubeadm/app/phases/etcd/local.go.
 
@@ -95,7 +95,7 @@ export async function joinEtcd(call: Call, etcd: Etcd, name: string, dataDir: st
   for (const deadline = machine.clock.now() + timeoutMs; !findLocalMember();) {
     if (machine.clock.now() > deadline)
       throw new KubeadmError('error execution phase etcd-join: timeout waiting for etcd cluster to be available');
-    await takes(call, 500);
+    await simulateDelay(call, 500);
   }
   const { id = '' } = findLocalMember()?.member ?? {};
   etcd.change(id, { learner: false });

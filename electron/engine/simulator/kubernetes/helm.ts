@@ -9,17 +9,17 @@ const prefix = 'sh.helm.release.v1.';
 
 /** helm with the commands that Barque uses. It stores releases; what is in their charts does not run. */
 export const helm: Program = (call) => {
-  const { argv, cluster, machine, print, complain } = call;
+  const { argv, cluster, machine, print, printError } = call;
   const args = parseKubectlArgs(argv);
   const [verb, ...words] = args.words;
   if (verb === 'version') return (print('version.BuildInfo{Version:"practice"}\n'), 0);
   const server = connectToServer({ machine, cluster }, args);
-  if ('error' in server) return (complain(`Error: Kubernetes cluster unreachable: ${server.error}\n`), 1);
+  if ('error' in server) return (printError(`Error: Kubernetes cluster unreachable: ${server.error}\n`), 1);
   const { store } = new KubeView(cluster, server.etcd).etcd;
   const namespace = args.option('--namespace') ?? 'default';
   if (verb === 'upgrade') {
     const [release = '', chart = ''] = words;
-    if (machine.files.at(chart) === undefined) return (complain(`Error: path "${chart}" not found\n`), 1);
+    if (machine.files.at(chart) === undefined) return (printError(`Error: path "${chart}" not found\n`), 1);
     const labels = args.option('--labels') ?? '';
     store.put(
       { apiVersion: 'v1', kind, metadata: { name: `${prefix}${release}`, namespace }, data: { labels } },

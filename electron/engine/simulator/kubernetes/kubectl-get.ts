@@ -100,7 +100,7 @@ function matchesField(object: KubeObject, term: string): boolean {
 }
 
 /** `kubectl get TYPE[,TYPE...]`, `get TYPE NAME...` or `get TYPE/NAME...`. */
-export function get({ print, complain }: Call, view: KubeView, args: KubectlArgs, words: readonly string[]): number {
+export function get({ print, printError }: Call, view: KubeView, args: KubectlArgs, words: readonly string[]): number {
   const namespace = args.option('--namespace') ?? 'default';
   const allNamespaces = args.option('--all-namespaces') !== undefined;
   const requested = words[0]?.includes('/')
@@ -113,7 +113,7 @@ export function get({ print, complain }: Call, view: KubeView, args: KubectlArgs
     if (object) found.push(object);
     else if (args.option('--ignore-not-found') === undefined) {
       status = 1;
-      complain(`Error from server (NotFound): ${type}s "${name}" not found\n`);
+      printError(`Error from server (NotFound): ${type}s "${name}" not found\n`);
     }
   }
   if (requested.length === 0)
@@ -125,7 +125,7 @@ export function get({ print, complain }: Call, view: KubeView, args: KubectlArgs
       );
   if (requested.length > 0 && found.length === 0) return status;
   printObjects(found, args.option('--output') ?? '', requested.length === 1, print);
-  if (found.length === 0 && status === 0) complain('No resources found\n');
+  if (found.length === 0 && status === 0) printError('No resources found\n');
   return status;
 }
 

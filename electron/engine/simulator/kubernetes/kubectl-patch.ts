@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { isObject } from '../../../../shared/model/merge.ts';
 import { type Json, json } from '../../../../shared/model/scalars.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import type { Call } from '../program/program.ts';
 import type { KubeView } from './kube-view.ts';
 import type { KubectlArgs } from './kubectl-args.ts';
@@ -12,13 +12,13 @@ const labelPath = '/metadata/labels/';
 
 /** `patch node NAME --type=json`, for cordons and labels; `patch daemonset|deployment NAME`, as a strategic merge patch. */
 export function patch(
-  { print, complain }: Call,
+  { print, printError }: Call,
   { cluster, etcd: { store } }: KubeView,
   args: KubectlArgs,
   [type = '', name = '']: readonly string[],
 ): number {
-  const body = jsonIn(args.option('--patch') ?? '');
-  const refuse = (reason: string): number => (complain(`Error from server: ${reason}\n`), 1);
+  const body = tryParseJson(args.option('--patch') ?? '');
+  const refuse = (reason: string): number => (printError(`Error from server: ${reason}\n`), 1);
   if (type !== 'node') {
     const stored = store.object(type, args.option('--namespace'), name);
     if (!stored) return refuse(`${type}s "${name}" not found`);

@@ -13,7 +13,7 @@ import { cordonTaint, isCordoned, isReady, listPods, hasPassed } from './pods.ts
 import { get, resolveKind, kinds, formatName } from './kubectl-get.ts';
 import { type KubectlArgs, parseKubectlArgs } from './kubectl-args.ts';
 import { probeComponent, connectToServer } from './kubectl-server.ts';
-import { type Call, type Program, takes } from '../program/program.ts';
+import { type Call, type Program, simulateDelay } from '../program/program.ts';
 import { canDecryptSecrets, encryptAtRest } from './secrets.ts';
 import { patch } from './kubectl-patch.ts';
 
@@ -23,7 +23,7 @@ type ApiCommand = (call: Call, view: KubeView, args: KubectlArgs) => number | Pr
 /** kubectl with the commands that several operations use. */
 export const kubectl: Program = async (call) => {
   const args = parseKubectlArgs(call.argv);
-  await takes(call, durations.kubectl);
+  await simulateDelay(call, durations.kubectl);
   const registry = findRegistryAddress(args);
   if (registry !== undefined) return probeRegistry(call, registry);
   if (args.option('--server') === etcdMetricsUrl) return printMetrics(call);
@@ -36,24 +36,24 @@ export const kubectl: Program = async (call) => {
 export const withApiServer =
   (command: ApiCommand): Program =>
   async (call) => {
-    await takes(call, durations.kubectl);
+    await simulateDelay(call, durations.kubectl);
     return callApiServer(call, parseKubectlArgs(call.argv), command);
   };
 
 function callApiServer(call: Call, args: KubectlArgs, command: ApiCommand): number | Promise<number> {
   const server = connectToServer(call, args);
   if ('error' in server) {
-    call.complain(`${server.error}\n`);
+    call.printError(`${server.error}\n`);
     return 1;
   }
   const [verb, ...words] = args.words;
   if (server.etcd.store.spaceUsage?.nospace !== undefined && (verb === 'apply' || args.option('--raw') === '/readyz')) {
-    call.complain('Error from server: etcdserver: mvcc: database space exceeded\n');
+    call.printError('Error from server: etcdserver: mvcc: database space exceeded\n');
     return 1;
   }
   // Barque only asks a master's own API server about Secrets
   if (words[0] === 'secrets' && !canDecryptSecrets(call.machine, server.etcd)) {
-    call.complain('Error from server (InternalError): Internal error occurred: failed to decrypt: no matching prefix found\n');
+    call.printError('Error from server (InternalError): Internal error occurred: failed to decrypt: no matching prefix found\n');
     return 1;
   }
   return command(call, new KubeView(call.cluster, server.etcd), args);
@@ -93,15 +93,15 @@ function runVerb(call: Call, view: KubeView, args: KubectlArgs): number | Promis
       call.print('Client Version: v1.34.4\nKustomize Version: v5.7.1\n');
       return 0;
     default:
-      call.complain(`error: practice knows no kubectl ${verb ?? ''}\n`);
+      call.printError(`error: practice knows no kubectl ${verb ?? ''}\n`);
       return 1;
   }
 }
 
-function printProbeResult({ print, complain }: Call, args: KubectlArgs, isUp: boolean): number {
+function printProbeResult({ print, printError }: Call, args: KubectlArgs, isUp: boolean): number {
   if (isUp) print('ok');
   else
-    complain(
+    printError(
       `The connection to the server ${args.option('--server') ?? ''} was refused - did you specify the right host or port?\n`,
     );
   return isUp ? 0 : 1;
@@ -111,20 +111,20 @@ function printProbeResult({ print, complain }: Call, args: KubectlArgs, isUp: bo
 const findRegistryAddress = ({ words, option }: KubectlArgs): string | undefined =>
   words.some((word) => word.startsWith('/v2/')) ? /^https:\/\/([^:/]+):/.exec(option('--server') ?? '')?.[1] : undefined;
 
-function probeRegistry({ cluster, print, complain }: Call, address: string): number {
+function probeRegistry({ cluster, print, printError }: Call, address: string): number {
   if (cluster.findByAddress(address)?.isActive(layout.registryUnit)) {
     print('{}');
     return 0;
   }
-  complain(`The connection to the server ${address} was refused - did you specify the right host or port?\n`);
+  printError(`The connection to the server ${address} was refused - did you specify the right host or port?\n`);
   return 1;
 }
 
 /** The objects in a file; undefined if the file does not exist. */
-function readObjects({ machine, complain }: Call, path: string): KubeObject[] | undefined {
+function readObjects({ machine, printError }: Call, path: string): KubeObject[] | undefined {
   const text = machine.files.text(path);
   if (text === undefined) {
-    complain(`error: the path "${path}" does not exist\n`);
+    printError(`error: the path "${path}" does not exist\n`);
     return undefined;
   }
   return loadAll(text)
@@ -156,7 +156,7 @@ function annotate(
   const [[type = '', name = ''], [key = '', value = '']] = [target.split('/'), pair.split('=')];
   const namespaces = [args.option('--namespace') ?? 'default', undefined];
   const [existing] = namespaces.flatMap((namespace) => etcd.store.object(resolveKind(type), namespace, name) ?? []);
-  if (!existing) return (call.complain(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
+  if (!existing) return (call.printError(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
   const { metadata } = existing.object;
   etcd.store.put(
     { ...existing.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } },
@@ -180,7 +180,7 @@ const asJson = (value: object): JsonObject => z.record(z.string(), json).parse(J
 
 /** `get -f FILE -o go-template=...`: the annotation in the template, one line for each object. */
 function getFile(call: Call, { etcd }: KubeView, args: KubectlArgs): number {
-  const { print, complain } = call;
+  const { print, printError } = call;
   const objects = readObjects(call, args.option('--filename') ?? '');
   const annotation = /index \. "([^"]+)"/.exec(args.option('--output') ?? '')?.[1] ?? '';
   if (!objects) return 1;
@@ -190,14 +190,14 @@ function getFile(call: Call, { etcd }: KubeView, args: KubectlArgs): number {
     if (existing) print(`${existing.object.metadata.annotations?.[annotation] ?? ''}\n`);
     else {
       status = 1;
-      complain(`Error from server (NotFound): ${kind.toLowerCase()}s "${metadata.name}" not found\n`);
+      printError(`Error from server (NotFound): ${kind.toLowerCase()}s "${metadata.name}" not found\n`);
     }
   }
   return status;
 }
 
 async function waitFor(call: Call, args: KubectlArgs, words: readonly string[]): Promise<number> {
-  const { machine, print, complain } = call;
+  const { machine, print, printError } = call;
   const seconds = parseInt(args.option('--timeout') ?? '30', 10);
   const namespace = args.option('--namespace') ?? 'default';
   const [type = '', name = words[1] ?? ''] = (words[0] ?? '').split('/');
@@ -205,12 +205,12 @@ async function waitFor(call: Call, args: KubectlArgs, words: readonly string[]):
   for (const deadline = machine.clock.now() + seconds * 1000; ;) {
     const server = connectToServer(call, args);
     if ('error' in server) {
-      complain(`${server.error}\n`);
+      printError(`${server.error}\n`);
       return 1;
     }
     const view = new KubeView(call.cluster, server.etcd);
     if (kind === 'Node' && !view.etcd.store.nodes.has(name)) {
-      complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+      printError(`Error from server (NotFound): nodes "${name}" not found\n`);
       return 1;
     }
     const unready = kind === 'Node' ? listUnreadyNodes(view, name) : listUnreadyPods(view, namespace);
@@ -219,10 +219,10 @@ async function waitFor(call: Call, args: KubectlArgs, words: readonly string[]):
       return 0;
     }
     if (machine.clock.now() >= deadline) {
-      complain(`error: timed out waiting for the condition on ${type}s/${unready[0] ?? name}\n`);
+      printError(`error: timed out waiting for the condition on ${type}s/${unready[0] ?? name}\n`);
       return 1;
     }
-    await takes(call, 250);
+    await simulateDelay(call, 250);
   }
 }
 
@@ -239,18 +239,18 @@ const setTaint = (view: KubeView, name: string, added: Taint): boolean =>
 const isSameTaint = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
 
 /** `taint node NAME KEY=VALUE:EFFECT... KEY:EFFECT-...`. */
-function taint({ print, complain }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
+function taint({ print, printError }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
   for (const change of changes) {
     const [, key = '', value = '', effect = '', removed = ''] = /^([^=:]+)(?:=([^:]*))?:([A-Za-z]+)(-?)$/.exec(change) ?? [];
     const target = { key, value, effect };
     const exists = view.etcd.store.nodes.get(name)?.taints.some((existing) => isSameTaint(existing, target)) === true;
     if (removed !== '' && !exists) {
-      complain(`error: taint "${key}:${effect}" not found\n`);
+      printError(`error: taint "${key}:${effect}" not found\n`);
       return 1;
     }
     const without = ({ taints }: KubeNode) => ({ taints: taints.filter((existing) => !isSameTaint(existing, target)) });
     if (removed === '' ? setTaint(view, name, target) : changeNode(view, name, without)) continue;
-    complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+    printError(`Error from server (NotFound): nodes "${name}" not found\n`);
     return 1;
   }
   print(`node/${name} modified\n`);
@@ -258,7 +258,7 @@ function taint({ print, complain }: Call, view: KubeView, [, name = '', ...chang
 }
 
 /** `label node NAME KEY=VALUE... KEY-...`. */
-function label({ print, complain }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
+function label({ print, printError }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
   const changed = (node: KubeNode) => {
     const labels = new Map(Object.entries(node.labels));
     for (const change of changes) {
@@ -272,25 +272,25 @@ function label({ print, complain }: Call, view: KubeView, [, name = '', ...chang
     print(`node/${name} labeled\n`);
     return 0;
   }
-  complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+  printError(`Error from server (NotFound): nodes "${name}" not found\n`);
   return 1;
 }
 
 /** `drain NODE`: cordons the node and evicts its pods, retrying until the timeout. */
 async function drain(call: Call, args: KubectlArgs, name: string): Promise<number> {
-  const { machine, print, complain } = call;
+  const { machine, print, printError } = call;
   const seconds = parseInt(args.option('--timeout') ?? '0', 10);
   for (const deadline = machine.clock.now() + seconds * 1000; ;) {
     const server = connectToServer(call, args);
     if ('error' in server) {
-      complain(`${server.error}\n`);
+      printError(`${server.error}\n`);
       return 1;
     }
     const view = new KubeView(call.cluster, server.etcd);
     const node = view.etcd.store.nodes.get(name);
     if (node && !isCordoned(node)) print(`node/${name} cordoned\n`);
     if (!node || (!isCordoned(node) && !setTaint(view, name, cordonTaint))) {
-      complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+      printError(`Error from server (NotFound): nodes "${name}" not found\n`);
       return 1;
     }
     changeNode(view, name, () => ({ drained: { at: machine.clock.now() } }));
@@ -299,14 +299,14 @@ async function drain(call: Call, args: KubectlArgs, name: string): Promise<numbe
       print(`node/${name} drained\n`);
       return 0;
     }
-    complain(
+    printError(
       `error when evicting pods/"${blocked.name}" -n "${blocked.namespace}" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\n`,
     );
     if (machine.clock.now() >= deadline) {
-      complain(`error: unable to drain node "${name}" due to error: global timeout reached: ${seconds}s\n`);
+      printError(`error: unable to drain node "${name}" due to error: global timeout reached: ${seconds}s\n`);
       return 1;
     }
-    await takes(call, 5000);
+    await simulateDelay(call, 5000);
   }
 }
 
@@ -334,7 +334,7 @@ function remove(call: Call, { cluster, etcd }: KubeView, args: KubectlArgs, word
     return 0;
   }
   if (args.option('--ignore-not-found') !== undefined) return 0;
-  call.complain(`Error from server (NotFound): ${type}s "${name}" not found\n`);
+  call.printError(`Error from server (NotFound): ${type}s "${name}" not found\n`);
   return 1;
 }
 

@@ -1,4 +1,4 @@
-import { encryptionFlag, keyPattern, ownKey } from '../../../../shared/components/hardening/strict/encryption.ts';
+import { encryptionFlag, keyPattern, encryptedPrefix } from '../../../../shared/components/hardening/strict/encryption.ts';
 import type { Etcd } from '../cluster/etcd.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
 import { findRunningCommand } from '../machine/containers.ts';
@@ -16,7 +16,7 @@ function readProvider(machine: Machine): { readonly header: string; readonly wri
   const text = machine.files.text(path?.slice(start.length) ?? '') ?? '';
   const key = keyPattern.exec(text)?.[1];
   if (key === undefined) return undefined;
-  const header = `k8s:enc:${ownKey}:${hexDigest(Buffer.from(key)).slice(0, 8)}`;
+  const header = `k8s:enc:${encryptedPrefix}:${hexDigest(Buffer.from(key)).slice(0, 8)}`;
   return { header, writes: text.indexOf('secretbox') < text.indexOf('identity') };
 }
 

@@ -13,7 +13,7 @@ export interface MachineConfig {
   readonly address: string;
   readonly prefix: number;
   readonly gateway: string;
-  readonly card: string;
+  readonly nic: string;
   readonly cpus: number;
   readonly memoryKib: number;
   readonly diskKib: number;

@@ -1,10 +1,10 @@
-import { versionIn } from '../../../../shared/catalog/upgrade-path.ts';
+import { extractVersion } from '../../../../shared/catalog/upgrade-path.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Machine } from './machine.ts';
 
 /** A program of a practice bundle names its version in a comment. */
 const readProgramVersion = ({ files }: Machine, program: string): string | undefined =>
-  versionIn(/^# \S+ (\S+)/m.exec(files.text(`${layout.bin}/${program}`) ?? '')?.[1] ?? '');
+  extractVersion(/^# \S+ (\S+)/m.exec(files.text(`${layout.bin}/${program}`) ?? '')?.[1] ?? '');
 
 /** The version of the installed kubelet, once that has been started. */
 export function kubeletVersion(machine: Machine): string | undefined {
@@ -14,6 +14,6 @@ export function kubeletVersion(machine: Machine): string | undefined {
 
 /** The version of a master's member, by its image or its program. The manifests that an earlier release saved name no image. */
 export const etcdVersion = (machine: Machine): string =>
-  versionIn(/\/etcd:(\S+)/.exec(machine.files.text(`${layout.staticPods}/etcd.yaml`) ?? '')?.[1] ?? '') ??
+  extractVersion(/\/etcd:(\S+)/.exec(machine.files.text(`${layout.staticPods}/etcd.yaml`) ?? '')?.[1] ?? '') ??
   readProgramVersion(machine, 'etcd') ??
   '3.6.5';

@@ -12,7 +12,7 @@ export async function execute(call: Call): Promise<number> {
   const [name = ''] = call.argv;
   const program = findProgram(call, name);
   if (!program) {
-    call.complain(`${name}: No such file or directory\n`);
+    call.printError(`${name}: No such file or directory\n`);
     return notFoundStatus;
   }
   try {
@@ -20,7 +20,7 @@ export async function execute(call: Call): Promise<number> {
   } catch (error) {
     if (call.signal.aborted) return terminatedStatus;
     if (error instanceof FileSystemError) {
-      call.complain(`${name}: ${error.message}\n`);
+      call.printError(`${name}: ${error.message}\n`);
       return 1;
     }
     throw error;

@@ -14,7 +14,7 @@ export interface Host {
 export interface Call extends Host {
   readonly argv: readonly string[];
   readonly print: (text: string | Buffer) => void;
-  readonly complain: (text: string) => void;
+  readonly printError: (text: string) => void;
 }
 
 /** Simulates the real program as far as Barque uses it; resolves to its exit status. */
@@ -37,5 +37,5 @@ export interface Programs {
 }
 
 /** Waits for the usual duration of an operation. @throws the signal's reason */
-export const takes = ({ machine, signal }: Pick<Call, 'machine' | 'signal'>, ms: number): Promise<void> =>
+export const simulateDelay = ({ machine, signal }: Pick<Call, 'machine' | 'signal'>, ms: number): Promise<void> =>
   machine.clock.wait(ms, signal);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import { readPlain } from '../../util/own-file.ts';
+import { readRegularFile } from '../../util/owned-file.ts';
 import { type PracticeV1, hostV1, practiceV1 } from './format-v1.ts';
 import {
   hostSchema,
@@ -46,7 +46,7 @@ async function readV1(dir: string, text: unknown): Promise<Saved | undefined> {
   if (!v1) return undefined;
   const v1Hosts = await readHosts(dir, hostV1);
   for (const path of [practiceFile(dir), ...[...v1Hosts.keys()].map((name) => hostFile(dir, name))])
-    await writeDurably(`${path}.v1`, (await readPlain(path)) ?? '', 0o600);
+    await writeDurably(`${path}.v1`, (await readRegularFile(path)) ?? '', 0o600);
   const hosts = [...v1Hosts.values()].map((host): [string, SavedHost] => [
     host.name,
     { ...host, schema: hostSchema, state: { ...host.state, on: true } },
@@ -66,7 +66,7 @@ async function readHosts<T extends { readonly name: string }>(dir: string, schem
 
 async function readJson(path: string): Promise<unknown> {
   try {
-    return JSON.parse((await readPlain(path))?.toString('utf8') ?? '');
+    return JSON.parse((await readRegularFile(path))?.toString('utf8') ?? '');
   } catch {
     return undefined;
   }

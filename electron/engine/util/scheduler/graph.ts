@@ -2,23 +2,23 @@ import type { Step, StepId } from '../../../../shared/plan/plan.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
 /** A step and its edges in the dependency graph. */
-export interface Node {
+export interface StepNode {
   readonly step: Step;
   /** The index of the step in the plan; with equal priorities the lower one runs first. */
   readonly index: number;
   /** The steps that need this one. */
-  readonly dependents: Node[];
+  readonly dependents: StepNode[];
   /** The number of unfinished dependencies. */
-  open: number;
+  pendingDependencies: number;
 }
 
 /**
  * The graph of a plan's steps, in O(steps + needs).
  * @throws {ProblemError} `run.plan-broken` for duplicate ids, needs that do not exist, and cycles.
  */
-export function graphOf(steps: readonly Step[]): Node[] {
-  const byId = new Map<StepId, Node>();
-  const nodes = steps.map((step, index): Node => ({ step, index, dependents: [], open: 0 }));
+export function buildStepGraph(steps: readonly Step[]): StepNode[] {
+  const byId = new Map<StepId, StepNode>();
+  const nodes = steps.map((step, index): StepNode => ({ step, index, dependents: [], pendingDependencies: 0 }));
   for (const node of nodes) {
     if (byId.has(node.step.id)) throw planError(node.step.id, 'duplicate', []);
     byId.set(node.step.id, node);
@@ -28,7 +28,7 @@ export function graphOf(steps: readonly Step[]): Node[] {
       const need = byId.get(id);
       if (need === undefined) throw planError(node.step.id, 'unknown-need', [id]);
       need.dependents.push(node);
-      node.open += 1;
+      node.pendingDependencies += 1;
     }
   }
   rejectCycles(nodes);
@@ -36,9 +36,9 @@ export function graphOf(steps: readonly Step[]): Node[] {
 }
 
 /** Kahn's algorithm: steps that cannot be removed are part of a cycle, or depend on one. */
-function rejectCycles(nodes: readonly Node[]): void {
-  const pendingCounts = nodes.map((node) => node.open);
-  const ready = nodes.filter((node) => node.open === 0);
+function rejectCycles(nodes: readonly StepNode[]): void {
+  const pendingCounts = nodes.map((node) => node.pendingDependencies);
+  const ready = nodes.filter((node) => node.pendingDependencies === 0);
   for (const node of ready) {
     for (const { index } of node.dependents) {
       const remaining = (pendingCounts[index] ?? 0) - 1;

@@ -1,5 +1,5 @@
 import type { Step } from '../../../../shared/plan/plan.ts';
-import type { Node } from './graph.ts';
+import type { StepNode } from './graph.ts';
 import type { Limits } from './steps.ts';
 
 /** A binary heap: items come out in the order of `before`, in O(log n). */
@@ -47,14 +47,14 @@ class Heap<T> {
   }
 }
 
-const runsBefore = (a: Node, b: Node) =>
+const runsBefore = (a: StepNode, b: StepNode) =>
   a.step.priority > b.step.priority || (a.step.priority === b.step.priority && a.index < b.index);
 
 /** A concurrency limit with its own wait queue: for one host, or for uploads from the operator's machine. */
 class Lane {
   running = 0;
   /** Ready steps that have to wait because the lane is full. */
-  readonly waiting = new Heap<Node>(runsBefore);
+  readonly waiting = new Heap<StepNode>(runsBefore);
 
   constructor(readonly capacity: number) {}
 }
@@ -67,7 +67,7 @@ const uploadsBlobs = (step: Step): boolean => step.resources.some(({ kind }) => 
  * returns one to the queue. So the cost does not depend on the number of ready steps.
  */
 export class ReadyQueue {
-  readonly #ready = new Heap<Node>(runsBefore);
+  readonly #ready = new Heap<StepNode>(runsBefore);
   readonly #limits: Limits;
   readonly #hosts = new Map<string, Lane>();
   readonly #uploads: Lane;
@@ -78,12 +78,12 @@ export class ReadyQueue {
     this.#uploads = new Lane(limits.sending);
   }
 
-  add(node: Node): void {
+  add(node: StepNode): void {
     this.#ready.push(node);
   }
 
   /** The next step that may start, which then counts as running; undefined if there is none. */
-  take(): Node | undefined {
+  take(): StepNode | undefined {
     while (this.#running < this.#limits.overall) {
       const node = this.#ready.pop();
       if (node === undefined) return undefined;
@@ -103,7 +103,7 @@ export class ReadyQueue {
   }
 
   /** Releases the lanes of a step that `take` returned. */
-  done(node: Node): void {
+  done(node: StepNode): void {
     this.#running -= 1;
     const lanes = this.#lanes(node);
     for (const lane of lanes) lane.running -= 1;
@@ -118,7 +118,7 @@ export class ReadyQueue {
     }
   }
 
-  #lanes(node: Node): readonly Lane[] {
+  #lanes(node: StepNode): readonly Lane[] {
     const host = this.#host(node.step.host);
     return uploadsBlobs(node.step) ? [host, this.#uploads] : [host];
   }

@@ -1,7 +1,7 @@
 import type { Step, StepId } from '../../../../shared/plan/plan.ts';
 import { problem, type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Outcome, RunOutcome } from '../../../../shared/operations/run/event.ts';
-import { graphOf, type Node } from './graph.ts';
+import { buildStepGraph, type StepNode } from './graph.ts';
 import type { PauseGate } from './pause.ts';
 import { ReadyQueue } from './ready-queue.ts';
 import type { Emit, Limits, StepExecutor, RunResult } from './steps.ts';
@@ -22,22 +22,22 @@ export async function runSteps(
   pauseGate?: PauseGate,
 ): Promise<RunResult> {
   if (!(Math.min(limits.perHost, limits.overall, limits.sending) >= 1)) throw new RangeError('a limit below 1 lets no step run');
-  const nodes = graphOf(steps);
+  const nodes = buildStepGraph(steps);
   const queue = new ReadyQueue(limits);
-  for (const node of nodes) if (node.open === 0) queue.add(node);
+  for (const node of nodes) if (node.pendingDependencies === 0) queue.add(node);
 
   const outcomes = new Map<StepId, Outcome>();
   const problems: Problem[] = [];
   let stopping = false;
   let running = 0;
 
-  const finish = (node: Node, { outcome, problems: stepProblems }: StepResult) => {
+  const finish = (node: StepNode, { outcome, problems: stepProblems }: StepResult) => {
     outcomes.set(node.step.id, outcome);
     problems.push(...stepProblems);
     running -= 1;
     queue.done(node);
     if (outcome === 'failed' || outcome === 'cancelled') stopping = true;
-    else for (const dependent of node.dependents) if (--dependent.open === 0) queue.add(dependent);
+    else for (const dependent of node.dependents) if (--dependent.pendingDependencies === 0) queue.add(dependent);
     emit({ type: 'step-finished', step: node.step.id, outcome, problems: stepProblems });
   };
 

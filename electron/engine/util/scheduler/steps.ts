@@ -31,5 +31,5 @@ export interface RunResult {
 }
 
 /** The summary of a plan's steps for the `run-started` event. */
-export const summaries = (plan: Pick<Plan, 'steps'>): StepSummary[] =>
+export const summarizeSteps = (plan: Pick<Plan, 'steps'>): StepSummary[] =>
   plan.steps.map(({ id, phase, title, host, skippable }) => ({ id, phase, title, host, ...(skippable && { skippable }) }));

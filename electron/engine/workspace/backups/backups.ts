@@ -1,30 +1,37 @@
 import { randomBytes } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Backup, backup, backupName, kubernetesOf, timeOf } from '../../../../shared/cluster/backups/backup.ts';
-import { codeOf, unusable, writeDurably } from '../../util/durable-file.ts';
-import { readOwnJson } from '../../util/own-file.ts';
+import {
+  type Backup,
+  backup,
+  backupName,
+  inferBackupVersion,
+  parseBackupTime,
+} from '../../../../shared/cluster/backups/backup.ts';
+import { errnoCode, unusablePathError, writeDurably } from '../../util/durable-file.ts';
+import { readOwnedJson } from '../../util/owned-file.ts';
 import type { Workspace } from '../workspace.ts';
 import type { SealedFile } from './sealed-file.ts';
-import { isOfFormer } from '../../../../shared/cluster/record.ts';
+import { isFromPreviousCluster } from '../../../../shared/cluster/record.ts';
 import type { SavedBackup } from '../../../../shared/contract/clusters.ts';
 import { readRecord } from '../record.ts';
 
 /** The folder of a backup in its workspace. */
-export const folderOf = ({ dir }: Pick<Workspace, 'dir'>, name: string): string => join(dir, 'backups', backupName.parse(name));
+export const backupFolder = ({ dir }: Pick<Workspace, 'dir'>, name: string): string =>
+  join(dir, 'backups', backupName.parse(name));
 
 const metadataFile = 'backup.json';
 
 /** Reads a finished backup; undefined if there is none of that name. @throws {ProblemError} `workspace.*` */
 export const readBackup = (workspace: Pick<Workspace, 'dir'>, name: string): Promise<Backup | undefined> =>
-  readOwnJson(join(folderOf(workspace, name), metadataFile), backup);
+  readOwnedJson(join(backupFolder(workspace, name), metadataFile), backup);
 
 /** The finished backups of a workspace, oldest first. @throws {ProblemError} `workspace.*` */
 export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Backup[]> {
   const folder = join(workspace.dir, 'backups');
   const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
-    if (codeOf(error) === 'ENOENT') return [];
-    throw unusable(folder, error);
+    if (errnoCode(error) === 'ENOENT') return [];
+    throw unusablePathError(folder, error);
   });
   const names = entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : []));
   const validNames = names.filter((name) => backupName.safeParse(name).success).sort();
@@ -33,24 +40,24 @@ export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Ba
 }
 
 /** The backups as the front ends show them, newest first. */
-export async function savedBackups(workspace: Pick<Workspace, 'dir'>): Promise<SavedBackup[]> {
+export async function listBackupSummaries(workspace: Pick<Workspace, 'dir'>): Promise<SavedBackup[]> {
   const record = await readRecord(workspace.dir);
   const all = await listBackups(workspace);
   return all.toReversed().map((one) => ({
     name: one.name,
-    at: timeOf(one.name),
-    path: folderOf(workspace, one.name),
+    at: parseBackupTime(one.name),
+    path: backupFolder(workspace, one.name),
     size: one.snapshot.size,
-    kubernetes: kubernetesOf(one, all),
+    kubernetes: inferBackupVersion(one, all),
     nodes: one.record.nodes.length,
     tested: one.tested === true,
-    former: record === undefined || isOfFormer(one.kubeSystem, record),
+    former: record === undefined || isFromPreviousCluster(one.kubeSystem, record),
   }));
 }
 
 /** Writes the metadata of a backup. It is written last: a folder without it is not a backup. */
 export const saveBackupMetadata = (workspace: Pick<Workspace, 'dir'>, metadata: Backup): Promise<void> =>
-  writeDurably(join(folderOf(workspace, metadata.name), metadataFile), `${JSON.stringify(metadata, undefined, 2)}\n`, 0o600);
+  writeDurably(join(backupFolder(workspace, metadata.name), metadataFile), `${JSON.stringify(metadata, undefined, 2)}\n`, 0o600);
 
 /** The encrypted snapshot in the folder of a backup. */
 export const snapshotFile = (
@@ -59,7 +66,7 @@ export const snapshotFile = (
   key: Uint8Array,
   snapshot: Backup['snapshot'],
 ): SealedFile => ({
-  path: join(folderOf(workspace, name), 'snapshot.sealed'),
+  path: join(backupFolder(workspace, name), 'snapshot.sealed'),
   key,
   ...snapshot,
 });
@@ -68,14 +75,14 @@ export const snapshotFile = (
 const secretName = (name: string): string => `backup.${name}`;
 
 /** The key that encrypts a backup; undefined if the vault has none. */
-export async function keyOf({ vault }: Workspace, name: string): Promise<Buffer | undefined> {
+export async function readBackupKey({ vault }: Workspace, name: string): Promise<Buffer | undefined> {
   const storedKey = await vault.get(secretName(name));
   return storedKey === undefined ? undefined : Buffer.from(storedKey, 'base64');
 }
 
 /** The key that encrypts a backup, created if there is none. It is in the vault and synced before it is used. */
 export async function ensureKey(workspace: Workspace, name: string): Promise<Buffer> {
-  const storedKey = await keyOf(workspace, name);
+  const storedKey = await readBackupKey(workspace, name);
   if (storedKey) return storedKey;
   const key = randomBytes(32);
   await workspace.vault.set(secretName(name), key.toString('base64'));

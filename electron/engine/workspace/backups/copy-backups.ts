@@ -1,10 +1,10 @@
 import { rm } from 'node:fs/promises';
 import type { Backup } from '../../../../shared/cluster/backups/backup.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { makeOwnDirectory } from '../../util/own-file.ts';
+import { makeOwnedDirectory } from '../../util/owned-file.ts';
 import type { Workspace } from '../workspace.ts';
-import { folderOf, saveBackupMetadata, keyOf, listBackups, snapshotFile } from './backups.ts';
-import { requireDiskSpace } from './keep-snapshot.ts';
+import { backupFolder, saveBackupMetadata, readBackupKey, listBackups, snapshotFile } from './backups.ts';
+import { requireDiskSpace } from './save-snapshot.ts';
 import { SealedWriter } from './sealed-file.ts';
 import { snapshotBlobs } from './snapshot-blobs.ts';
 
@@ -29,10 +29,10 @@ export async function copyBackups(from: Workspace, to: Target, signal: AbortSign
 
 /** Returns whether the backup could be decrypted. Each chunk is authenticated when it is read. */
 async function copyBackup(from: Workspace, to: Target, backup: Backup, signal: AbortSignal): Promise<boolean> {
-  const key = await keyOf(from, backup.name);
+  const key = await readBackupKey(from, backup.name);
   if (key === undefined) return false;
-  const folder = folderOf(to, backup.name);
-  await makeOwnDirectory(to.dir, folder);
+  const folder = backupFolder(to, backup.name);
+  await makeOwnedDirectory(to.dir, folder);
   const writer = await SealedWriter.open(snapshotFile(to, backup.name, key, backup.snapshot), () => undefined);
   try {
     for await (const content of snapshotBlobs(from, [backup]).open(backup.snapshot.digest)) {

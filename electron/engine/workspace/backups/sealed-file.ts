@@ -1,8 +1,8 @@
 import { constants } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory, unusable } from '../../util/durable-file.ts';
-import { openPlain } from '../../util/own-file.ts';
+import { syncDirectory, unusablePathError } from '../../util/durable-file.ts';
+import { openRegularFile } from '../../util/owned-file.ts';
 import { seal, sealLength, unseal } from '../../secrets/aes-gcm.ts';
 
 /**
@@ -20,22 +20,23 @@ export interface SealedFile {
 }
 
 /** The size of each chunk of the content except the last, in bytes. */
-export const pieceSize = 1024 * 1024;
-const sealedSize = pieceSize + sealLength;
+export const sealedChunkSize = 1024 * 1024;
+const sealedSize = sealedChunkSize + sealLength;
 
-const chunkCount = ({ size }: SealedFile): number => Math.max(1, Math.ceil(size / pieceSize));
-const chunkLength = (target: SealedFile, index: number): number => Math.min(pieceSize, target.size - index * pieceSize);
+const chunkCount = ({ size }: SealedFile): number => Math.max(1, Math.ceil(size / sealedChunkSize));
+const chunkLength = (target: SealedFile, index: number): number =>
+  Math.min(sealedChunkSize, target.size - index * sealedChunkSize);
 const associatedData = (target: SealedFile, index: number): string =>
   JSON.stringify(['barque-backup/v1', target.digest, index, chunkCount(target) - 1 === index]);
 
 /** Decrypts the chunks in order. @throws {Damaged} if the file was changed or encrypted with another key */
-export async function* contentOf(target: SealedFile): AsyncGenerator<Buffer, undefined> {
-  const file = await openPlain(target.path);
-  if (file === undefined) throw new Damaged(target.path);
+export async function* decryptChunks(target: SealedFile): AsyncGenerator<Buffer, undefined> {
+  const file = await openRegularFile(target.path);
+  if (file === undefined) throw new DecryptionError(target.path);
   try {
     for (let index = 0; index < chunkCount(target); index++) {
       const content = await readChunk(file, target, index);
-      if (content === undefined) throw new Damaged(target.path);
+      if (content === undefined) throw new DecryptionError(target.path);
       yield content;
     }
   } finally {
@@ -44,7 +45,7 @@ export async function* contentOf(target: SealedFile): AsyncGenerator<Buffer, und
 }
 
 /** The file was changed or truncated, or encrypted with another key. */
-export class Damaged extends Error {
+export class DecryptionError extends Error {
   override readonly name = 'Damaged';
   constructor(readonly path: string) {
     super(`${path} cannot be decrypted with its key`);
@@ -70,7 +71,7 @@ export class SealedWriter {
 
   /** `onExisting` is called with the chunks that are already written, in order. */
   static async open(target: SealedFile, onExisting: (content: Buffer) => void): Promise<SealedWriter> {
-    const file = (await openPlain(target.path, constants.O_RDWR)) ?? (await open(target.path, 'wx+', 0o600));
+    const file = (await openRegularFile(target.path, constants.O_RDWR)) ?? (await open(target.path, 'wx+', 0o600));
     const writer = new SealedWriter(file, target);
     try {
       while (!writer.complete) {
@@ -89,14 +90,14 @@ export class SealedWriter {
 
   /** How many bytes of the content are written; the next chunk starts there. */
   get written(): number {
-    return Math.min(this.#chunksWritten * pieceSize, this.#target.size);
+    return Math.min(this.#chunksWritten * sealedChunkSize, this.#target.size);
   }
 
   get complete(): boolean {
     return this.#chunksWritten === chunkCount(this.#target);
   }
 
-  /** Appends the next chunk: `pieceSize` bytes, or the remainder. @throws {ProblemError} `workspace.unusable` */
+  /** Appends the next chunk: `sealedChunkSize` bytes, or the remainder. @throws {ProblemError} `workspace.unusable` */
   async write(content: Buffer): Promise<void> {
     if (content.length !== chunkLength(this.#target, this.#chunksWritten))
       throw new RangeError(`a chunk of ${content.length} bytes`);
@@ -117,7 +118,7 @@ export class SealedWriter {
   }
 
   async #wrapIoError(work: () => Promise<unknown>): Promise<void> {
-    await work().catch((error: unknown) => Promise.reject(unusable(this.#target.path, error)));
+    await work().catch((error: unknown) => Promise.reject(unusablePathError(this.#target.path, error)));
   }
 
   close(): Promise<void> {

@@ -3,9 +3,9 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Bundle } from '../../bundle/bundle.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import type { Workspace } from '../workspace.ts';
-import { keyOf, snapshotFile } from './backups.ts';
-import { contentOf, Damaged } from './sealed-file.ts';
-import { SnapshotSums } from './snapshot-sums.ts';
+import { readBackupKey, snapshotFile } from './backups.ts';
+import { decryptChunks, DecryptionError } from './sealed-file.ts';
+import { SnapshotChecksums } from './snapshot-checksums.ts';
 
 /**
  * The snapshots of a workspace's backups in the form of a bundle, so that they can be sent to hosts. They are decrypted while
@@ -20,12 +20,12 @@ export function snapshotBlobs(workspace: Workspace, backups: readonly Backup[]):
   const open = async function* (digest: string): AsyncGenerator<Buffer, undefined> {
     const { name, snapshot } = findBackup(digest);
     const noKey = () => new ProblemError(problem('restore.no-key', { name }));
-    const key = await keyOf(workspace, name);
+    const key = await readBackupKey(workspace, name);
     if (key === undefined) throw noKey();
     try {
-      yield* contentOf(snapshotFile(workspace, name, key, snapshot));
+      yield* decryptChunks(snapshotFile(workspace, name, key, snapshot));
     } catch (error) {
-      throw error instanceof Damaged ? noKey() : error;
+      throw error instanceof DecryptionError ? noKey() : error;
     }
   };
   return {
@@ -35,12 +35,12 @@ export function snapshotBlobs(workspace: Workspace, backups: readonly Backup[]):
     open,
     verify: async (digests, { signal }) => {
       for (const digest of new Set(digests)) {
-        const sums = new SnapshotSums(findBackup(digest).snapshot.size);
+        const sums = new SnapshotChecksums(findBackup(digest).snapshot.size);
         for await (const content of open(digest)) {
           signal.throwIfAborted();
           sums.add(content);
         }
-        if (!sums.fit(digest)) throw new ProblemError(problem('restore.no-key', { name: findBackup(digest).name }));
+        if (!sums.matches(digest)) throw new ProblemError(problem('restore.no-key', { name: findBackup(digest).name }));
       }
     },
   };

@@ -1,19 +1,19 @@
 import {
   controlPlanePods,
   controlPlaneQuery,
-  controlPlaneVersionsIn,
+  parseControlPlaneVersions,
 } from '../../../../shared/cluster/control-plane-versions.ts';
-import { etcdViewOf } from '../../../../shared/cluster/etcd-answers.ts';
+import { parseEtcdView } from '../../../../shared/cluster/etcd-view.ts';
 import { etcdOwnStatusQuery } from '../../../../shared/cluster/health/etcd-leader.ts';
 import type { EtcdView } from '../../../../shared/model/observed.ts';
 import { manifestPath } from '../../../../shared/model/host-layout.ts';
 import { isScheduled } from '../../../../shared/cluster/backups/backup.ts';
-import { etcdClientPkiOf } from '../../../../shared/operations/planner/etcd.ts';
+import { etcdClientPki } from '../../../../shared/operations/planner/etcd.ts';
 import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import type { Node } from '../../node/node.ts';
-import { paths, run } from '../../node/verbs.ts';
+import { statPaths, run } from '../../node/verbs.ts';
 
 /** The versions that ran when a snapshot was taken. They are queried then, because an upgrade changes them after planning. */
 export interface SnapshotSource {
@@ -27,7 +27,7 @@ export interface SnapshotSource {
 const TIMEOUT_SECONDS = 15;
 
 /** @param node the master that has the snapshot. @param others the other masters; one that is lost meanwhile is left out */
-export async function sourceOf(
+export async function querySnapshotSource(
   { name, path }: BackupResource,
   spec: ClusterSpec,
   node: Node,
@@ -37,33 +37,33 @@ export async function sourceOf(
   const { layout } = node;
   const manifests = controlPlanePods.map((pod) => manifestPath(layout, pod));
   const queriedAt = Date.now();
-  const [clock, ownImages, status, mtime] = await node.ask(
+  const [clock, ownImages, status, mtime] = await node.request(
     [
       run(TIMEOUT_SECONDS, ['date', '+%s']),
       run(TIMEOUT_SECONDS, controlPlaneQuery(layout)),
-      run(TIMEOUT_SECONDS, [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPkiOf(spec, layout))]),
+      run(TIMEOUT_SECONDS, [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPki(spec, layout))]),
       run(TIMEOUT_SECONDS, ['date', '-r', path, '+%s']),
     ],
     signal,
   );
   const queryImages = async (master: Node): Promise<string> => {
     try {
-      return (await master.ask([run(TIMEOUT_SECONDS, controlPlaneQuery(master.layout))], signal))[0].output;
+      return (await master.request([run(TIMEOUT_SECONDS, controlPlaneQuery(master.layout))], signal))[0].output;
     } catch (error) {
       if (error instanceof ProblemError) return '';
       throw error;
     }
   };
   const images = [ownImages.output, ...(await Promise.all(others.map(queryImages)))];
-  const versions = [...new Set(controlPlaneVersionsIn(images.join('\n')))].slice(-20);
+  const versions = [...new Set(parseControlPlaneVersions(images.join('\n')))].slice(-20);
   const writtenAt = Number.parseInt(mtime.output, 10);
   const age = Number.parseInt(clock.output, 10) - writtenAt;
   // a scheduled snapshot may be from before the current manifests
-  const [states = []] = isScheduled(name) ? await node.ask([paths(manifests)], signal) : [];
+  const [states = []] = isScheduled(name) ? await node.request([statPaths(manifests)], signal) : [];
   const isCurrent = states.every((state) => state.type === 'file' && state.changed <= writtenAt);
   return {
     takenAt: queriedAt - (age > 0 ? age * 1000 : 0),
     kubernetes: isCurrent && versions.length > 0 ? versions : undefined,
-    etcd: etcdViewOf(status.output, ''),
+    etcd: parseEtcdView(status.output, ''),
   };
 }

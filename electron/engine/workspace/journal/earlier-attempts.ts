@@ -1,20 +1,24 @@
 import type { RunEvent, StepSummary } from '../../../../shared/operations/run/event.ts';
 import type { Workspace } from '../workspace.ts';
 import { readRunRequest } from './run-request.ts';
-import { journalEnds } from './journal-ends.ts';
-import { runState } from './run-state.ts';
+import { readJournalEnds } from './journal-ends.ts';
+import { readRunState } from './run-state.ts';
 
 // A resumed deployment omits steps that must not be repeated, such as starting an etcd member. Without them it would look incomplete.
 
 /** The steps that the unsuccessful deployments right before a run have finished. A damaged run has none. */
-export async function finishedEarlier(workspace: Workspace, run: string, signal: AbortSignal): Promise<StepSummary[]> {
+export async function listPreviouslyFinishedSteps(
+  workspace: Workspace,
+  run: string,
+  signal: AbortSignal,
+): Promise<StepSummary[]> {
   const finished = new Map<string, StepSummary>();
   for (const earlier of (await workspace.runs()).filter((id) => id < run).reverse()) {
-    const ends = await journalEnds(workspace.journalOf(earlier));
+    const ends = await readJournalEnds(workspace.journalOf(earlier));
     if (ends === undefined) continue;
     const request = await readRunRequest(workspace, earlier).catch(() => undefined);
     if (ends.end?.outcome === 'success' || request?.operation !== 'deploy') break;
-    const state = await runState(workspace, earlier, signal).catch(() => undefined);
+    const state = await readRunState(workspace, earlier, signal).catch(() => undefined);
     for (const { id, phase, title, host, status } of state?.steps ?? [])
       if (status === 'changed' || status === 'satisfied') finished.set(id, { id, phase, title, host });
   }
@@ -22,7 +26,7 @@ export async function finishedEarlier(workspace: Workspace, run: string, signal:
 }
 
 /** Adds the finished steps of earlier attempts to a deployment's start event, for the hosts that it still has. Other events are unchanged. */
-export function withSteps(event: RunEvent, finished: readonly StepSummary[]): RunEvent[] {
+export function addFinishedSteps(event: RunEvent, finished: readonly StepSummary[]): RunEvent[] {
   if (event.type !== 'run-started' || !event.steps.some(({ phase }) => phase === 'prepare')) return [event];
   const [ids, hosts] = [new Set(event.steps.map(({ id }) => id)), new Set(event.steps.map(({ host }) => host))];
   const added = finished.filter(({ id, host }) => !ids.has(id) && hosts.has(host));

@@ -1,15 +1,15 @@
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { type Block, GrowingLines } from './journal-lines.ts';
-import { parseEvent, subjectOf } from './read-journal.ts';
+import { type Block, LineTailer } from './journal-lines.ts';
+import { parseEvent, peekTypeAndStep } from './read-journal.ts';
 
 /** Reads the events of a journal from its beginning, while it grows. Nothing is kept in memory, however slow the reader is. */
 export class JournalFollower {
   readonly #path: string;
-  readonly #lines: GrowingLines;
+  readonly #lines: LineTailer;
 
   constructor(path: string) {
     this.#path = path;
-    this.#lines = new GrowingLines(path);
+    this.#lines = new LineTailer(path);
   }
 
   /** The next events, without those that later ones replace; undefined if there are none yet. */
@@ -28,7 +28,7 @@ export class JournalFollower {
     const events: RunEvent[] = [];
     for (let i = lines.length - 1; i >= 0; i--) {
       const line = lines[i] ?? '';
-      const { type, step } = subjectOf(line);
+      const { type, step } = peekTypeAndStep(line);
       if (supersededTypes.has(type)) {
         if (seenKeys.has(`${type} ${step}`)) continue;
         seenKeys.add(`${type} ${step}`);

@@ -1,9 +1,9 @@
 import type { FileHandle } from 'node:fs/promises';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { runEvent } from '../../../../shared/operations/run/event-schema.ts';
-import { jsonIn } from '../../../../shared/model/text/json.ts';
-import { unusable } from '../../util/durable-file.ts';
-import { openPlain } from '../../util/own-file.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import { unusablePathError } from '../../util/durable-file.ts';
+import { openRegularFile } from '../../util/owned-file.ts';
 
 /** When a run started, and its last event if it has ended. */
 export interface JournalEnds {
@@ -18,9 +18,9 @@ const maxEndBytes = 4 * 1024 * 1024;
  * Reads the first and the last event of a journal without those in between; undefined if there are none.
  * @throws {ProblemError} `workspace.unusable`
  */
-export async function journalEnds(path: string): Promise<JournalEnds | undefined> {
+export async function readJournalEnds(path: string): Promise<JournalEnds | undefined> {
   try {
-    const file = await openPlain(path);
+    const file = await openRegularFile(path);
     if (file === undefined) return undefined;
     try {
       const head = Buffer.alloc(32);
@@ -32,7 +32,7 @@ export async function journalEnds(path: string): Promise<JournalEnds | undefined
       await file.close();
     }
   } catch (error) {
-    throw unusable(path, error);
+    throw unusablePathError(path, error);
   }
 }
 
@@ -52,6 +52,6 @@ async function readLastEvent(file: FileHandle): Promise<JournalEnds['end']> {
 }
 
 function parseEndEvent(line: string): JournalEnds['end'] {
-  const event = runEvent.safeParse(jsonIn(line)).data;
+  const event = runEvent.safeParse(tryParseJson(line)).data;
   return event?.type === 'run-finished' ? event : undefined;
 }

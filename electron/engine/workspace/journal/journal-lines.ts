@@ -1,6 +1,6 @@
 import type { FileHandle } from 'node:fs/promises';
-import { unusable } from '../../util/durable-file.ts';
-import { openPlain } from '../../util/own-file.ts';
+import { unusablePathError } from '../../util/durable-file.ts';
+import { openRegularFile } from '../../util/owned-file.ts';
 
 /** Complete lines of a journal, unchanged. */
 export interface Block {
@@ -14,7 +14,7 @@ export interface Block {
 const chunkBytes = 256 * 1024;
 
 /** Reads a journal from its beginning while it grows: only complete lines, some hundred KiB at a time. */
-export class GrowingLines {
+export class LineTailer {
   readonly #path: string;
   #file: FileHandle | undefined;
   /** Where the next read starts, and the incomplete line before it. */
@@ -29,7 +29,7 @@ export class GrowingLines {
   /** The next lines; undefined if there are none yet. @throws {ProblemError} `workspace.unusable` */
   async next(): Promise<Block | undefined> {
     try {
-      this.#file ??= await openPlain(this.#path);
+      this.#file ??= await openRegularFile(this.#path);
       while (this.#file !== undefined) {
         const chunk = Buffer.allocUnsafe(chunkBytes);
         const { bytesRead } = await this.#file.read(chunk, 0, chunk.length, this.#offset);
@@ -42,7 +42,7 @@ export class GrowingLines {
       }
       return undefined;
     } catch (error) {
-      throw unusable(this.#path, error);
+      throw unusablePathError(this.#path, error);
     }
   }
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { longestText, openJournal } from './journal.ts';
+import { maxJournalTextBytes, openJournal } from './journal.ts';
 import { mask } from './mask.ts';
 import { readJournal } from './read-journal.ts';
 
@@ -67,13 +67,13 @@ describe('the journal of a run', () => {
 
   it('masks secrets before it truncates long text, so that no part of a secret is left', async () => {
     const journal = await openJournal(path, mask(['hunter2-hunter2']));
-    const line = `${'ü'.repeat((longestText - 10) / 2)}hunter2-hunter2${'x'.repeat(9000)}`;
+    const line = `${'ü'.repeat((maxJournalTextBytes - 10) / 2)}hunter2-hunter2${'x'.repeat(9000)}`;
     journal.append({ at: 1, type: 'step-output', step: 's', line });
     await journal.close();
     const [event] = await readEvents(path);
     const written = event?.type === 'step-output' ? event.line : '';
-    expect(Buffer.byteLength(written)).toBeLessThanOrEqual(longestText);
-    expect(Buffer.byteLength(written)).toBeGreaterThan(longestText - 8);
+    expect(Buffer.byteLength(written)).toBeLessThanOrEqual(maxJournalTextBytes);
+    expect(Buffer.byteLength(written)).toBeGreaterThan(maxJournalTextBytes - 8);
     expect(written).not.toContain('hunter');
     expect(written).not.toContain('\ufffd');
   });

@@ -3,12 +3,12 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { makeDirectory, reasonOf, syncDirectory } from '../../util/durable-file.ts';
-import { noFollow } from '../../util/own-file.ts';
+import { makeDirectory, fsErrorReason, syncDirectory } from '../../util/durable-file.ts';
+import { noFollow } from '../../util/owned-file.ts';
 import { type Mask, maskEvent } from './mask.ts';
 
 /** The largest size of one text in a journal (a line of output, the evidence of a problem), in bytes. */
-export const longestText = 4096;
+export const maxJournalTextBytes = 4096;
 
 /** The history of a run on disk: one event on each line, append-only. It is never used to learn the state of a host. */
 export interface Journal {
@@ -113,11 +113,11 @@ class FileJournal implements Journal {
 
 /** Truncates a text to the journal's limit, without splitting a character. */
 function truncate(text: string): string {
-  if (text.length * 3 <= longestText) return text;
+  if (text.length * 3 <= maxJournalTextBytes) return text;
   const bytes = Buffer.from(text, 'utf8');
-  if (bytes.length <= longestText) return text;
+  if (bytes.length <= maxJournalTextBytes) return text;
   const marker = '…';
-  let end = longestText - Buffer.byteLength(marker);
+  let end = maxJournalTextBytes - Buffer.byteLength(marker);
   while (((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
   return bytes.toString('utf8', 0, end) + marker;
 }
@@ -141,6 +141,6 @@ async function dropIncompleteLine(file: FileHandle): Promise<void> {
 
 const unwritable = (path: string, error: unknown) => {
   const known = error instanceof ProblemError ? error.problems[0].params['reason'] : undefined;
-  const reason = typeof known === 'string' ? known : reasonOf(error);
+  const reason = typeof known === 'string' ? known : fsErrorReason(error);
   return new ProblemError(problem('run.journal-unwritable', { path, reason }));
 };

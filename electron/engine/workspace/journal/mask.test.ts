@@ -2,8 +2,8 @@ import { generateKeyPairSync } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { cutLine, cutMark } from '../../ssh/evidence.ts';
-import { mask, masked, maskError, maskEvent, maskGrowing } from './mask.ts';
+import { truncateLine, truncationMarker } from '../../ssh/evidence.ts';
+import { mask, masked, maskError, maskEvent, createLiveMask } from './mask.ts';
 
 const secret = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).filter((s) => s.trim().length >= 8);
 
@@ -70,8 +70,10 @@ describe('secret masking', () => {
   it('masks the start of a secret at the end of a truncated line', () => {
     const value = 'correct-horse-battery';
     for (let length = 480; length < 500; length++) {
-      const shown = mask([value])(cutLine(`${'x'.repeat(length - 1)} ${value} and more`));
-      expect(shown.endsWith(masked) || shown.endsWith(`${masked}${cutMark}`) || shown.length - length < 5, shown).toBe(true);
+      const shown = mask([value])(truncateLine(`${'x'.repeat(length - 1)} ${value} and more`));
+      expect(shown.endsWith(masked) || shown.endsWith(`${masked}${truncationMarker}`) || shown.length - length < 5, shown).toBe(
+        true,
+      );
       expect(shown).not.toContain('corre');
     }
   });
@@ -117,7 +119,7 @@ describe('secret masking', () => {
 
   it('masks secrets that are added later', () => {
     const known = new Set<string>();
-    const hide = maskGrowing(known);
+    const hide = createLiveMask(known);
     expect(hide('hunter22')).toBe('hunter22');
     known.add('hunter22');
     expect(hide('hunter22')).toBe(masked);
@@ -158,7 +160,7 @@ describe('masking private keys', () => {
 
   it.each(encodings)('finds them %s, given as keys or in a kubeconfig', (_, encode) => {
     for (const secrets of [keys, keys.map(kubeconfig)]) {
-      const hide = maskGrowing(new Set(['hunter22', ...secrets]));
+      const hide = createLiveMask(new Set(['hunter22', ...secrets]));
       for (const key of keys) {
         const shown = hide(`before ${encode(key)} after hunter22`);
         expect(shown).toContain(masked);
@@ -169,14 +171,14 @@ describe('masking private keys', () => {
   });
 
   it('does not mask other keys’ certificates, digests and paths', () => {
-    const hide = maskGrowing(new Set(keys));
+    const hide = createLiveMask(new Set(keys));
     const text = `sha256:${'9f86d081884c7d65'.repeat(4)} /var/lib/barque/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots`;
     expect(hide(text)).toBe(text);
   });
 
   it('supports the keys of a thousand nodes without slowing down each line', () => {
     const secrets = new Set<string>();
-    const hide = maskGrowing(secrets);
+    const hide = createLiveMask(secrets);
     for (let i = 0; i < 1000; i++)
       secrets.add(`-----BEGIN PRIVATE KEY-----\n${Buffer.alloc(1200, `${i}`).toString('base64')}\n-----END PRIVATE KEY-----\n`);
     secrets.add('hunter22');

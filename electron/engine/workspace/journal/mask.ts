@@ -1,8 +1,8 @@
 import { type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { maskCut } from './cut-secrets.ts';
-import { KeyPieces } from './key-pieces.ts';
-import { base64Forms, literally, writtenForms } from './secret-forms.ts';
+import { maskTruncatedSecrets } from './truncated-secrets.ts';
+import { KeyFragments } from './key-fragments.ts';
+import { base64Forms, escapeRegExp, escapedForms } from './secret-forms.ts';
 
 /** Replaces known secrets in a text. */
 export type Mask = (text: string) => string;
@@ -19,7 +19,7 @@ const minLineLength = 16;
 const minFragmentLength = { plain: 8, base64: 4 } as const;
 
 /**
- * Returns a function that replaces these secrets in any text: as they are or escaped (`writtenForms`), line by line if they have several
+ * Returns a function that replaces these secrets in any text: as they are or escaped (`escapedForms`), line by line if they have several
  * lines, in base64 (normal and URL-safe, also inside longer data), and as fragments at the end of a truncated line. Values under 4 characters are ignored.
  */
 export function mask(secrets: Iterable<string>): Mask {
@@ -28,12 +28,12 @@ export function mask(secrets: Iterable<string>): Mask {
   for (const secret of secrets) {
     if (secret.length < minSecretLength) continue;
     for (const text of new Set([secret, secret.trim(), ...keyLines(secret)].filter(isLong))) {
-      for (const { source, length } of writtenForms(text)) forms.set(source, length);
+      for (const { source, length } of escapedForms(text)) forms.set(source, length);
       // the lines of a PEM are added separately, and its headers are not secret
       if (!text.startsWith('-----')) fragments.set(text, minFragmentLength.plain);
     }
     for (const text of base64Forms(secret).filter(isLong)) {
-      forms.set(literally(text), text.length);
+      forms.set(escapeRegExp(text), text.length);
       fragments.set(text, minFragmentLength.base64);
     }
   }
@@ -41,12 +41,12 @@ export function mask(secrets: Iterable<string>): Mask {
   // Longest first: if one secret contains another, the rest of the longer one must not remain.
   const longestFirst = [...forms].sort(([, a], [, b]) => b - a).map(([source]) => source);
   const pattern = new RegExp(longestFirst.join('|'), 'g');
-  const partials = [...fragments].map(([text, least]) => ({ text, least }));
+  const partials = [...fragments].map(([text, minLength]) => ({ text, minLength }));
   return (text) =>
     text
       .replace(pattern, masked)
       .split('\n')
-      .map((line) => maskCut(line, partials, masked))
+      .map((line) => maskTruncatedSecrets(line, partials, masked))
       .join('\n');
 }
 
@@ -56,8 +56,8 @@ const isLong = (form: string): boolean => form.length >= minSecretLength;
  * Like `mask`, for a set to which values can be added later. Private keys, and texts that contain them (kubeconfigs), are masked
  * by fragments, but not the headers of a PEM.
  */
-export function maskGrowing(secrets: ReadonlySet<string>): Mask {
-  const keys = new KeyPieces();
+export function createLiveMask(secrets: ReadonlySet<string>): Mask {
+  const keys = new KeyFragments();
   const others: string[] = [];
   let knownCount = 0;
   let hide: Mask = (text) => text;

@@ -1,8 +1,8 @@
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { runEvent } from '../../../../shared/operations/run/event-schema.ts';
-import { unusable } from '../../util/durable-file.ts';
-import { openPlain } from '../../util/own-file.ts';
+import { unusablePathError } from '../../util/durable-file.ts';
+import { openRegularFile } from '../../util/owned-file.ts';
 
 /**
  * The events of a journal. An incomplete last line is ignored: the process was killed, or is writing it now.
@@ -18,7 +18,7 @@ export async function* readJournal(path: string, signal?: AbortSignal): AsyncGen
 
 /** `readline` cannot be used: it also splits lines at U+2028 and U+2029, and returns an incomplete last line. */
 async function* readCompleteLines(path: string, signal?: AbortSignal): AsyncGenerator<string, undefined> {
-  const file = await openPlain(path);
+  const file = await openRegularFile(path);
   if (file === undefined) throw new ProblemError(problem('workspace.unusable', { path, reason: 'ENOENT' }));
   const stream = file.createReadStream(signal === undefined ? {} : { signal });
   let partialLine: Buffer[] = [];
@@ -35,7 +35,7 @@ async function* readCompleteLines(path: string, signal?: AbortSignal): AsyncGene
     }
   } catch (error) {
     signal?.throwIfAborted();
-    throw unusable(path, error);
+    throw unusablePathError(path, error);
   }
 }
 
@@ -55,7 +55,7 @@ export function parseEvent(line: string, path: string, number: number): RunEvent
 }
 
 /** The type and step of a line without parsing all of it, which takes a tenth of the time of `parseEvent`. */
-export function subjectOf(line: string): { readonly type: string; readonly step: string } {
+export function peekTypeAndStep(line: string): { readonly type: string; readonly step: string } {
   try {
     const value: unknown = JSON.parse(line);
     if (typeof value !== 'object' || value === null) return noSubject;

@@ -1,11 +1,11 @@
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { parseJson, writeDurably } from '../../util/durable-file.ts';
-import { readOwn } from '../../util/own-file.ts';
+import { readOwnedFile } from '../../util/owned-file.ts';
 import { hasEndedCluster, isSynced } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
-import { earlierDeployment, earlierRunRequest, fromEarlier } from './earlier-requests.ts';
-import { journalEnds } from './journal-ends.ts';
+import { readLegacyDeployment, legacyRunRequest, convertLegacyRequest } from './legacy-requests.ts';
+import { readJournalEnds } from './journal-ends.ts';
 import { type DeployRequest, type RunRequest, runRequestFile } from './request-schema.ts';
 import { type OperationRequest, operationOf } from '../../../../shared/operations/requests.ts';
 import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
@@ -23,9 +23,10 @@ export const saveRunRequest = (workspace: Workspace, run: string, request: RunRe
 /** The request of a run; undefined if none was saved. @throws {ProblemError} `workspace.broken`, `workspace.link` */
 export async function readRunRequest(workspace: Workspace, run: string): Promise<RunRequest | undefined> {
   const path = fileOf(workspace, run);
-  const text = await readOwn(path);
+  const text = await readOwnedFile(path);
   if (text === undefined) return undefined;
-  if (parseJson(path, text, anyRequest).schema === 'barque-run/v1') return fromEarlier(parseJson(path, text, earlierRunRequest));
+  if (parseJson(path, text, anyRequest).schema === 'barque-run/v1')
+    return convertLegacyRequest(parseJson(path, text, legacyRunRequest));
   return parseJson(path, text, runRequestFile).order;
 }
 
@@ -43,7 +44,7 @@ interface PastRun {
 }
 
 /** How long the typed name of a cluster confirms a reset or a restore, and how long its backup is fresh, in ms. */
-export const confirmationLasts = 60 * 60_000;
+export const confirmationValidityMs = 60 * 60_000;
 
 /**
  * The request that `resume` continues: that of the latest run that has a journal and can still be resumed, as its operation defines it.
@@ -52,7 +53,7 @@ export const confirmationLasts = 60 * 60_000;
  */
 export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
   let [wasChanged, wasUsed] = [false, false];
-  for await (const { order: request, outcome, at, isOutdated } of requestsOf(workspace)) {
+  for await (const { order: request, outcome, at, isOutdated } of listPastRuns(workspace)) {
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
@@ -60,7 +61,7 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
     if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
     const isOpen = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
     if (resumable === 'always' || (!succeeded && isOpen[resumable])) {
-      const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationLasts;
+      const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationValidityMs;
       return 'cluster' in request && !isConfirmed ? { ...request, cluster: '' } : request;
     }
     wasUsed ||= succeeded;
@@ -74,7 +75,7 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
   const requestKey = (one: RunRequest | OperationRequest): string =>
     JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, 'ordered' in one ? one.ordered : undefined]);
   let first: number | undefined;
-  for await (const { order: past, outcome, at, isOutdated } of requestsOf(workspace)) {
+  for await (const { order: past, outcome, at, isOutdated } of listPastRuns(workspace)) {
     if ((outcome === 'success' && !operationOf(past).isTransparent) || isOutdated) break;
     if (requestKey(past) === requestKey(request)) first = at;
   }
@@ -84,7 +85,7 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
 /** The request of the latest deployment, with the bundle of a later upgrade. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */
 export async function latestDeployRequest(workspace: Workspace): Promise<DeployRequest | undefined> {
   let upgraded: BundleFields | undefined;
-  for await (const { order: request, outcome } of requestsOf(workspace)) {
+  for await (const { order: request, outcome } of listPastRuns(workspace)) {
     if (request.operation === 'deploy') return { ...request, ...upgraded };
     if (operationOf(request).installsBundle && needsBundle(request) && outcome === 'success')
       upgraded ??= { bundle: request.bundle, manifest: request.manifest, accepted: request.accepted };
@@ -96,11 +97,11 @@ export async function latestDeployRequest(workspace: Workspace): Promise<DeployR
  * The requests of earlier runs, newest first, back to the end of the previous cluster. Runs from the command line of an earlier
  * Barque share one request.
  */
-export async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
-  let legacyRequest = await earlierDeployment(workspace);
+export async function* listPastRuns(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
+  let legacyRequest = await readLegacyDeployment(workspace);
   let isOutdated = false;
   for (const run of (await workspace.runs()).toReversed()) {
-    const ends = await journalEnds(workspace.journalOf(run));
+    const ends = await readJournalEnds(workspace.journalOf(run));
     if (ends === undefined) {
       isOutdated ||= await isSynced(workspace, run);
       continue;

@@ -5,7 +5,7 @@ import type { Workspace } from '../workspace.ts';
 import { readJournal } from './read-journal.ts';
 
 /** Replays a run's journal. Returns the initial state if the run ended before its first event. */
-export async function runState(workspace: Workspace, run: string, signal: AbortSignal): Promise<RunState> {
+export async function readRunState(workspace: Workspace, run: string, signal: AbortSignal): Promise<RunState> {
   let state = initialRunState;
   const journal = workspace.journalOf(run);
   if (!(await exists(journal))) return state;

@@ -7,7 +7,7 @@ import { hostFacts } from '../../../../shared/model/facts.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import { readOwnJson } from '../../util/own-file.ts';
+import { readOwnedJson } from '../../util/owned-file.ts';
 import type { Workspace } from '../workspace.ts';
 import { type Mask, maskProblem } from './mask.ts';
 
@@ -42,7 +42,7 @@ export function saveChecks(
 
 /** The checks of a run; undefined if it ran none, or if the file is damaged, which must not prevent a handover. */
 export const readChecks = (workspace: Workspace, run: string): Promise<SavedChecks | undefined> =>
-  readOwnJson(checksFileOf(workspace, run), checksFile).catch((error: unknown) => {
+  readOwnedJson(checksFileOf(workspace, run), checksFile).catch((error: unknown) => {
     if (error instanceof ProblemError) return undefined;
     throw error;
   });

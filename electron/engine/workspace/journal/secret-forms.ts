@@ -11,8 +11,8 @@ const maxEscapedLength = 1000;
  * The patterns for a secret in a command's output: verbatim, or with characters escaped as in JSON, Go's %q, C, URLs and shells, also twice; and all of it in
  * hexadecimal, also in groups.
  */
-export function writtenForms(secret: string): Form[] {
-  if (secret.length > maxEscapedLength) return [{ source: literally(secret), length: secret.length }];
+export function escapedForms(secret: string): Form[] {
+  if (secret.length > maxEscapedLength) return [{ source: escapeRegExp(secret), length: secret.length }];
   // consecutive backslashes are one token: as several, one text would match them in many ways
   const tokens = secret.match(/\\+|[^\\]/gsu) ?? [];
   const bytes = [...Buffer.from(secret, 'utf8')].map((byte) => hexPattern(byte, 2));
@@ -38,7 +38,7 @@ function escapePattern(token: string): string {
     each((byte) => `\\\\{1,2}0?${byte.toString(8).padStart(3, '0')}`),
     ...(specialEscapes[token] ?? []),
     // last, because some characters are also the beginning of their form: a percent sign in URLs, a single quote in a shell
-    `\\\\{0,3}${literally(token)}`,
+    `\\\\{0,3}${escapeRegExp(token)}`,
   ].join('|')})`;
 }
 
@@ -60,7 +60,7 @@ const hexPattern = (value: number, digits: number): string =>
     .replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`);
 
 /** The source of a regular expression that matches exactly this text. */
-export const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&');
+export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&');
 
 /**
  * The forms that a secret can have inside base64, which encodes 3 bytes in 4 characters: one for each position within such a

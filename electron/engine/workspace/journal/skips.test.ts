@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Outcome, RunEvent, RunOutcome } from '../../../../shared/operations/run/event.ts';
 import { openJournal } from './journal.ts';
-import { decideSkips, maySkip, skippedInLatest, withSkips } from './skips.ts';
+import { decideSkips, listSkippableSteps, listSkippedSteps, mergeSkips } from './skips.ts';
 import { createWorkspace, type Workspace } from '../workspace.ts';
 
 const signal = new AbortController().signal;
@@ -55,7 +55,7 @@ describe('deciding to skip steps', () => {
     await createRun('failed', { 'init/m1': 'failed', 'helm/m1': 'failed', 'helm/m2': 'changed' });
     await createRun('failed', {});
     expect(await trySkip('helm/m1')).toEqual([{ step: 'helm/m1', by: 'ops@laptop', at: 7 }]);
-    expect(await maySkip(workspace, signal)).toEqual(['helm/m1']);
+    expect(await listSkippableSteps(workspace, signal)).toEqual(['helm/m1']);
     expect(await trySkip('init/m1', 'helm/m1', 'helm/m2', 'helm/m9')).toEqual([
       refusal('init/m1', 'needed', ['helm/m1']),
       refusal('helm/m2', 'not-failed', ['helm/m1']),
@@ -70,7 +70,7 @@ describe('deciding to skip steps', () => {
 
   it('is remembered; a later decision about the same step replaces the earlier one', () => {
     const skip = (step: string, at: number) => ({ step, by: 'ops@laptop', at });
-    expect(withSkips([skip('a', 1), skip('b', 1)], [skip('b', 2), skip('c', 2)])).toEqual([
+    expect(mergeSkips([skip('a', 1), skip('b', 1)], [skip('b', 2), skip('c', 2)])).toEqual([
       skip('a', 1),
       skip('b', 2),
       skip('c', 2),
@@ -79,10 +79,10 @@ describe('deciding to skip steps', () => {
 });
 
 it('the skipped steps that are reported for a cluster are those of the latest successful run', async () => {
-  expect(await skippedInLatest(workspace)).toEqual([]);
+  expect(await listSkippedSteps(workspace)).toEqual([]);
   await createRun('success', { 'helm/m1': 'skipped' }, ['helm/m1']);
   await createRun('failed', { 'init/m1': 'failed' });
-  expect(await skippedInLatest(workspace)).toEqual(['helm/m1']);
+  expect(await listSkippedSteps(workspace)).toEqual(['helm/m1']);
   await createRun('success', { 'helm/m1': 'changed' });
-  expect(await skippedInLatest(workspace)).toEqual([]);
+  expect(await listSkippedSteps(workspace)).toEqual([]);
 });

@@ -2,8 +2,8 @@ import type { StepId } from '../../../../shared/plan/plan.ts';
 import { problem, throwAll } from '../../../../shared/problems/problem.ts';
 import type { Skip } from '../../../../shared/operations/run/skipping.ts';
 import type { StepState } from '../../../../shared/operations/run/state.ts';
-import { journalEnds } from './journal-ends.ts';
-import { runState } from './run-state.ts';
+import { readJournalEnds } from './journal-ends.ts';
+import { readRunState } from './run-state.ts';
 import type { Workspace } from '../workspace.ts';
 
 /**
@@ -35,19 +35,19 @@ export async function decideSkips(
 }
 
 /** The steps that failed in the latest run with steps and may be skipped. */
-export const maySkip = async (workspace: Workspace, signal: AbortSignal): Promise<StepId[]> =>
+export const listSkippableSteps = async (workspace: Workspace, signal: AbortSignal): Promise<StepId[]> =>
   filterSkippable(await latestSteps(workspace, signal));
 
 /** Combines earlier and new decisions; for the same step the new one counts. */
-export const withSkips = (before: readonly Skip[], decided: readonly Skip[]): Skip[] => [
+export const mergeSkips = (before: readonly Skip[], decided: readonly Skip[]): Skip[] => [
   ...before.filter(({ step }) => !decided.some((skip) => skip.step === step)),
   ...decided,
 ];
 
 /** The steps that the latest successful run skipped. */
-export async function skippedInLatest(workspace: Workspace): Promise<readonly StepId[]> {
+export async function listSkippedSteps(workspace: Workspace): Promise<readonly StepId[]> {
   for (const run of (await workspace.runs()).toReversed()) {
-    const end = (await journalEnds(workspace.journalOf(run)))?.end;
+    const end = (await readJournalEnds(workspace.journalOf(run)))?.end;
     if (end?.outcome === 'success') return end.skipped ?? [];
   }
   return [];
@@ -58,7 +58,7 @@ const filterSkippable = (steps: readonly StepState[]): StepId[] =>
 
 async function latestSteps(workspace: Workspace, signal: AbortSignal): Promise<StepState[]> {
   for (const run of (await workspace.runs()).toReversed()) {
-    const { steps } = await runState(workspace, run, signal);
+    const { steps } = await readRunState(workspace, run, signal);
     if (steps.length > 0) return [...steps];
   }
   return [];

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { JournalFollower } from './follow.ts';
-import { journalEnds } from './journal-ends.ts';
+import { readJournalEnds } from './journal-ends.ts';
 import { StepLog } from './step-log.ts';
 
 let dir: string;
@@ -102,12 +102,12 @@ describe('the first and last event of a journal', () => {
   });
 
   test('are found however long the last line is', async () => {
-    expect(await journalEnds(path)).toBeUndefined();
+    expect(await readJournalEnds(path)).toBeUndefined();
     await write([output('a', 'one', 5)]);
-    expect(await journalEnds(path)).toEqual({ startedAt: 5, end: undefined });
+    expect(await readJournalEnds(path)).toEqual({ startedAt: 5, end: undefined });
     await write([output('a', 'z'.repeat(4000)), end(30)]);
-    expect(await journalEnds(path)).toEqual({ startedAt: 5, end: end(30) });
+    expect(await readJournalEnds(path)).toEqual({ startedAt: 5, end: end(30) });
     await appendFile(path, '{"at":10,"type":"torn');
-    expect((await journalEnds(path))?.startedAt).toBe(5);
+    expect((await readJournalEnds(path))?.startedAt).toBe(5);
   });
 });

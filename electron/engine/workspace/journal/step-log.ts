@@ -1,7 +1,7 @@
-import { unusable } from '../../util/durable-file.ts';
-import { openPlain } from '../../util/own-file.ts';
-import { type Block, GrowingLines, linesOf } from './journal-lines.ts';
-import { parseEvent, subjectOf } from './read-journal.ts';
+import { unusablePathError } from '../../util/durable-file.ts';
+import { openRegularFile } from '../../util/owned-file.ts';
+import { type Block, LineTailer, linesOf } from './journal-lines.ts';
+import { parseEvent, peekTypeAndStep } from './read-journal.ts';
 
 /** Lines of a step's output, and the number of lines so far. */
 export interface LogPage {
@@ -24,7 +24,7 @@ const outputMarker = '"type":"step-output"';
  */
 export class StepLog {
   readonly #path: string;
-  readonly #lines: GrowingLines;
+  readonly #lines: LineTailer;
   readonly #blocks: Omit<Block, 'lines'>[] = [];
   readonly #steps = new Map<string, StepIndex>();
   /** Reads one after the other; never rejects. */
@@ -32,7 +32,7 @@ export class StepLog {
 
   constructor(path: string) {
     this.#path = path;
-    this.#lines = new GrowingLines(path);
+    this.#lines = new LineTailer(path);
   }
 
   /** `count` lines of a step's output, starting at `from`. @throws {ProblemError} `workspace.unusable`, `run.journal-broken` */
@@ -69,7 +69,7 @@ export class StepLog {
     const block = this.#blocks.push(position) - 1;
     for (const line of lines) {
       if (!line.includes(outputMarker)) continue;
-      const { type, step } = subjectOf(line);
+      const { type, step } = peekTypeAndStep(line);
       if (type !== 'step-output') continue;
       let stepIndex = this.#steps.get(step);
       if (stepIndex === undefined) this.#steps.set(step, (stepIndex = { blocks: [], before: [], total: 0 }));
@@ -86,17 +86,17 @@ export class StepLog {
     if (position === undefined) return [];
     const bytes = Buffer.alloc(position.bytes);
     try {
-      const file = await openPlain(this.#path);
+      const file = await openRegularFile(this.#path);
       try {
         await file?.read(bytes, 0, bytes.length, position.offset);
       } finally {
         await file?.close();
       }
     } catch (error) {
-      throw unusable(this.#path, error);
+      throw unusablePathError(this.#path, error);
     }
     return linesOf(bytes).flatMap((line, i) => {
-      if (!line.includes(outputMarker) || subjectOf(line).step !== step) return [];
+      if (!line.includes(outputMarker) || peekTypeAndStep(line).step !== step) return [];
       const event = parseEvent(line, this.#path, position.first + i);
       return event.type === 'step-output' ? [{ at: event.at, line: event.line }] : [];
     });

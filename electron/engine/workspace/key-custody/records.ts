@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import { erasure, type ErasureRecord, handOver, type HandOverRecord } from '../../../../shared/model/key-records.ts';
+import { erasureRecord, type ErasureRecord, handoverRecord, type HandoverRecord } from '../../../../shared/model/key-records.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import { readOwnJson } from '../../util/own-file.ts';
+import { readOwnedJson } from '../../util/owned-file.ts';
 
 const records = z.strictObject({
   schema: z.literal('barque-keys/v1'),
-  handedOver: z.array(handOver),
+  handedOver: z.array(handoverRecord),
   /** Absent while the keys are here. */
-  erased: erasure.optional(),
+  erased: erasureRecord.optional(),
 });
 /** Who received copies of the cluster's keys, and whether the keys were erased here. For the report and for later questions. */
 export type KeyRecords = Omit<z.infer<typeof records>, 'schema'>;
@@ -17,11 +17,11 @@ const fileOf = (dir: string) => join(dir, 'keys.json');
 
 /** Reads the records of the workspace in `dir`. */
 export async function readKeyRecords(dir: string): Promise<KeyRecords> {
-  const { handedOver, erased } = (await readOwnJson(fileOf(dir), records)) ?? { handedOver: [] };
+  const { handedOver, erased } = (await readOwnedJson(fileOf(dir), records)) ?? { handedOver: [] };
   return { handedOver, ...(erased && { erased }) };
 }
 
-export async function recordHandOver(dir: string, record: HandOverRecord): Promise<void> {
+export async function recordHandover(dir: string, record: HandoverRecord): Promise<void> {
   const known = await readKeyRecords(dir);
   await write(dir, { ...known, handedOver: [...known.handedOver, record] });
 }

@@ -1,4 +1,4 @@
-import { archOf, programs } from '../../../bundle/resources.ts';
+import { archOf, binaryResources } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
 import { nodesReady } from '../../../plan/steps/health-checks.ts';
 import { stepId } from '../../../plan/step-draft.ts';
@@ -37,7 +37,7 @@ export const helm: AddOn = {
       // nothing waits for it, so it must not delay the steps that others wait for
       needs: [stepId(nodesReady, first)],
       resources: [
-        ...programs(bundle, archOf(node), ['helm']),
+        ...binaryResources(bundle, archOf(node), ['helm']),
         { kind: 'link', path: '/usr/local/bin/helm', to: `${layout.bin}/helm`, unlessPresent: true },
         { kind: 'file', path: '/etc/bash_completion.d/barque', mode: 0o644, content: completion },
       ],

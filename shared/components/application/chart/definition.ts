@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { as } from '../../../model/format.ts';
+import { withFormat } from '../../../model/format.ts';
 import { layout } from '../../../model/layout.ts';
 import type { BundleManifest } from '../../../model/bundle.ts';
 import { json, namespace as namespaceName, partName, releaseName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { problem, ProblemError, type Problem } from '../../../problems/problem.ts';
-import { revisionOf } from '../../../model/text/revision.ts';
+import { hashRevision } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 import { addedImages, application, pullSetting } from '../application.ts';
 
@@ -24,8 +24,10 @@ export const chart = application({
       about: { en: 'the name of the release, if it is not that of the chart', zh: 'release 名称，默认与 chart 相同' },
     }),
     namespace: setting(namespaceName.default('default'), { about: { en: 'its namespace', zh: '命名空间' } }),
-    values: setting(z.record(z.string(), json, as('map')).default({}), { about: { en: 'its values', zh: 'values 的内容' } }),
-    images: setting(z.array(z.string(), as('list')).default([]), {
+    values: setting(z.record(z.string(), json, withFormat('map')).default({}), {
+      about: { en: 'its values', zh: 'values 的内容' },
+    }),
+    images: setting(z.array(z.string(), withFormat('list')).default([]), {
       about: {
         en: 'images that its pods run, beside those that were found in it',
         zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
@@ -53,7 +55,7 @@ export const chart = application({
       const archive = `${layout.manifests}/${name}-${version}.tgz`;
       const valuesFile = `${layout.manifests}/${namespace}-${release}.values.yaml`;
       const text = yaml(values);
-      const revision = revisionOf(`${digest}\n${text}`);
+      const revision = hashRevision(`${digest}\n${text}`);
       const access = ['--kubeconfig', layout.adminConf, '--namespace', namespace];
       const kubectl = [`${layout.bin}/kubectl`, ...access, '--request-timeout', '5s', 'get'];
       return [

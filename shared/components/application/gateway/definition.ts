@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { application } from '../application.ts';
-import { may, reading, running, service } from '../controller.ts';
-import { applied, fromManifest } from '../from-manifest.ts';
+import { rbacRule, readVerbs, deployController, controllerService } from '../controller.ts';
+import { applyObjects, fromManifest } from '../from-manifest.ts';
 
 // Sources: Traefik's reference of the providers Kubernetes Gateway and Kubernetes Ingress, and pkg/provider/kubernetes/*/client.go for what it reads.
 
@@ -60,15 +60,15 @@ export const gateway = application({
     faults: (bundle) => crds.flatMap(({ faults }) => faults(bundle)),
     resources: ({ bundle }) => [
       ...crds.flatMap(({ resources }) => resources({ bundle })),
-      ...running(bundle, {
+      ...deployController(bundle, {
         ...{ name, repository, replicas: 2 },
         rules: [
-          may(reading, '', 'namespaces', 'nodes', 'services', 'secrets', 'configmaps'),
-          may(reading, 'discovery.k8s.io', 'endpointslices'),
-          may(reading, 'networking.k8s.io', 'ingresses', 'ingressclasses'),
-          may(['update'], 'networking.k8s.io', 'ingresses/status'),
-          may(reading, group, ...kinds),
-          may(['update'], group, ...withStatus.map((kind) => `${kind}/status`)),
+          rbacRule(readVerbs, '', 'namespaces', 'nodes', 'services', 'secrets', 'configmaps'),
+          rbacRule(readVerbs, 'discovery.k8s.io', 'endpointslices'),
+          rbacRule(readVerbs, 'networking.k8s.io', 'ingresses', 'ingressclasses'),
+          rbacRule(['update'], 'networking.k8s.io', 'ingresses/status'),
+          rbacRule(readVerbs, group, ...kinds),
+          rbacRule(['update'], group, ...withStatus.map((kind) => `${kind}/status`)),
         ],
         container: {
           args: [
@@ -85,7 +85,7 @@ export const gateway = application({
         },
         objects: [
           // without MetalLB it has NodePorts only
-          service(name, {
+          controllerService(name, {
             type: 'LoadBalancer',
             ports: [
               { name: 'http', port: 80, targetPort: ports.http },
@@ -94,7 +94,7 @@ export const gateway = application({
           }),
         ],
       }),
-      applied('add-on-gateway-classes.yaml', ...classes, sharedGateway),
+      applyObjects('add-on-gateway-classes.yaml', ...classes, sharedGateway),
     ],
   }),
 });

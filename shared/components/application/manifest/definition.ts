@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { as } from '../../../model/format.ts';
+import { withFormat } from '../../../model/format.ts';
 import { partName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { addedImages, application, pullSetting } from '../application.ts';
@@ -12,7 +12,7 @@ export const manifest = application({
     kind: z.literal('manifest'),
     file: setting(partName, { about: { en: 'the manifest in the bundle', zh: '离线包中的清单' } }),
     /** Without a default, so that recorded specs stay equal. */
-    images: setting(z.array(z.string(), as('list')).optional(), {
+    images: setting(z.array(z.string(), withFormat('list')).optional(), {
       about: {
         en: 'images that its pods run, beside those that were found in it',
         zh: '除自动识别的镜像外，其 Pod 还需要的镜像',

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
-import { as } from '../../../model/format.ts';
+import { withFormat } from '../../../model/format.ts';
 import { addressRange } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { withContainer } from '../../bundled-manifest.ts';
 import type { Clients } from '../../component.ts';
 import { application } from '../application.ts';
-import { applied, fromManifest } from '../from-manifest.ts';
+import { applyObjects, fromManifest } from '../from-manifest.ts';
 
 // Sources: config/manifests/metallb-native.yaml and speaker/main.go of metallb/metallb; https://metallb.io/configuration/
 
@@ -21,7 +21,7 @@ export const metallb = application({
   id: 'metallb',
   schema: z.strictObject({
     kind: z.literal('metallb'),
-    addresses: setting(z.array(addressRange, as('filledList')).min(1, as('filledList')), {
+    addresses: setting(z.array(addressRange, withFormat('filledList')).min(1, withFormat('filledList')), {
       about: {
         en: "free addresses in the nodes' network for LoadBalancer services, as ranges or networks",
         zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段',
@@ -56,7 +56,7 @@ export const metallb = application({
       changes: () => [withContainer('speaker', 'speaker', { variables: {}, args: ['--ignore-exclude-lb'] })],
     });
     const header = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'barque', namespace: 'metallb-system' } };
-    const pool = applied(
+    const pool = applyObjects(
       'metallb-pool.yaml',
       { ...header, kind: 'IPAddressPool', spec: { addresses, avoidBuggyIPs: true } },
       { ...header, kind: 'L2Advertisement', spec: { ipAddressPools: [header.metadata.name] } },

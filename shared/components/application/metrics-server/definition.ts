@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { application, verifyKubeletsSetting } from '../application.ts';
-import { bound, may, reading, running, service } from '../controller.ts';
-import { applied } from '../from-manifest.ts';
+import { roleBinding, rbacRule, readVerbs, deployController, controllerService } from '../controller.ts';
+import { applyObjects } from '../from-manifest.ts';
 
 // Sources: README.md and FAQ.md of kubernetes-sigs/metrics-server; https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/
 
@@ -16,7 +16,7 @@ const viewerRole = {
   apiVersion: 'rbac.authorization.k8s.io/v1',
   kind: 'ClusterRole',
   metadata: { name: `barque:${name}:view`, labels: { 'rbac.authorization.k8s.io/aggregate-to-view': 'true' } },
-  rules: [may(reading, group, 'pods', 'nodes')],
+  rules: [rbacRule(readVerbs, group, 'pods', 'nodes')],
 };
 
 /** The server generates a self-signed certificate at each start, so the API server cannot verify it. */
@@ -47,14 +47,14 @@ export const metricsServer = application({
     images: () => [repository],
     faults: () => [],
     resources: ({ bundle }) => [
-      ...running(bundle, {
+      ...deployController(bundle, {
         // two replicas: while its API is unavailable, no namespace can be deleted
         ...{ name, repository, replicas: 2 },
         rules: [
-          may(reading, '', 'nodes', 'pods'),
-          may(['get'], '', 'nodes/metrics'),
-          may(['create'], 'authentication.k8s.io', 'tokenreviews'),
-          may(['create'], 'authorization.k8s.io', 'subjectaccessreviews'),
+          rbacRule(readVerbs, '', 'nodes', 'pods'),
+          rbacRule(['get'], '', 'nodes/metrics'),
+          rbacRule(['create'], 'authentication.k8s.io', 'tokenreviews'),
+          rbacRule(['create'], 'authorization.k8s.io', 'subjectaccessreviews'),
         ],
         container: {
           args: [
@@ -69,12 +69,12 @@ export const metricsServer = application({
         },
         pod: { priorityClassName: 'system-cluster-critical', volumes: [{ name: 'tmp', emptyDir: {} }] },
         objects: [
-          bound(name, 'extension-apiserver-authentication-reader', 'kube-system'),
+          roleBinding(name, 'extension-apiserver-authentication-reader', 'kube-system'),
           viewerRole,
-          service(name, { ports: [{ port: 443, targetPort: port }] }),
+          controllerService(name, { ports: [{ port: 443, targetPort: port }] }),
         ],
       }),
-      applied('add-on-metrics-api.yaml', apiService),
+      applyObjects('add-on-metrics-api.yaml', apiService),
     ],
   }),
 });

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
-import { as } from '../../../model/format.ts';
+import { withFormat } from '../../../model/format.ts';
 import { clusterName as objectName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import { revisionOf } from '../../../model/text/revision.ts';
+import { hashRevision } from '../../../model/text/revision.ts';
 import { application, verifyKubeletsSetting } from '../application.ts';
-import { may, reading, running, service } from '../controller.ts';
+import { rbacRule, readVerbs, deployController, controllerService } from '../controller.ts';
 import { prometheusConfig } from './config.ts';
 
 const name = 'monitoring';
@@ -24,7 +24,7 @@ export const monitoring = application({
         zh: '其存储卷的存储类；不指定时，数据随 Pod 一起丢失',
       },
     }),
-    gigabytes: setting(z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(10), {
+    gigabytes: setting(z.int(withFormat('count')).min(1, withFormat('count')).max(1000, withFormat('count')).default(10), {
       about: { en: 'the space for its figures', zh: '监控数据可用的空间' },
     }),
     verifyKubelets: verifyKubeletsSetting,
@@ -48,12 +48,12 @@ export const monitoring = application({
       images: () => [repository],
       faults: () => [],
       resources: ({ bundle }) =>
-        running(bundle, {
+        deployController(bundle, {
           ...{ name, repository, replicas: 1 },
           rules: [
-            may(reading, '', 'nodes', 'pods', 'services'),
-            may(reading, 'discovery.k8s.io', 'endpointslices'),
-            may(['get'], '', 'nodes/metrics'),
+            rbacRule(readVerbs, '', 'nodes', 'pods', 'services'),
+            rbacRule(readVerbs, 'discovery.k8s.io', 'endpointslices'),
+            rbacRule(['get'], '', 'nodes/metrics'),
             { nonResourceURLs: ['/metrics'], verbs: ['get'] },
           ],
           container: {
@@ -72,11 +72,11 @@ export const monitoring = application({
             ],
           },
           // it reads its configuration only when it starts
-          annotations: { 'barque/settings': revisionOf(config) },
+          annotations: { 'barque/settings': hashRevision(config) },
           objects: [
             { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'prometheus.yaml': config } },
             ...(storageClass === undefined ? [] : [claim]),
-            service(name, { ports: [{ port }] }),
+            controllerService(name, { ports: [{ port }] }),
           ],
         }),
     };

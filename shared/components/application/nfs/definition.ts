@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
-import { as } from '../../../model/format.ts';
+import { withFormat } from '../../../model/format.ts';
 import { addressOrName, path as absolutePath } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { application } from '../application.ts';
-import { may, reading, running } from '../controller.ts';
+import { rbacRule, readVerbs, deployController } from '../controller.ts';
 
 // Sources: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the lab's kernel has no NFS.
 
@@ -17,10 +17,10 @@ function parseExport(exported: string): { readonly server: string; readonly path
   return { server, path: rest.join(':') };
 }
 
-const nfsExport = z.string(as('nfsExport')).refine((text) => {
+const nfsExport = z.string(withFormat('nfsExport')).refine((text) => {
   const { server, path } = parseExport(text);
   return addressOrName.safeParse(server).success && (path === '/' || absolutePath.safeParse(path).success);
-}, as('nfsExport'));
+}, withFormat('nfsExport'));
 
 /** Volumes as directories on the site's NFS server. Pods on any node can use them. */
 export const nfs = application({
@@ -64,14 +64,14 @@ export const nfs = application({
       faults: () => [],
       hostPrograms: { 'mount.nfs': ['nfs-common', 'nfs-utils'] },
       resources: ({ bundle }) =>
-        running(bundle, {
+        deployController(bundle, {
           ...{ name, repository, replicas: 1 },
           rules: [
-            may(reading, '', 'nodes'),
-            may([...reading, 'create', 'delete'], '', 'persistentvolumes'),
-            may([...reading, 'update'], '', 'persistentvolumeclaims'),
-            may(reading, 'storage.k8s.io', 'storageclasses'),
-            may(['create', 'update', 'patch'], '', 'events'),
+            rbacRule(readVerbs, '', 'nodes'),
+            rbacRule([...readVerbs, 'create', 'delete'], '', 'persistentvolumes'),
+            rbacRule([...readVerbs, 'update'], '', 'persistentvolumeclaims'),
+            rbacRule(readVerbs, 'storage.k8s.io', 'storageclasses'),
+            rbacRule(['create', 'update', 'patch'], '', 'events'),
           ],
           container: {
             env: Object.entries(variables).map(([variable, value]) => ({ name: variable, value })),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { archOf, imageOf } from '../../../bundle/resources.ts';
+import { archOf, requireImage } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { address, dnsName } from '../../../model/scalars.ts';
@@ -7,7 +7,7 @@ import { setting } from '../../../model/setting.ts';
 import * as core from '../../../plan/steps/core.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
-import type { ComponentNode, Peer, Place } from '../../component.ts';
+import type { ComponentNode, Peer, ComponentContext } from '../../component.ts';
 import { endpoint, type EndpointPod, portSetting, routerIdField, routerIdSetting } from '../endpoint.ts';
 import { balancers } from './balancers.ts';
 import { keepalivedCheck } from './health-check.ts';
@@ -68,7 +68,7 @@ const vipStep: StepKind = {
 export const keepalived = endpoint({
   id: 'keepalived',
   schema,
-  usual: true,
+  isDefault: true,
   name: { en: 'A VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
   addressHint: {
     en: "A free address of the masters' network; it moves to another master when one is lost",
@@ -102,12 +102,12 @@ export const keepalived = endpoint({
     path,
   })),
   ownedNames: { config: ['keepalived'], run: ['keepalived'] },
-  noted: keepalivedPaths.revision,
+  revisionFile: keepalivedPaths.revision,
   pod: keepalivedContainer,
   images: [{ repository }],
   steps: [vipStep],
   with: (settings) => ({
-    virtualAddress: settings.address,
+    vip: settings.address,
     ...(settings.name !== undefined && { name: settings.name, hosts: () => [`${settings.address} ${settings.name}`] }),
     apiPort: settings.port,
     vrrp: true,
@@ -127,9 +127,9 @@ export const keepalived = endpoint({
         resources: [
           ...keepalivedFiles({ ...settings, peersOnly }, peers, node),
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
-          podManifest(keepalivedPaths.pod, keepalivedPod(imageOf(bundle, archOf(node), repository).name)),
+          podManifest(keepalivedPaths.pod, keepalivedPod(requireImage(bundle, archOf(node), repository).name)),
           reload({ ...settings, peersOnly }, peers, node),
-          ...balancerResources(settings, { peers, trustAnchor }, node, imageOf(bundle, archOf(node), repository).name),
+          ...balancerResources(settings, { peers, trustAnchor }, node, requireImage(bundle, archOf(node), repository).name),
         ],
       })),
     peers: ({ peers, peersOnly }, node) => [
@@ -138,7 +138,7 @@ export const keepalived = endpoint({
       ...balancerConfigResources(settings, peers, node),
     ],
     ...(settings.balancer !== 'none' && { serving: (masters, node) => balancerConfigResources(settings, masters, node) }),
-    aside: {
+    vipRelease: {
       proof: {
         name: 'stands-aside',
         until: keepalivedPaths.aside,
@@ -157,7 +157,7 @@ export const keepalived = endpoint({
 /** The manifest of a static pod. */
 const podManifest = (path: string, content: string): Resource => ({ kind: 'file', path, mode: 0o600, content });
 
-type ConfigArgs = [Settings & Partial<Pick<Place, 'peersOnly'>>, readonly Peer[], ComponentNode];
+type ConfigArgs = [Settings & Partial<Pick<ComponentContext, 'peersOnly'>>, readonly Peer[], ComponentNode];
 
 /** Keepalived's health check script and configuration on a master. */
 const keepalivedFiles = (...[settings, peers, node]: ConfigArgs): Resource[] => [
@@ -184,7 +184,7 @@ const balancerConfigResources = (...args: ConfigArgs): Resource[] => findBalance
 /** Installs the selected load balancer, and removes the others. */
 function balancerResources(
   settings: Settings,
-  { peers, trustAnchor }: Pick<Place, 'peers' | 'trustAnchor'>,
+  { peers, trustAnchor }: Pick<ComponentContext, 'peers' | 'trustAnchor'>,
   node: ComponentNode,
   image: string,
 ): Resource[] {

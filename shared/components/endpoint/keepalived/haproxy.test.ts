@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../../templates/sample.fixture.ts';
+import { sampleCluster } from '../../../templates/sample.fixture.ts';
 import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { balancer, balancerConfiguration } from './haproxy.ts';
 import { keepalivedCheck } from './health-check.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
-const cluster = sample();
+const cluster = sampleCluster();
 const settings = { address: '10.0.0.5', port: 6443, virtualRouterId: 51 };
 
 test("renders HAProxy's configuration and pod, and Keepalived's health check", async () => {

@@ -1,5 +1,5 @@
 import type { Peer } from '../../component.ts';
-import { anchorInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
+import { caPathInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
 import { haproxyConfiguration, haproxyServers } from '../haproxy.ts';
 import { keepalivedDirectory, keepalivedRun, type Settings } from './keepalived.ts';
 
@@ -39,7 +39,7 @@ export const balancerConfiguration = (
 backend masters
     balance leastconn
     option httpchk GET /readyz
-    default-server check check-ssl verify required ca-file ${anchorInPod} inter 1s fastinter 500ms fall 2 rise 2 on-marked-down shutdown-sessions
+    default-server check check-ssl verify required ca-file ${caPathInPod} inter 1s fastinter 500ms fall 2 rise 2 on-marked-down shutdown-sessions
 ${haproxyServers(
   masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
   port,

@@ -82,7 +82,7 @@ healthy() {
 const pulse = `echo 1 1<>${keepalivedPaths.ended}; sleep 0.3; echo 0 1<>${keepalivedPaths.ended}`;
 
 /** Fails a check while its host releases the VIP. */
-export const standsAside = `# a clock that was set back makes nobody stand aside for long
+export const vipReleaseCheck = `# a clock that was set back makes nobody stand aside for long
 if read -r until <${keepalivedPaths.aside}; then
   now=$(date +%s)
   [ "$until" -gt "$now" ] && [ "$until" -le $((now + ${2 * vipReleaseSeconds})) ] && exit 1
@@ -112,7 +112,7 @@ note() {
 
 note ${keepalivedPaths.revision} "$1"
 poll api https://${node.nodeAddress}:${port}/readyz --output /dev/null --cacert ${layout.kubernetesPki}/ca.crt
-${haproxy ? haproxyPoll(haproxy) : ''}${standsAside}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
+${haproxy ? haproxyPoll(haproxy) : ''}${vipReleaseCheck}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
 healthy api && [ "$failures" = 0 ] && exit 0
 [ "$failures" != 1 ] || sleep ${periodSeconds}
 healthy api

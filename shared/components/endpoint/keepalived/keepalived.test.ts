@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { keepalivedCheck } from './health-check.ts';
 import { keepalivedConfig, keepalivedPod, keepalivedRevision } from './keepalived.ts';
-import { sample } from '../../../templates/sample.fixture.ts';
+import { sampleCluster } from '../../../templates/sample.fixture.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 const image = 'docker.io/barque/keepalived:2.3.4';
-const cluster = sample();
+const cluster = sampleCluster();
 const settings = { address: '10.0.0.5', port: 6443, virtualRouterId: 51 };
 const renderConfig = (node: typeof cluster.first) => keepalivedConfig(settings, cluster.masters, node);
 

@@ -1,6 +1,6 @@
 import { layout } from '../../../model/layout.ts';
 import type { ComponentNode, Peer } from '../../component.ts';
-import { revisionOf } from '../../../model/text/revision.ts';
+import { hashRevision } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 
 // Sources: keepalived.conf(5), https://www.keepalived.org/manpage.html; RFC 5798 (VRRP version 3).
@@ -72,17 +72,17 @@ export const keepalivedConfig = (settings: Settings, peerList: readonly Peer[], 
 
 /** A hash that identifies the version of the configuration. */
 export const keepalivedRevision = (settings: Settings, peerList: readonly Peer[], node: ComponentNode): string =>
-  revisionOf(renderConfig(settings, peerList, node, ''));
+  hashRevision(renderConfig(settings, peerList, node, ''));
 
 /** The lines of `global_defs` for gratuitous ARP. */
-export const announcements = `    vrrp_garp_master_repeat 10
+export const garpSettings = `    vrrp_garp_master_repeat 10
     vrrp_garp_interval 0.1
     vrrp_garp_master_delay 1
     vrrp_garp_master_refresh 5
 `;
 
 /** The lines of `vrrp_instance` that name the peers. A lone host has none: an empty block is an error, and a source without peers will become one. */
-export function unicastTo(peerList: readonly string[], { nodeAddress }: Peer, peersOnly: boolean): string {
+export function unicastLines(peerList: readonly string[], { nodeAddress }: Peer, peersOnly: boolean): string {
   // a removed master's address may have been reused by another host
   const peers = [...new Set(peerList)].filter((address) => address !== nodeAddress);
   const block = peers.map((peer) => `        ${peer}\n`).join('');
@@ -93,7 +93,7 @@ export function unicastTo(peerList: readonly string[], { nodeAddress }: Peer, pe
 function renderConfig(settings: Settings, peerList: readonly Peer[], node: ComponentNode, revision: string): string {
   if (!node.card) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
   const addresses = peerList.map(({ nodeAddress }) => nodeAddress);
-  const unicast = unicastTo(addresses, node, settings.peersOnly === true);
+  const unicast = unicastLines(addresses, node, settings.peersOnly === true);
   // a healthy master has 150 either way, so the VIP stays where it is while `peersOnly` is being switched
   const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
   const ended = unicast && {
@@ -105,7 +105,7 @@ function renderConfig(settings: Settings, peerList: readonly Peer[], node: Compo
     vrrp_version 3
     script_user root
     enable_script_security
-${announcements}}
+${garpSettings}}
 
 vrrp_script api {
     script "${containerDirectory}/check-api ${revision}"

@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
-import { revisionOf } from '../../../model/text/revision.ts';
+import { hashRevision } from '../../../model/text/revision.ts';
 import type { Peer } from '../../component.ts';
-import { anchorInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
+import { caPathInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
 import { keepalivedDirectory as directory, keepalivedRun as run, type Settings } from './keepalived.ts';
 
 // Sources: https://nginx.org/en/docs/stream/ngx_stream_upstream_module.html, .../ngx_stream_proxy_module.html, https://nginx.org/en/docs/control.html
@@ -53,7 +53,7 @@ stream {
 /** The masters that may get connections: not those that have left the cluster. */
 export function nginxMasters(masters: readonly Peer[]): Configuration {
   const addresses = [...new Set(masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])))].join(' ');
-  const revision = revisionOf(addresses);
+  const revision = hashRevision(addresses);
   return { text: `${revision} ${addresses}\n`, revision };
 }
 
@@ -74,7 +74,7 @@ nginx -v || exit
 trap exit TERM
 trap : HUP
 answers() {
-  curl --silent --fail --output /dev/null --connect-timeout $2 --max-time 2 --cacert ${anchorInPod} "https://$1:${port}/readyz"
+  curl --silent --fail --output /dev/null --connect-timeout $2 --max-time 2 --cacert ${caPathInPod} "https://$1:${port}/readyz"
 }
 accepts() {
   [ "$(curl --silent --output /dev/null --max-time 0.5 --write-out '%{time_connect}' "http://$1:${port}/")" != 0.000000 ]

@@ -1,9 +1,9 @@
 import type { Configuration } from '../balancer-pod.ts';
-import { revisionOf } from '../../../model/text/revision.ts';
+import { hashRevision } from '../../../model/text/revision.ts';
 import type { ComponentNode } from '../../component.ts';
 import type { VirtualService } from '../endpoint.ts';
-import { announcements, keepalivedRun, unicastTo } from '../keepalived/keepalived.ts';
-import { standsAside } from '../keepalived/health-check.ts';
+import { garpSettings, keepalivedRun, unicastLines } from '../keepalived/keepalived.ts';
+import { vipReleaseCheck } from '../keepalived/health-check.ts';
 import { ipvsName, ipvsTable } from './ipvs.ts';
 import { directorPaths } from './hosts.ts';
 
@@ -71,7 +71,7 @@ export function directorConfiguration(service: VirtualService, members: Members,
     vrrp_priority -20
     script_user root
     enable_script_security
-${announcements}}
+${garpSettings}}
 
 vrrp_script forwards {
     script "/bin/sh ${directorPaths.script} check ${revision}"
@@ -89,7 +89,7 @@ vrrp_instance api {
     virtual_router_id ${virtualRouterId}
     priority 100
     advert_int 0.2
-${unicastTo(members.directors.toSorted(), node, members.peersOnly)}    virtual_ipaddress {
+${unicastLines(members.directors.toSorted(), node, members.peersOnly)}    virtual_ipaddress {
         ${address}/${node.prefix} dev ${card.name}
     }
     track_script {
@@ -104,7 +104,7 @@ virtual_server ${address} ${port} {
     alpha
 ${members.masters.toSorted().map(realServer).join('')}}
 `;
-  const revision = revisionOf(text(''));
+  const revision = hashRevision(text(''));
   return { text: text(revision), revision };
 }
 
@@ -153,7 +153,7 @@ case $1 in
     read -r noted <${revision}
     [ "$noted" = "$2" ] || echo "$2" >${revision}
     forward || exit
-${standsAside.replace(/^(?=.)/gm, '    ')}    # whether a real server follows the service's line
+${vipReleaseCheck.replace(/^(?=.)/gm, '    ')}    # whether a real server follows the service's line
     while read -r line; do
       case $line in '${ipvsName(service)} '*) read -r arrow _ && [ "$arrow" = '->' ] && exit ;; esac
     done <${ipvsTable}

@@ -2,7 +2,7 @@ import { layout } from '../../../model/layout.ts';
 import { problem } from '../../../problems/problem.ts';
 import type { ExtraHosts } from '../extra-hosts.ts';
 import { keepalivedPaths } from '../keepalived/keepalived.ts';
-import { ipvsName, ipvsServices, ipvsTable } from './ipvs.ts';
+import { ipvsName, parseIpvsServices, ipvsTable } from './ipvs.ts';
 
 export const directorUnit = 'barque-lvs.service';
 
@@ -28,7 +28,7 @@ export const directors: ExtraHosts = {
     // fails if the kernel has no IPVS, and loads no module
     command: ['sh', '-c', `cat ${ipvsTable} 2>/dev/null || modprobe --dry-run --all ip_vs ip_vs_rr`],
   },
-  backends: (table, service) => ipvsServices(table).get(ipvsName(service)),
+  backends: (table, service) => parseIpvsServices(table).get(ipvsName(service)),
   peerTraffic: [
     { protocol: 'vrrp', port: '', why: { en: 'VRRP: which director has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台调度器上' } },
   ],

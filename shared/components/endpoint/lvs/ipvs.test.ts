@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ipvsName, ipvsServices } from './ipvs.ts';
+import { ipvsName, parseIpvsServices } from './ipvs.ts';
 
 const table = `IP Virtual Server version 1.2.1 (size=4096)
 Prot LocalAddress:Port Scheduler Flags
@@ -13,14 +13,14 @@ FWM  00000001 rr
 `;
 
 test('each virtual service has its own real servers', () => {
-  const services = ipvsServices(table);
+  const services = parseIpvsServices(table);
   expect(services.get(ipvsName({ address: '10.77.0.5', port: 6443 }))).toEqual(['10.77.0.13', '10.77.0.11']);
   expect(services.get(ipvsName({ address: '10.77.0.5', port: 80 }))).toEqual([]);
   expect(services.get('FWM  00000001')).toEqual(['192.168.1.255']);
 });
 
 test('a truncated table never yields a wrong server', () => {
-  const all = [...ipvsServices(table).values()].flat();
+  const all = [...parseIpvsServices(table).values()].flat();
   for (let length = 0; length < table.length; length++)
-    expect(all).toEqual(expect.arrayContaining([...ipvsServices(table.slice(0, length)).values()].flat()));
+    expect(all).toEqual(expect.arrayContaining([...parseIpvsServices(table.slice(0, length)).values()].flat()));
 });

@@ -15,7 +15,7 @@ export const ipvsName = ({ address, port }: Socket): string =>
   `TCP  ${address.replace(/(\d+)\.?/g, (_, byte: string) => hex(Number(byte), 2))}:${hex(port, 4)}`;
 
 /** The virtual services in that table by their names, each with the IPv4 addresses of its real servers. */
-export function ipvsServices(table: string): ReadonlyMap<string, readonly string[]> {
+export function parseIpvsServices(table: string): ReadonlyMap<string, readonly string[]> {
   const services = new Map<string, string[]>();
   let servers: string[] = [];
   for (const line of table.split('\n')) {

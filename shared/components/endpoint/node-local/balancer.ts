@@ -11,7 +11,7 @@ export const balancer: Balancer = {
 };
 
 /** Its readiness probe, which also records the revision that it runs with. */
-export const isReady = haproxyIsReady(balancer);
+export const readinessScript = haproxyIsReady(balancer);
 
 /**
  * haproxy.cfg: spreads a worker's connections over all masters.

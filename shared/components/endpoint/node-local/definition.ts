@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { imageOf } from '../../../bundle/resources.ts';
+import { requireImage } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
 import { dnsName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
@@ -12,7 +12,7 @@ import type { Peer } from '../../component.ts';
 import { endpoint, portSetting } from '../endpoint.ts';
 import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { repository } from '../keepalived/repository.ts';
-import { balancer, balancerConfiguration, isReady } from './balancer.ts';
+import { balancer, balancerConfiguration, readinessScript } from './balancer.ts';
 
 const { config, revision: revisionFile, pod: podFile } = haproxyFiles(balancer);
 
@@ -65,10 +65,10 @@ export const nodeLocal = endpoint({
     steps: ({ bundle, arch, workers, peers }) => {
       const configResources = haproxyResources(settings.port, peers);
       const pod = haproxyPod(balancer, {
-        image: imageOf(bundle, arch, repository).name,
+        image: requireImage(bundle, arch, repository).name,
         tier: 'node',
         requests: { cpu: '10m', memory: '32Mi' },
-        ready: isReady,
+        ready: readinessScript,
       });
       return workers.map((node) => ({
         phase: 'endpoint',

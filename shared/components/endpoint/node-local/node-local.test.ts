@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { portsOf } from '../../../spec/ports.ts';
-import { outsideUrl } from '../../../spec/resolve.ts';
+import { listeningPorts } from '../../../spec/ports.ts';
+import { externalApiUrl } from '../../../spec/resolve.ts';
 import { hostLines } from '../../../templates/hosts.ts';
-import { sample } from '../../../templates/sample.fixture.ts';
+import { sampleCluster } from '../../../templates/sample.fixture.ts';
 import { haproxyPod } from '../haproxy.ts';
-import { balancer, balancerConfiguration, isReady } from './balancer.ts';
+import { balancer, balancerConfiguration, readinessScript } from './balancer.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
-const { spec, nodes, masters } = sample({ endpoint: { kind: 'node-local', address: null } });
+const { spec, nodes, masters } = sampleCluster({ endpoint: { kind: 'node-local', address: null } });
 
 test("renders the node-local HAProxy's configuration and pod", async () => {
   await expect(balancerConfiguration(6443, masters).text).toMatchFileSnapshot(golden('haproxy.cfg'));
@@ -15,7 +15,7 @@ test("renders the node-local HAProxy's configuration and pod", async () => {
     image: 'docker.io/barque/keepalived:2.3.4',
     tier: 'node',
     requests: { cpu: '10m', memory: '32Mi' },
-    ready: isReady,
+    ready: readinessScript,
   });
   await expect(pod).toMatchFileSnapshot(golden('pod.yaml'));
 });
@@ -27,9 +27,9 @@ test('the nodes find the API on their own address first, then on each master', (
 });
 
 test('clients outside the cluster use the first master', () => {
-  expect(outsideUrl(spec)).toBe('https://10.0.0.11:6443');
+  expect(externalApiUrl(spec)).toBe('https://10.0.0.11:6443');
 });
 
 test('the API port must be free on workers too, and is not opened to other hosts there', () => {
-  expect(portsOf('worker', spec)).toContainEqual({ protocol: 'tcp', port: 6443, component: 'haproxy' });
+  expect(listeningPorts('worker', spec)).toContainEqual({ protocol: 'tcp', port: 6443, component: 'haproxy' });
 });

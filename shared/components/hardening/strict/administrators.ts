@@ -43,7 +43,7 @@ const binding = (name: string, group: string, role: string) => ({
 });
 
 /** The roles of three groups of administrators. `barque kubeconfig --group` makes a person a member. */
-export const administrators = (): string =>
+export const administratorRoles = (): string =>
   yaml(
     ...Object.entries(rulesByGroup).flatMap(([group, rules]) => [
       { apiVersion: `${rbac}/v1`, kind: 'ClusterRole', metadata: { name: group }, rules },

@@ -3,10 +3,10 @@ import { layout } from '../../../model/layout.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 import { hardening } from '../hardening.ts';
 import { standard } from '../standard/definition.ts';
-import { administrators } from './administrators.ts';
+import { administratorRoles } from './administrators.ts';
 import { anonymousAccess } from './anonymous-access.ts';
 import { auditPolicy } from './audit-policy.ts';
-import { encrypting, encryptionFlag } from './encryption.ts';
+import { encryptionConfig, encryptionFlag } from './encryption.ts';
 
 /** The API server's audit policy, and its encryption, admission and authentication configuration. */
 const directory = '/etc/kubernetes/hardening';
@@ -48,7 +48,7 @@ export const strict = hardening('strict', {
     'audit-log-maxsize': String(auditLog.megabytes),
     'audit-log-path': `${auditDirectory}/audit.log`,
     'audit-policy-file': `${directory}/audit-policy.yaml`,
-    [encryptionFlag]: encrypting.path,
+    [encryptionFlag]: encryptionConfig.path,
     // the kubelets' certificates are signed by the cluster's CA, so an impostor is detected
     'kubelet-certificate-authority': `${layout.kubernetesPki}/ca.crt`,
     ...(anonymousAccess(cluster.minor) === undefined ? {} : { 'authentication-config': `${directory}/authentication.yaml` }),
@@ -64,7 +64,7 @@ export const strict = hardening('strict', {
         { kind: 'directory', path: auditDirectory, mode: 0o700 },
         file('admission', admission(namespaces)),
         file('audit-policy', auditPolicy),
-        encrypting,
+        encryptionConfig,
         ...(anonymous === undefined ? [] : [file('authentication', anonymous)]),
       ],
       mounts: [
@@ -73,7 +73,7 @@ export const strict = hardening('strict', {
       ],
     };
   },
-  roles: administrators,
+  roles: administratorRoles,
   peersOnly: true,
   // the kubelet would set them itself; with protectKernelDefaults it does not start where they differ
   sysctls: [

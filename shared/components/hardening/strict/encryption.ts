@@ -9,7 +9,7 @@ import type { FileResource } from '../../../plan/resources/file.ts';
 export const encryptionFlag = 'encryption-provider-config';
 
 /** The prefix of values in etcd that are encrypted with Barque's key. */
-export const ownKey = 'secretbox:v1:barque-1';
+export const encryptedPrefix = 'secretbox:v1:barque-1';
 
 const identityProvider = '      - identity: {}\n';
 const configuration = (path: string, before: string, after: string): FileResource => ({
@@ -29,10 +29,10 @@ ${after}`,
 });
 
 /** Encrypts Secrets in etcd with a key that Barque generates and stores in the vault. */
-export const encrypting = configuration('/etc/kubernetes/hardening/encryption.yaml', '', identityProvider);
+export const encryptionConfig = configuration('/etc/kubernetes/hardening/encryption.yaml', '', identityProvider);
 
 /** Reads encrypted Secrets and writes plain ones. It is in the one directory that every API server has mounted. */
-export const decrypting = configuration(`${layout.kubernetesPki}/decryption.yaml`, identityProvider, '');
+export const decryptionConfig = configuration(`${layout.kubernetesPki}/decryption.yaml`, identityProvider, '');
 
 /** Finds the key in either file. */
 export const keyPattern = /^ +secret: ([A-Za-z0-9+/]{43}=)$/m;

@@ -4,8 +4,8 @@ import { layout } from '../../../model/layout.ts';
 import { setting } from '../../../model/setting.ts';
 import type { ClearedResource } from '../../../plan/resources/cleared.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
-import type { Place } from '../../component.ts';
-import { added, type Change, withContainer } from '../../bundled-manifest.ts';
+import type { ComponentContext } from '../../component.ts';
+import { prependObject, type ManifestChange, withContainer } from '../../bundled-manifest.ts';
 import type { Requirements } from '../../requirements.ts';
 import { fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
@@ -60,7 +60,7 @@ export const calico = network({
   },
   images: [],
   steps: [podNetwork],
-  cards: ['cali', 'vxlan.calico', 'vxlan-v6.calico', 'tunl'],
+  nicPrefixes: ['cali', 'vxlan.calico', 'vxlan-v6.calico', 'tunl'],
   vxlanDevices: ['vxlan.calico'],
   requires: calicoRequirements,
   published: {
@@ -85,15 +85,15 @@ export const calico = network({
     ...fromBundle(podNetwork, {
       file: 'calico-vxlan.yaml',
       changes: (context) => [
-        reachesApi(context),
-        keepsPlugins('calico-node'),
+        addApiEndpointConfig(context),
+        keepCniPlugins('calico-node'),
         withContainer('calico-node', 'calico-node', {
           variables: {
             CALICO_IPV4POOL_CIDR: context.podSubnet,
             CALICO_IPV4POOL_VXLAN: vxlan === 'always' ? 'Always' : 'CrossSubnet',
             // the address that the kubelet has, also on masters with the VIP and on hosts with several NICs
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
-            ...mtuNics(context),
+            ...mtuPatternVariable(context),
             ...(port !== defaultPort && { FELIX_VXLANPORT: String(port) }),
           },
         }),
@@ -103,7 +103,7 @@ export const calico = network({
 });
 
 /** At each start, Calico's installer would replace these plugins of the bundle by its own builds. */
-export const keepsPlugins = (daemonSet: string): Change =>
+export const keepCniPlugins = (daemonSet: string): ManifestChange =>
   withContainer(daemonSet, 'install-cni', { variables: { SKIP_CNI_BINARIES: 'bandwidth,host-local,loopback,portmap,tuning' } });
 
 /** The traces that Calico's agent leaves on a host. In clusters of earlier releases, its installer has also replaced common CNI plugins. */
@@ -125,8 +125,8 @@ export const calicoTraces: readonly ClearedResource[] = [
  * Calico's containers take the API's address from this ConfigMap, if it is there. With the service address they would depend on
  * kube-proxy, which may come later.
  */
-export const reachesApi = ({ endpoint }: Pick<Place, 'endpoint'>): Change =>
-  added({
+export const addApiEndpointConfig = ({ endpoint }: Pick<ComponentContext, 'endpoint'>): ManifestChange =>
+  prependObject({
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: 'kubernetes-services-endpoint', namespace: 'kube-system' },
@@ -137,7 +137,7 @@ export const reachesApi = ({ endpoint }: Pick<Place, 'endpoint'>): Change =>
 const commonNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
 
 /** The NICs whose MTU counts, also on nodes that join later: without this, Calico would overlook bond0. */
-export function mtuNics({ nodes }: Pick<Place, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
+export function mtuPatternVariable({ nodes }: Pick<ComponentContext, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
   const names = new Set(nodes.flatMap(({ card }) => card?.name ?? []));
   const others = [...names].filter((name) => !new RegExp(`^(${commonNics})$`).test(name)).sort();
   return { FELIX_MTUIFACEPATTERN: `^(${[commonNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };

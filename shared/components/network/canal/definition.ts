@@ -3,7 +3,13 @@ import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import { withContainer, withData } from '../../bundled-manifest.ts';
-import { calicoRequirements, calicoTraces, keepsPlugins, mtuNics, reachesApi } from '../calico/definition.ts';
+import {
+  calicoRequirements,
+  calicoTraces,
+  keepCniPlugins,
+  mtuPatternVariable,
+  addApiEndpointConfig,
+} from '../calico/definition.ts';
 import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
 // Sources: Calico's manifests/canal.yaml, and those of Flannel (see flannel/manifest.ts).
@@ -22,7 +28,7 @@ export const canal = network({
   fields: { port: portField(flannelPort) },
   images: [],
   steps: [podNetwork],
-  cards: ['cali', 'flannel'],
+  nicPrefixes: ['cali', 'flannel'],
   vxlanDevices: ['flannel.1'],
   requires: calicoRequirements,
   published: {
@@ -48,14 +54,16 @@ export const canal = network({
     ...fromBundle(podNetwork, {
       file: 'canal.yaml',
       changes: (context) => [
-        reachesApi(context),
-        keepsPlugins('canal'),
+        addApiEndpointConfig(context),
+        keepCniPlugins('canal'),
         withData('canal-config', {
           // Calico does not account for Flannel's VXLAN header
           veth_mtu: String(Math.min(...context.nodes.map(({ card }) => card?.mtu ?? 1500)) - 50),
           'net-conf.json': JSON.stringify({ Network: context.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
         }),
-        withContainer('canal', 'calico-node', { variables: { CALICO_IPV4POOL_CIDR: context.podSubnet, ...mtuNics(context) } }),
+        withContainer('canal', 'calico-node', {
+          variables: { CALICO_IPV4POOL_CIDR: context.podSubnet, ...mtuPatternVariable(context) },
+        }),
         withContainer('canal', 'kube-flannel', {
           variables: {
             NODE_IP: { field: 'status.hostIP' },

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { imageOf } from '../../../bundle/resources.ts';
+import { requireImage } from '../../../bundle/resources.ts';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import { setting } from '../../../model/setting.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
-import { applied, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
+import { applyCniManifest, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
 import { flannelManifest } from './manifest.ts';
 
 const images = {
@@ -34,7 +34,7 @@ export const flannel = network({
     }),
     port: portSetting,
   }),
-  usual: true,
+  isDefault: true,
   name: { en: 'Flannel', zh: 'Flannel' },
   fields: {
     backend: {
@@ -52,7 +52,7 @@ export const flannel = network({
     { repository: images.plugin, published: { tag: tags.flannelCni, licence: 'Apache-2.0' } },
   ],
   steps: [podNetwork],
-  cards: ['flannel', 'cni'],
+  nicPrefixes: ['flannel', 'cni'],
   vxlanDevices: ['flannel.1'],
   requires: {},
   with: ({ backend, port = flannelPort }) => ({
@@ -77,15 +77,15 @@ export const flannel = network({
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
     ],
     steps: (context) =>
-      applied(
+      applyCniManifest(
         podNetwork,
         context,
         flannelManifest(
           context,
           backend,
           {
-            flannel: imageOf(context.bundle, context.arch, images.flannel).name,
-            plugin: imageOf(context.bundle, context.arch, images.plugin).name,
+            flannel: requireImage(context.bundle, context.arch, images.flannel).name,
+            plugin: requireImage(context.bundle, context.arch, images.plugin).name,
           },
           port,
         ),

@@ -1,6 +1,6 @@
 import { layout } from '../../../model/layout.ts';
-import type { Place } from '../../component.ts';
-import { revisionOf } from '../../../model/text/revision.ts';
+import type { ComponentContext } from '../../component.ts';
+import { hashRevision } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 import { flannelPort } from '../network.ts';
 
@@ -23,7 +23,7 @@ export interface FlannelImages {
  * (`status.hostIP`, the kubelet's `node-ip`).
  */
 export function flannelManifest(
-  { podSubnet, endpoint }: Pick<Place, 'podSubnet' | 'endpoint'>,
+  { podSubnet, endpoint }: Pick<ComponentContext, 'podSubnet' | 'endpoint'>,
   backend: string,
   images: FlannelImages,
   port: number = flannelPort,
@@ -86,7 +86,7 @@ export function flannelManifest(
         updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '100%' } },
         template: {
           // flanneld reads its settings only when it starts
-          metadata: { labels: app, annotations: { 'barque/settings': revisionOf(settings) } },
+          metadata: { labels: app, annotations: { 'barque/settings': hashRevision(settings) } },
           spec: pod(endpoint, images),
         },
       },
@@ -99,7 +99,7 @@ const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 /** Installs the CNI configuration after flanneld has written the plugin's settings. */
 const installConfiguration = `until [ -s /run/flannel/subnet.env ]; do sleep 0.2; done; cp -f /etc/kube-flannel/cni-conf.json ${cniConfigDirectory}/10-flannel.conflist`;
 
-function pod(endpoint: Place['endpoint'], images: FlannelImages): object {
+function pod(endpoint: ComponentContext['endpoint'], images: FlannelImages): object {
   const copy = (name: string, image: string, from: string, to: string, mounts: object[]) => {
     return { name, image, command: ['cp', '-f', from, to], volumeMounts: mounts };
   };

@@ -66,7 +66,7 @@ export const manifest = network({
   },
   images: [],
   steps: [podNetwork],
-  cards: ['cali', 'cilium', 'cni', 'flannel', 'kube-', 'lxc', 'tunl', 'vxlan', 'weave'],
+  nicPrefixes: ['cali', 'cilium', 'cni', 'flannel', 'kube-', 'lxc', 'tunl', 'vxlan', 'weave'],
   vxlanDevices: ['flannel.1', 'vxlan.calico', 'cilium_vxlan'],
   requires: {},
   with: ({ file, configuration, namespace, ports: nodePorts }) => ({

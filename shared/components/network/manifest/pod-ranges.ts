@@ -17,7 +17,7 @@ const flannelSettings = z.object({ Network: z.unknown() });
 const poolVariables = ['CALICO_IPV4POOL_CIDR', 'IPALLOC_RANGE'];
 
 /** The IPv4 ranges in the manifests of well-known pod networks. */
-export const podRangesIn = (objects: readonly KubernetesObject[]): PodRange[] =>
+export const findPodRanges = (objects: readonly KubernetesObject[]): PodRange[] =>
   objects.flatMap((object) => {
     const range = (key: string, value: unknown, use: PodRange['use']): PodRange[] => {
       const cidr = z.cidrv4().safeParse(value).data;

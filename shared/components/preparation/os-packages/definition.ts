@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { chosenPackages, requestedOf } from '../../../bundle/os-packages.ts';
-import { as } from '../../../model/format.ts';
+import { selectOsPackages, requestedPackageNames } from '../../../bundle/os-packages.ts';
+import { withFormat } from '../../../model/format.ts';
 import { packageChoice } from '../../../model/scalars.ts';
 import { preparation } from '../preparation.ts';
 
 /** OS packages from the bundle for every node, by operating system; none by default. */
 export const packages = preparation({
-  schema: z.array(packageChoice, as('list')).default([]),
+  schema: z.array(packageChoice, withFormat('list')).default([]),
   step: {
     title: 'os-packages',
     words: { en: 'OS packages', zh: '系统软件包' },
@@ -16,10 +16,10 @@ export const packages = preparation({
     },
   },
   resources: (choices, { bundle }, { facts }) => {
-    const files = chosenPackages(bundle, choices, facts);
+    const files = selectOsPackages(bundle, choices, facts);
     const [first] = files;
     if (!first) return [];
-    const names = requestedOf(bundle, choices, facts);
+    const names = requestedPackageNames(bundle, choices, facts);
     // with the kernel in its name, the same package of another kernel does not count as installed
     const asRequested = (name: string) => names.find((one) => one === `${name}-${facts.kernel}`) ?? name;
     return [

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { as } from '../../../model/format.ts';
+import { withFormat } from '../../../model/format.ts';
 import type { HostFacts } from '../../../model/facts.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
@@ -14,7 +14,7 @@ export const time = preparation({
     .discriminatedUnion('source', [
       z.strictObject({
         source: z.literal('servers'),
-        servers: setting(z.array(addressOrName, as('list')).min(1, as('filledList')), {
+        servers: setting(z.array(addressOrName, withFormat('list')).min(1, withFormat('filledList')), {
           about: { en: 'the NTP servers', zh: 'NTP 服务器' },
         }),
       }),
@@ -46,26 +46,26 @@ type TimeFacts = Pick<ComponentNode['facts'], 'present'> & Pick<HostFacts, 'chro
 type TimeSettings = z.output<typeof time.schema>;
 
 /** Undoes the time configuration of a node whose spec had this source. */
-export function noTime(
+export function undoTimeSettings(
   { source }: TimeSettings,
   first: Pick<ComponentNode, 'name'>,
   { name, facts }: { readonly name: string; readonly facts: TimeFacts },
 ): Resource[] {
   if (source === 'first-master' && name === first.name) return [{ kind: 'no-service', unit: `${serverName}.service` }];
   // the host may have another time service by now
-  return facts.present?.includes(timesyncd) ? timesyncdDropIn('') : ownTime(facts);
+  return facts.present?.includes(timesyncd) ? timesyncdDropIn('') : resetChronyServers(facts);
 }
 
 /** Removes the cluster's servers from the host's own chronyd. */
-export function ownTime(facts: TimeFacts): Resource[] {
-  const chrony = chronyOf(facts);
+export function resetChronyServers(facts: TimeFacts): Resource[] {
+  const chrony = detectChrony(facts);
   const isUntouched = chrony?.path === chronySources && !facts.present?.includes(chronySources);
   return chrony === undefined || isUntouched ? [] : chronyServers(chrony, []);
 }
 
 /** Configures systemd-timesyncd, or the host's own chronyd if it has that instead. The empty NTP= removes earlier servers. */
 function ntpClient(servers: readonly string[], facts: TimeFacts): Resource[] {
-  const chrony = chronyOf(facts);
+  const chrony = detectChrony(facts);
   return chrony === undefined ? timesyncdDropIn(`NTP=\nNTP=${servers.join(' ')}\n`) : chronyServers(chrony, servers);
 }
 
@@ -77,7 +77,7 @@ interface Chrony {
 }
 
 /** The host's chronyd, if that is its time service. */
-export function chronyOf({ present = [], chronyWithoutSources }: TimeFacts): Chrony | undefined {
+export function detectChrony({ present = [], chronyWithoutSources }: TimeFacts): Chrony | undefined {
   if (present.includes(timesyncd)) return undefined;
   if (present.includes(chronyConfig)) return { path: chronyConfig, unit: 'chronyd.service', options: 'iburst' };
   // a package that was removed leaves its configuration

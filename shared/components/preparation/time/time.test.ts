@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { siteWith } from '../../../../test/fixtures/findings.ts';
-import { bundleOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSite } from '../../../../test/fixtures/findings.ts';
+import { buildTestBundle } from '../../../../test/fixtures/site.ts';
 import type { JsonObject } from '../../../model/merge.ts';
 import type { HostFacts } from '../../../model/facts.ts';
 import { planSite } from '../../../operations/planner/plan.ts';
 import { stepId } from '../../../plan/step-draft.ts';
-import { sample } from '../../../templates/sample.fixture.ts';
-import { noTime, ownTime, time } from './definition.ts';
+import { sampleCluster } from '../../../templates/sample.fixture.ts';
+import { undoTimeSettings, resetChronyServers, time } from './definition.ts';
 
 const timeResources = (settings: JsonObject, name: string) => {
-  const cluster = sample({ time: settings });
+  const cluster = sampleCluster({ time: settings });
   return time.resources(
     cluster.spec.time,
-    { ...cluster, bundle: bundleOf(cluster.spec) },
+    { ...cluster, bundle: buildTestBundle(cluster.spec) },
     cluster.nodes.find((node) => node.name === name) ?? expect.unreachable(),
   );
 };
@@ -32,14 +32,16 @@ test('undoing the time settings removes the NTP servers, and the time server on 
   const node = (name: string, ...present: string[]) => ({ name, facts: { present } });
   const timesyncd = '/usr/lib/systemd/systemd-timesyncd';
   const first = node('m1', timesyncd);
-  expect(noTime({ source: 'first-master' }, first, first)).toEqual([{ kind: 'no-service', unit: 'barque-time.service' }]);
+  expect(undoTimeSettings({ source: 'first-master' }, first, first)).toEqual([
+    { kind: 'no-service', unit: 'barque-time.service' },
+  ]);
   for (const former of [{ source: 'first-master' as const }, { source: 'servers' as const, servers: ['10.0.0.1'] }]) {
-    expect(noTime(former, first, node('m2', timesyncd))).toMatchObject([
+    expect(undoTimeSettings(former, first, node('m2', timesyncd))).toMatchObject([
       { kind: 'file', content: '[Time]\n' },
       { started: true },
     ]);
     // it has another time service by now
-    expect(noTime(former, first, node('m2'))).toEqual([]);
+    expect(undoTimeSettings(former, first, node('m2'))).toEqual([]);
   }
 });
 
@@ -58,7 +60,7 @@ describe("Debian's and Ubuntu's chrony", () => {
   const present = ['/usr/sbin/chronyd', '/etc/chrony/chrony.conf'];
   const path = '/etc/chrony/sources.d/barque.sources';
   const plannedResources = (facts: Partial<HostFacts>) =>
-    planSite(siteWith({ spec: { time: { source: 'servers', servers: ['10.0.0.1'] } }, facts: { w1: facts } })).steps.find(
+    planSite(buildTestSite({ spec: { time: { source: 'servers', servers: ['10.0.0.1'] } }, facts: { w1: facts } })).steps.find(
       ({ id }) => id === stepId(time.step, { name: 'w1' }),
     )?.resources;
 
@@ -77,7 +79,10 @@ describe("Debian's and Ubuntu's chrony", () => {
   });
 
   test('has the servers removed again, and is left alone if it never had any', () => {
-    expect(ownTime({ present: [...present, path] })).toMatchObject([{ path, content: '' }, { unit: 'chrony.service' }]);
-    expect(ownTime({ present })).toEqual([]);
+    expect(resetChronyServers({ present: [...present, path] })).toMatchObject([
+      { path, content: '' },
+      { unit: 'chrony.service' },
+    ]);
+    expect(resetChronyServers({ present })).toEqual([]);
   });
 });

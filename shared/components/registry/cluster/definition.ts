@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { imagesIn, programs } from '../../../bundle/resources.ts';
-import { readReference } from '../../../bundle/reference.ts';
-import { registryProgram } from '../../../catalog/programs.ts';
+import { listBundleImages, binaryResources } from '../../../bundle/resources.ts';
+import { parseImageReference } from '../../../bundle/reference.ts';
+import { registryBinaryName } from '../../../catalog/binaries.ts';
 import { certificate, secret } from '../../../model/content.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
 import { pkiNames } from '../../../model/pki-names.ts';
@@ -14,7 +14,7 @@ import { stepId } from '../../../plan/step-draft.ts';
 import { notVerified, type StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentNode } from '../../component.ts';
 import { registry } from '../registry.ts';
-import { below, registryConfig, registryFiles, registryPair, registryRoot, registryUnit } from './distribution.ts';
+import { registryPathPrefix, registryConfig, registryFiles, registryPair, registryRoot, registryUnit } from './distribution.ts';
 
 const install: StepKind = {
   title: 'registry',
@@ -30,7 +30,7 @@ const verifyStep: StepKind = {
   without: notVerified('the image registry on this master serves', '此 master 上的镜像仓库可用'),
 };
 
-const binary = `${layout.bin}/${registryProgram}`;
+const binary = `${layout.bin}/${registryBinaryName}`;
 const unit = unitPath(layout.registryUnit);
 const config = `${layout.registry}/config.yaml`;
 const { certificate: certificatePath, key } = registryPair;
@@ -60,7 +60,7 @@ export const cluster = registry({
     ...[binary, config, certificatePath, key, registryRoot].map((path) => ({ kind: 'absent', path }) as const),
   ],
   with: ({ port }) => ({
-    programs: [registryProgram],
+    programs: [registryBinaryName],
     ports: [{ protocol: 'tcp', port, component: 'registry', clients: { who: ['nodes'], why: portPurpose } }],
     mirror: ({ masters, workers, endpoint }, node) => {
       // a master uses its own registry first, and the workers start with different masters
@@ -71,10 +71,10 @@ export const cluster = registry({
         servers: [...masters.slice(offset), ...masters.slice(0, offset)].map(
           ({ nodeAddress }) => `https://${nodeAddress}:${port}`,
         ),
-        below,
+        below: registryPathPrefix,
         authority: [certificate(pkiNames.kubernetesAuthority.certificate)],
         // a short time limit, because the next master has the same images
-        patienceSeconds: 2,
+        dialTimeoutSeconds: 2,
       };
     },
     steps: ({ masters, first, bundle, arch }) =>
@@ -84,8 +84,8 @@ export const cluster = registry({
         node,
         needs: [stepId(nodesReady, first)],
         resources: [
-          ...programs(bundle, arch, [registryProgram]),
-          ...registryFiles(imagesIn(bundle, arch)).map((file): Resource => {
+          ...binaryResources(bundle, arch, [registryBinaryName]),
+          ...registryFiles(listBundleImages(bundle, arch)).map((file): Resource => {
             const path = `${registryRoot}/docker/registry/v2/${file.path}`;
             if ('link' in file) return { kind: 'file', path, mode: 0o644, content: file.link };
             return { kind: 'binary', path, blob: { ...file.blob, compression: 'none' }, installed: file.blob.digest };
@@ -97,12 +97,12 @@ export const cluster = registry({
         ],
       })),
     /** Checks that each registry serves one of its blobs. */
-    proofs: ({ masters, bundle, arch }) => {
-      const [image] = imagesIn(bundle, arch);
+    healthChecks: ({ masters, bundle, arch }) => {
+      const [image] = listBundleImages(bundle, arch);
       const [blob] = image?.blobs ?? [];
-      const reference = image && readReference(image.name);
+      const reference = image && parseImageReference(image.name);
       if (!blob || !reference) return [];
-      const path = `${below(reference.host)}/${reference.repository}/blobs/${blob.digest}`;
+      const path = `${registryPathPrefix(reference.host)}/${reference.repository}/blobs/${blob.digest}`;
       return masters.map((node) => ({
         phase: 'verify',
         kind: verifyStep,

@@ -1,5 +1,5 @@
 import { dump } from 'js-yaml';
-import { readReference } from '../../../bundle/reference.ts';
+import { parseImageReference } from '../../../bundle/reference.ts';
 import type { ImagePart } from '../../../model/bundle.ts';
 import { layout } from '../../../model/layout.ts';
 import { pathEnvironment, requiresMounts } from '../../../model/text/unit.ts';
@@ -54,7 +54,7 @@ WantedBy=multi-user.target
 `;
 
 /** The path prefix for images of another registry: its name without the colon of a port. */
-export const below = (registry: string): string => registry.replace(':', '_');
+export const registryPathPrefix = (registry: string): string => registry.replace(':', '_');
 
 /** A file in the registry: a blob, or a link that contains the digest of one. */
 export type RegistryFile =
@@ -64,10 +64,10 @@ export type RegistryFile =
 /** The files of images in the layout of Distribution's filesystem driver, each file once. */
 export function registryFiles(images: readonly ImagePart[]): RegistryFile[] {
   const files = images.flatMap(({ name, digest, size, blobs }): RegistryFile[] => {
-    const reference = readReference(name);
+    const reference = parseImageReference(name);
     if (!reference) return [];
     const { host, repository, tag } = reference;
-    const repositoryPath = `repositories/${below(host)}/${repository}`;
+    const repositoryPath = `repositories/${registryPathPrefix(host)}/${repository}`;
     const manifests = `${repositoryPath}/_manifests`;
     return [
       ...[{ digest, size }, ...blobs].map((blob) => ({ path: `blobs/${shardedDigestPath(blob.digest)}/data`, blob })),

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { secret } from '../../../model/content.ts';
 import { addressOrName, certificatePem, port, repositoryPath, secretName, user } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import { nothingToRun, registry } from '../registry.ts';
+import { emptyRegistryPart, registry } from '../registry.ts';
 
 const login = z.strictObject({
   user: setting(user, { about: { en: 'the user', zh: '用户名' } }),
@@ -39,10 +39,10 @@ export const registryAuthorization = 'registry.authorization';
 
 type Address = Pick<z.output<typeof schema>, 'address' | 'port' | 'plainHttp'>;
 /** The registry's name in images. The default port of the protocol is left out. */
-export const authority = ({ address, port, plainHttp }: Address): string =>
+export const registryHost = ({ address, port, plainHttp }: Address): string =>
   port === (plainHttp ? 80 : 443) ? address : `${address}:${port}`;
 /** The URL of the registry: `https://harbor.corp`. */
-export const registryUrl = (settings: Address): string => `${settings.plainHttp ? 'http' : 'https'}://${authority(settings)}`;
+export const registryUrl = (settings: Address): string => `${settings.plainHttp ? 'http' : 'https'}://${registryHost(settings)}`;
 
 /** An existing registry: Harbor, or another one with the OCI distribution protocol. */
 export const external = registry({
@@ -58,10 +58,10 @@ export const external = registry({
   steps: [],
   leftovers: [],
   with: (settings) => ({
-    ...nothingToRun,
+    ...emptyRegistryPart,
     mirror: () => ({
       kind: settings.kind,
-      name: authority(settings),
+      name: registryHost(settings),
       servers: [registryUrl(settings)],
       below: () => settings.project,
       authority: settings.ca,

@@ -1,23 +1,23 @@
 import { z } from 'zod';
-import { readReference } from '../../../bundle/reference.ts';
-import { archOf, imageOf, imagesIn, programs } from '../../../bundle/resources.ts';
-import { older } from '../../../catalog/newest.ts';
-import { runtimePrograms } from '../../../catalog/programs.ts';
+import { parseImageReference } from '../../../bundle/reference.ts';
+import { archOf, requireImage, listBundleImages, binaryResources } from '../../../bundle/resources.ts';
+import { isOlderThan } from '../../../catalog/newest.ts';
+import { runtimeBinaries } from '../../../catalog/binaries.ts';
 import { repositories } from '../../../catalog/repositories.ts';
-import { holdsSecret } from '../../../model/content.ts';
-import { as } from '../../../model/format.ts';
+import { containsSecret } from '../../../model/content.ts';
+import { withFormat } from '../../../model/format.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
 import { namespace, path as absolutePath } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { ReadinessProbe } from '../../../plan/resources/service.ts';
-import { systemOf, systems } from '../../../catalog/systems/all.ts';
-import type { Place } from '../../component.ts';
+import { systemId, systems } from '../../../catalog/systems/all.ts';
+import type { ComponentContext } from '../../component.ts';
 import * as registries from '../../registries.ts';
 import type { Mirror } from '../../registry/registry.ts';
 import { runtime } from '../runtime.ts';
 import { containerdConfig, containerdUnit } from './config.ts';
-import { authorityFile, everyOther, registryHosts } from './registry-hosts.ts';
+import { authorityFile, defaultHostsName, registryHosts } from './registry-hosts.ts';
 
 const unit = unitPath(layout.containerdUnit);
 
@@ -37,7 +37,7 @@ export const containerd = runtime({
   id: 'containerd',
   schema: z.strictObject({
     kind: z.literal('containerd'),
-    classes: setting(z.record(namespace, absolutePath, as('map')).optional(), {
+    classes: setting(z.record(namespace, absolutePath, withFormat('map')).optional(), {
       about: {
         en: 'further runtimes that the hosts have, by the name of their RuntimeClass: `{ nvidia: /usr/bin/nvidia-container-runtime }`',
         zh: '主机上已有的其他运行时，按 RuntimeClass 名称列出：`{ nvidia: /usr/bin/nvidia-container-runtime }`',
@@ -45,29 +45,29 @@ export const containerd = runtime({
       later: 'deploy',
     }),
   }),
-  usual: true,
+  isDefault: true,
   name: { en: 'containerd', zh: 'containerd' },
   fields: {},
   images: [],
   steps: [],
   with: ({ classes = {} }) => ({
     classes: Object.keys(classes),
-    programs: runtimePrograms,
+    programs: runtimeBinaries,
     socket: layout.containerdSocket,
     unit: layout.containerdUnit,
     resources: (context, { storage: { containerd: root }, facts }, mirror) => {
       const { bundle, merge } = context;
       const arch = archOf({ facts });
-      const binaries = programs(bundle, arch, runtimePrograms);
-      const pause = imageOf(bundle, arch, repositories.pause).name;
+      const binaries = binaryResources(bundle, arch, runtimeBinaries);
+      const pause = requireImage(bundle, arch, repositories.pause).name;
       const hosts = mirror && hostsDirectory(mirror.kind);
-      const systemdCgroup = systems[systemOf(facts)]?.cgroupDriver !== 'cgroupfs';
+      const systemdCgroup = systems[systemId(facts)]?.cgroupDriver !== 'cgroupfs';
       const config = containerdConfig({
         root,
         pause,
         hosts,
         systemdCgroup,
-        oldKernel: older(facts.kernel, '4.11'),
+        oldKernel: isOlderThan(facts.kernel, '4.11'),
         classes,
         site: merge.containerd,
       });
@@ -99,7 +99,7 @@ const hostsDirectory = (kind: string): string => `${layout.registryHosts}/${kind
  * containerd's registry configuration: the names that the mirror serves (those of the bundle's images and its own) and its CA. Files of a
  * previous registry are deleted.
  */
-function registryFiles(context: Place, mirror: Mirror | undefined): Resource[] {
+function registryFiles(context: ComponentContext, mirror: Mirror | undefined): Resource[] {
   const unwanted = Object.keys(registries)
     .filter((kind) => kind !== mirror?.kind)
     .map((kind): Resource => ({ kind: 'absent', path: hostsDirectory(kind) }));
@@ -114,16 +114,16 @@ function registryFiles(context: Place, mirror: Mirror | undefined): Resource[] {
   ];
 }
 
-function hostsFiles({ bundle, arch }: Place, mirror: Mirror): Resource[] {
+function hostsFiles({ bundle, arch }: ComponentContext, mirror: Mirror): Resource[] {
   const names = new Set([
-    ...imagesIn(bundle, arch).flatMap(({ name }) => readReference(name)?.host ?? []),
+    ...listBundleImages(bundle, arch).flatMap(({ name }) => parseImageReference(name)?.host ?? []),
     mirror.name,
     // an external registry is the mirror for every other registry
-    ...(mirror.kind === 'external' ? [everyOther] : []),
+    ...(mirror.kind === 'external' ? [defaultHostsName] : []),
   ]);
   return [...names].sort().map((name) => {
     const content = registryHosts(mirror, name);
     const path = `${hostsDirectory(mirror.kind)}/${name}/hosts.toml`;
-    return { kind: 'file', path, mode: holdsSecret(content) ? 0o600 : 0o644, content };
+    return { kind: 'file', path, mode: containsSecret(content) ? 0o600 : 0o644, content };
   });
 }

@@ -1,10 +1,10 @@
 import { parse } from 'smol-toml';
 import { describe, expect, test } from 'vitest';
-import { bundleOf } from '../../../../test/fixtures/site.ts';
-import { type Content, holdsSecret, shown } from '../../../model/content.ts';
+import { buildTestBundle } from '../../../../test/fixtures/site.ts';
+import { type Content, containsSecret, formatContent } from '../../../model/content.ts';
 import type { JsonObject } from '../../../model/merge.ts';
-import { sample } from '../../../templates/sample.fixture.ts';
-import { registryOf } from '../../chosen.ts';
+import { sampleCluster } from '../../../templates/sample.fixture.ts';
+import { resolveRegistry } from '../../chosen.ts';
 import { registryHosts } from './registry-hosts.ts';
 
 const harbor = { kind: 'external', address: 'harbor.corp', project: 'k8s/mirror' };
@@ -12,20 +12,20 @@ const cluster = { kind: 'cluster' };
 const masters = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
 /** The `hosts.toml` of a registry name on the first master, if the spec has this registry. */
 function hostsToml(registry: JsonObject, name: string): Content {
-  const sampled = sample({ registry });
+  const sampled = sampleCluster({ registry });
   const context = {
     ...sampled.spec,
     ...sampled,
     workers: [sampled.worker],
     peers: sampled.masters,
     peersOnly: false,
-    bundle: bundleOf(sampled.spec),
+    bundle: buildTestBundle(sampled.spec),
     podSubnet: '',
     trustAnchor: '',
   };
-  return registryHosts(registryOf(sampled.spec.registry).mirror?.(context, sampled.first) ?? expect.unreachable(), name);
+  return registryHosts(resolveRegistry(sampled.spec.registry).mirror?.(context, sampled.first) ?? expect.unreachable(), name);
 }
-const toml = (content: Content) => parse(shown(content));
+const toml = (content: Content) => parse(formatContent(content));
 
 describe('containerd', () => {
   test("tries the masters in order, and the registry in the image's name last", () => {
@@ -49,7 +49,7 @@ describe('containerd', () => {
   test('uses an external registry with its project, its CA, and the login as a secret', () => {
     const ca = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
     const content = hostsToml({ ...harbor, ca, login: { user: 'robot$barque', secret: 'harbor' } }, 'docker.io');
-    expect(holdsSecret(content)).toBe(true);
+    expect(containsSecret(content)).toBe(true);
     expect(toml(content)).toEqual({
       server: 'https://registry-1.docker.io',
       host: {

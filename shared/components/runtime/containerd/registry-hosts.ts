@@ -9,25 +9,27 @@ import type { Mirror } from '../../registry/registry.ts';
 export const authorityFile = `${layout.registry}/ca.crt`;
 
 /** Instead of a registry's name: containerd reads this directory for every registry without one. */
-export const everyOther = '_default';
+export const defaultHostsName = '_default';
 
 /**
  * The `hosts.toml` for one registry name: the mirrors to try first. Images that they lack are pulled from the registry with that
  * name.
  */
 export function registryHosts(
-  { name: mirrorName, servers, below, authority, patienceSeconds, login }: Mirror,
+  { name: mirrorName, servers, below, authority, dialTimeoutSeconds, login }: Mirror,
   name: string,
 ): Content {
   const isOwn = name === mirrorName;
   // without `server`, containerd tries the registry in the image's name last; the cluster's own name has no other registry
   const serverLine =
-    isOwn || name === everyOther ? '' : stringify({ server: `https://${name === 'docker.io' ? 'registry-1.docker.io' : name}` });
+    isOwn || name === defaultHostsName
+      ? ''
+      : stringify({ server: `https://${name === 'docker.io' ? 'registry-1.docker.io' : name}` });
   const hosts = servers.map((server) => (isOwn ? server : `${server}/v2/${below(name)}`));
   const hostOptions = {
     capabilities: ['pull', 'resolve'],
     ...(authority !== undefined && { ca: authorityFile }),
-    ...(patienceSeconds !== undefined && { dial_timeout: `${patienceSeconds}s` }),
+    ...(dialTimeoutSeconds !== undefined && { dial_timeout: `${dialTimeoutSeconds}s` }),
     ...(!isOwn && { override_path: true }),
   };
   const table = `${serverLine}\n${stringify({ host: Object.fromEntries(hosts.map((host) => [host, hostOptions])) })}\n`;

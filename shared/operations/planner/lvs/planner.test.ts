@@ -1,27 +1,30 @@
 import { describe, expect, test } from 'vitest';
-import { memberOf, observedOf, recordFor } from '../../../../test/fixtures/cluster.ts';
+import { buildEtcdMember, buildObservedHosts, buildTestRecord } from '../../../../test/fixtures/cluster.ts';
 import { lvsSpec, newDirector, runningDirector } from '../../../../test/fixtures/directors.ts';
-import { siteWith } from '../../../../test/fixtures/findings.ts';
-import { foundWith } from '../../../../test/fixtures/found-cluster.ts';
-import { followOf } from '../../../../test/fixtures/scope.ts';
-import { specOf } from '../../../../test/fixtures/site.ts';
+import { buildTestSite } from '../../../../test/fixtures/findings.ts';
+import { buildFoundCluster } from '../../../../test/fixtures/found-cluster.ts';
+import { buildFollowScope } from '../../../../test/fixtures/scope.ts';
+import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { problem } from '../../../problems/problem.ts';
-import { checkedStatus } from '../../../../test/fixtures/health.ts';
+import { buildStatusWithHealth } from '../../../../test/fixtures/health.ts';
 import { changesBetween } from '../../../cluster/changes.ts';
 import type { EndpointHost } from '../../../cluster/site.ts';
 import { isHealthy } from '../../../cluster/status.ts';
 import type { Step } from '../../../plan/plan.ts';
 import type { ClusterSpec } from '../../../spec/cluster-spec.ts';
-import { leave } from '../../remove-node/leave.ts';
+import { removeNodes } from '../../remove-node/remove-node.ts';
 import { reset } from '../../reset/reset.ts';
-import { planOf, planSite } from '../plan.ts';
+import { buildPlan, planSite } from '../plan.ts';
 import type { ClusterState } from '../../../cluster/state.ts';
 import { planWith } from '../../queries.fixture.ts';
 
 const runningDirectors = [runningDirector(3), runningDirector(4)];
 
 const planApply = (spec: ClusterSpec, deployed: ClusterSpec, directors: readonly EndpointHost[]) =>
-  planSite({ ...siteWith({ spec, known: { record: recordFor(deployed), scope: followOf() } }), endpointHosts: directors }).steps;
+  planSite({
+    ...buildTestSite({ spec, known: { record: buildTestRecord(deployed), scope: buildFollowScope() } }),
+    endpointHosts: directors,
+  }).steps;
 
 function keepalivedConfig({ resources }: Step): string {
   const file = resources.find((one) => one.kind === 'file' && one.path.endsWith('keepalived.conf'));
@@ -34,7 +37,7 @@ const describePeers = (steps: readonly Step[]) =>
 
 describe('the plan for a new cluster with LVS', () => {
   const { steps } = planSite({
-    ...siteWith({ spec: lvsSpec(3, 4) }),
+    ...buildTestSite({ spec: lvsSpec(3, 4) }),
     endpointHosts: [newDirector(3, { firewalls: ['nftables'] }), newDirector(4)],
   });
 
@@ -108,24 +111,24 @@ describe('the plan for an existing cluster with LVS', () => {
   });
 
   test('allows replacing directors while no worker is Ready, and ignores changes to their order or SSH settings', () => {
-    const record = recordFor(lvsSpec(3, 4));
+    const record = buildTestRecord(lvsSpec(3, 4));
     const state: ClusterState = { kind: 'degraded', away: [{ host: 'w1', how: 'not-ready' }] };
-    const changes = (spec: ClusterSpec) => changesBetween({ spec, record, state, observed: observedOf(spec) });
+    const changes = (spec: ClusterSpec) => changesBetween({ spec, record, state, observed: buildObservedHosts(spec) });
     expect(changes(lvsSpec(1, 2))).toMatchObject({ refused: [], scope: { settings: new Set(['directors']) } });
     const directors = lvsSpec(4, 3).directors?.map((one) => ({ ...one, port: 2222 }));
-    expect(changes({ ...record.spec, directors }).scope).toEqual(followOf());
+    expect(changes({ ...record.spec, directors }).scope).toEqual(buildFollowScope());
   });
 
   test('takes a removed master out of every backend pool', () => {
     // without a member list, the voting members come from the record
-    const voting = (name: string) => ({ etcd: { ...memberOf(name, ['m1', 'm2', 'm3']), members: undefined } });
+    const voting = (name: string) => ({ etcd: { ...buildEtcdMember(name, ['m1', 'm2', 'm3']), members: undefined } });
     const cluster = {
-      ...foundWith(lvsSpec(3, 4), { m1: voting('m1'), m2: voting('m2'), m3: voting('m3') }),
+      ...buildFoundCluster(lvsSpec(3, 4), { m1: voting('m1'), m2: voting('m2'), m3: voting('m3') }),
       endpointHosts: runningDirectors,
     };
     const noPods = { status: 0, output: '{"items":[]}' };
-    const intent = leave.plan(cluster, { operation: 'leave', nodes: ['m3'] }, () => noPods);
-    const { steps } = planOf(cluster, intent.steps);
+    const intent = removeNodes.plan(cluster, { operation: 'leave', nodes: ['m3'] }, () => noPods);
+    const { steps } = buildPlan(cluster, intent.steps);
     expect(intent.refused).toEqual([]);
     expect(onDirectors(steps).map((step) => keepalivedConfig(step).match(/(?<=real_server )\S+/g))).toEqual([
       ['10.0.0.11', '10.0.0.12'],
@@ -134,16 +137,16 @@ describe('the plan for an existing cluster with LVS', () => {
   });
 
   test('cleans the directors in a reset, and warns about an unreachable one', () => {
-    const cluster = { ...foundWith(lvsSpec(3, 4)), endpointHosts: [runningDirector(3)] };
+    const cluster = { ...buildFoundCluster(lvsSpec(3, 4)), endpointHosts: [runningDirector(3)] };
     const { steps, warnings } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
-    expect(describePeers(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
+    expect(describePeers(buildPlan(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
     expect(warnings).toMatchObject([{ code: 'reset.unreached', host: 'lvs-10-0-0-4' }]);
   });
 
   test('cleans the directors of an earlier spec in a reset, even if the endpoint kind has changed', () => {
-    const cluster = { ...foundWith(specOf()), formerly: [lvsSpec(3)], endpointHosts: [runningDirector(3)] };
+    const cluster = { ...buildFoundCluster(buildTestSpec()), previousSpecs: [lvsSpec(3)], endpointHosts: [runningDirector(3)] };
     const { steps } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
-    expect(describePeers(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
+    expect(describePeers(buildPlan(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
   });
 
   test.each<[string, readonly EndpointHost[], boolean]>([
@@ -154,8 +157,13 @@ describe('the plan for an existing cluster with LVS', () => {
   ])('reports the state and pool of a director as "%s"', (expected, directors, healthy) => {
     const spec = lvsSpec(3, 4);
     const unreached = problem('ssh.connection-lost', { address: '10.0.0.4', reason: 'closed' }, { host: 'lvs-10-0-0-4' });
-    const status = checkedStatus(spec, {
-      ...{ record: recordFor(spec), observed: observedOf(spec), endpointHosts: directors, vipHolders: ['lvs-10-0-0-3'] },
+    const status = buildStatusWithHealth(spec, {
+      ...{
+        record: buildTestRecord(spec),
+        observed: buildObservedHosts(spec),
+        endpointHosts: directors,
+        vipHolders: ['lvs-10-0-0-3'],
+      },
       ...{ problems: directors.length === 2 ? [] : [unreached], skipped: [], backups: [], mounts: new Map() },
     });
     expect(status.directors?.map(({ state, pool }) => `${state} ${pool.join()}`)).toEqual(['running m1,m2,m3', expected]);

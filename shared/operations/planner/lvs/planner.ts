@@ -1,13 +1,13 @@
-import { archOf, imageOf } from '../../../bundle/resources.ts';
+import { archOf, requireImage } from '../../../bundle/resources.ts';
 import {
   isUpdatable,
-  leavingEndpointHosts,
+  removedEndpointHosts,
   lostEndpointHosts,
-  markedEndpointHosts,
+  ownedEndpointHosts,
   wantedEndpointHosts,
 } from '../../../cluster/endpoint-hosts.ts';
 import type { EndpointHost, Site } from '../../../cluster/site.ts';
-import { hardeningOf } from '../../../components/chosen.ts';
+import { resolveHardening } from '../../../components/chosen.ts';
 import type { VirtualService } from '../../../components/endpoint/endpoint.ts';
 import { repository } from '../../../components/endpoint/keepalived/repository.ts';
 import { directorSteps } from '../../../components/endpoint/lvs/definition.ts';
@@ -19,8 +19,8 @@ import {
   type Members,
 } from '../../../components/endpoint/lvs/director.ts';
 import type { Rule } from '../../../components/firewall/firewall.ts';
-import { firewallPaths, firewallUnit, opened } from '../../../components/firewall/opened.ts';
-import { networksOf } from '../../../model/cidr.ts';
+import { firewallPaths, firewallUnit, firewallResources } from '../../../components/firewall/resources.ts';
+import { aggregateCidrs } from '../../../model/cidr.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
 import type { StepId } from '../../../plan/plan.ts';
 import type { HealthCheck } from '../../../plan/resources/health-check.ts';
@@ -28,7 +28,7 @@ import type { Resource } from '../../../plan/resources/resource.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import { endpointHostAddresses } from '../../../spec/endpoint-hosts.ts';
-import { type Owned, partial, statePaths } from '../owned-paths.ts';
+import { type OwnedPaths, tempFilePattern, statePaths } from '../owned-paths.ts';
 import type { EndpointHostPlanner, StepDraft } from '../step.ts';
 import { directorPaths, directorUnit } from '../../../components/endpoint/lvs/hosts.ts';
 
@@ -39,7 +39,7 @@ import { directorPaths, directorUnit } from '../../../components/endpoint/lvs/ho
  */
 function reconcile(site: Site): StepDraft[] {
   const { cluster } = site;
-  const [wanted, removedDirectors] = [wantedEndpointHosts(site), leavingEndpointHosts(site)];
+  const [wanted, removedDirectors] = [wantedEndpointHosts(site), removedEndpointHosts(site)];
   const running = [...removedDirectors, ...wanted].filter((host) => isUpdatable(host, cluster));
   const joining = wanted.filter((host) => !running.includes(host));
   const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
@@ -64,11 +64,11 @@ const update = (site: Site, needs: readonly StepId[]): StepDraft[] =>
     .filter((node) => isUpdatable(node, site.cluster))
     .map((node) => ({
       ...{ phase: 'leave', kind: directorSteps.configure, node, needs },
-      resources: configResources(site, node, leavingEndpointHosts(site)),
+      resources: configResources(site, node, removedEndpointHosts(site)),
     }));
 
 const reset: EndpointHostPlanner['reset'] = (site) =>
-  markedEndpointHosts(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: cleanupResources }));
+  ownedEndpointHosts(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: cleanupResources }));
 
 function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters, first } = site;
@@ -87,9 +87,9 @@ function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>
 export const lvsPlanner: EndpointHostPlanner = { kind: 'lvs', reconcile, update, repairs: ['health.director'], verify, reset };
 
 /** Barque's configuration and binaries on a director. */
-const directorOwnedPaths: readonly Owned[] = [
-  [layout.config, partial, 'firewall', 'lvs'],
-  ['/opt/barque', partial, 'lvs', 'lvs.part', 'lvs.tar.gz'],
+const directorOwnedPaths: readonly OwnedPaths[] = [
+  [layout.config, tempFilePattern, 'firewall', 'lvs'],
+  ['/opt/barque', tempFilePattern, 'lvs', 'lvs.part', 'lvs.tar.gz'],
 ];
 
 const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
@@ -111,7 +111,7 @@ const markerResources = (cluster: string): Resource[] => [
 function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
   const { archive, root, program } = directorPaths;
   // the image has one layer, and a small configuration
-  const layer = imageOf(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
+  const layer = requireImage(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
   const unpack = 'rm -rf "$1" "$1.part" && mkdir "$1.part" && tar -xzf "$0" -C "$1.part" && sync && mv "$1.part" "$1"';
   return [
     { kind: 'binary', path: archive, mode: 0o644, blob: { ...layer, compression: 'none' }, installed: layer.digest },
@@ -124,7 +124,7 @@ function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
 
 /** A changed configuration is reloaded, which keeps the VIP and the connections. */
 function configResources(site: Site, node: EndpointHost, removedDirectors: readonly EndpointHost[]): Resource[] {
-  const { spec, masters, away: unreachable, gone: removedAddresses = [] } = site;
+  const { spec, masters, unreachable, gone: removedAddresses = [] } = site;
   const { endpoint: virtualService } = spec;
   if (virtualService.kind !== 'lvs') return [];
   const addresses = (hosts: readonly { readonly nodeAddress: string }[]): string[] => hosts.map(({ nodeAddress }) => nodeAddress);
@@ -138,12 +138,12 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
         ...removedAddresses,
       ]),
     ],
-    peersOnly: hardeningOf(spec.hardening)?.peersOnly === true,
+    peersOnly: resolveHardening(spec.hardening)?.peersOnly === true,
   };
   const { config, script, revision: revisionFile } = directorPaths;
   const { text, revision } = directorConfiguration(virtualService, members, node);
   return [
-    ...(spec.firewall === 'leave' ? [] : opened(node.facts.firewalls, firewallRules(virtualService, members, node))),
+    ...(spec.firewall === 'leave' ? [] : firewallResources(node.facts.firewalls, firewallRules(virtualService, members, node))),
     { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService) },
     { kind: 'file', path: config, mode: 0o644, content: text },
     { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },
@@ -163,9 +163,9 @@ function firewallRules(
   { masters, directors: all }: Members,
   { nodeAddress, facts }: EndpointHost,
 ): Rule[] {
-  const peers = networksOf(all.filter((address) => address !== nodeAddress));
+  const peers = aggregateCidrs(all.filter((address) => address !== nodeAddress));
   // The masters' replies are forwarded. firewalld does that by itself, and would trust these sources with everything.
-  const replySources = facts.firewalls.includes('firewalld') ? [] : networksOf(masters);
+  const replySources = facts.firewalls.includes('firewalld') ? [] : aggregateCidrs(masters);
   return [
     `tcp ${port} 0.0.0.0/0`,
     ...peers.map((from): Rule => `vrrp - ${from}`),

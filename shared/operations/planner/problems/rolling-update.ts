@@ -1,6 +1,6 @@
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
-import { longerLimits } from '../../../problems/slow-hosts.ts';
-import { unmetWords } from '../../../problems/unmet.ts';
+import { raiseTimeoutsRemedy } from '../../../problems/slow-hosts.ts';
+import { describeUnmet } from '../../../problems/unmet.ts';
 
 /** Cordons, reboots and rolling updates. */
 export const maintenanceProblems = {
@@ -38,25 +38,25 @@ export const maintenanceProblems = {
     retry: true,
     en: (p) => ({
       what: `Workloads that were evicted from ${p.node} are less available than before, so no further node is drained`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => describeUnmet(one, 'en')))}`,
       expected: 'as many Ready pods as before the drain',
       remedies: [
         'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
         'Or skip this step, if these workloads may lose further replicas',
-        longerLimits.en,
+        raiseTimeoutsRemedy.en,
       ],
     }),
     zh: (p) => ({
       what: `从 ${p.node} 驱逐的工作负载尚未恢复到之前的可用程度，因此不再排空其他节点`,
       found: `${p.seconds} 秒后：${list(
-        p.amiss.map((one) => unmetWords(one, 'zh')),
+        p.amiss.map((one) => describeUnmet(one, 'zh')),
         '、',
       )}`,
       expected: '就绪的 Pod 数量与排空前相同',
       remedies: [
         '用 kubectl describe pod 查看 Pod 无法启动的原因，然后继续。它们可能需要已停止调度的节点、空闲资源，或只存在于某个节点上的镜像',
         '如果可以接受这些工作负载再失去副本，也可跳过此步骤',
-        longerLimits.zh,
+        raiseTimeoutsRemedy.zh,
       ],
     }),
   }),

@@ -1,4 +1,4 @@
-import type { Followed } from '../../../cluster/changeable.ts';
+import type { MutableSetting } from '../../../cluster/mutability.ts';
 import type { FileResource } from '../../../plan/resources/file.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { StaticPodsResource } from '../../../plan/resources/static-pods.ts';
@@ -6,17 +6,17 @@ import type { Site, SiteNode } from '../../../cluster/site.ts';
 import type { StepId } from '../../../plan/plan.ts';
 import * as renewal from '../../../plan/steps/renewal.ts';
 import * as kinds from '../../../plan/steps/settings.ts';
-import { controlPlaneDocuments, flagsOf } from '../../../templates/kubeadm.ts';
+import { controlPlaneDocuments, componentFlags } from '../../../templates/kubeadm.ts';
 import { changesHardening, hardeningFiles, wasUnhardened } from '../hardening.ts';
-import { filesOf } from '../leaf-files.ts';
-import { apiServerReady, of, healthCheck, staticPods, withEtcdRestart } from '../restart.ts';
+import { leafCertificateFiles } from '../leaf-files.ts';
+import { apiServerReady, nodeCertificates, healthCheck, staticPods, withEtcdRestart } from '../restart.ts';
 import { rollingUpdate } from '../rolling-update.ts';
 import type { StepDraft } from '../step.ts';
 import { systemPodsReady } from '../verify.ts';
-import { atFirst } from './encryption.ts';
+import { withTransitionalEncryption } from './encryption.ts';
 import { etcdFlags } from './etcd.ts';
-import { renamedLeaves } from './renamed-leaves.ts';
-import { documents, kubeletSeconds, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
+import { certificatesToReissue } from './reissued-certificates.ts';
+import { controlPlaneConfigPath, kubeletSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
 import { layout } from '../../../model/layout.ts';
 import { manifestPath } from '../../../model/host-layout.ts';
 
@@ -25,7 +25,7 @@ interface Component {
   readonly pod: string;
   readonly phase: string;
   readonly section: 'apiServer' | 'controllerManager' | 'scheduler';
-  readonly settings: readonly Followed[];
+  readonly settings: readonly MutableSetting[];
 }
 
 const apiServer: Component = {
@@ -52,23 +52,28 @@ const components: readonly Component[] = [
  * @param masters the existing masters, in update order
  */
 export function changeControlPlane(site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
-  const settings = site.scope.kind === 'follow' ? site.scope.settings : new Set<Followed>();
+  const settings = site.scope.kind === 'follow' ? site.scope.settings : new Set<MutableSetting>();
   const changed = components.filter((component) => component.settings.some((setting) => settings.has(setting)));
-  const reissued = renamedLeaves(site);
+  const reissued = certificatesToReissue(site);
   if (changed.length === 0 && reissued.length === 0) return [];
   const restartsApiServer = changed.includes(apiServer) || reissued.length > 0;
   return rollingUpdate(
     site,
     masters,
-    { phase: 'control-plane', kind: kinds.changeControlPlane, back: renewal.takePart, needs },
+    { phase: 'control-plane', kind: kinds.changeControlPlane, returnStep: renewal.returnMasterToService, needs },
     (node) => {
       const etcdSettings = [
-        ...of(reissued, node, 'etcd').flatMap(filesOf),
+        ...nodeCertificates(reissued, node, 'etcd').flatMap(leafCertificateFiles),
         ...(wasUnhardened(site) ? etcdFlags(site, node) : []),
       ];
       const changes = [
         ...(changesHardening(site) ? hardeningFiles(site) : []),
-        ...restartComponents(atFirst(site), node, changed, of(reissued, node, 'apiserver').flatMap(filesOf)),
+        ...restartComponents(
+          withTransitionalEncryption(site),
+          node,
+          changed,
+          nodeCertificates(reissued, node, 'apiserver').flatMap(leafCertificateFiles),
+        ),
         ...(restartsApiServer ? apiServerReady(site, node, reissued) : []),
       ];
       return {
@@ -85,7 +90,7 @@ export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraf
   rollingUpdate(
     site,
     site.masters,
-    { phase: 'control-plane', kind: kinds.switchEncryption, back: kinds.encryptionSwitched, needs },
+    { phase: 'control-plane', kind: kinds.switchEncryption, returnStep: kinds.encryptionSwitched, needs },
     (node) => ({
       releasesVip: true,
       changes: [...restartComponents(site, node, [apiServer], []), ...apiServerReady(site, node, [])],
@@ -107,8 +112,8 @@ function restartComponents(
   const pods: StaticPodsResource['pods'] = [
     ...changed.map((component) => ({
       component: component.pod,
-      watch: [documents, manifestPath(layout, component.pod), ...(component === apiServer ? certificatePaths : [])],
-      flags: flagsOf(site, component.section),
+      watch: [controlPlaneConfigPath, manifestPath(layout, component.pod), ...(component === apiServer ? certificatePaths : [])],
+      flags: componentFlags(site, component.section),
     })),
     ...(certificatePaths.length > 0 && !changed.includes(apiServer)
       ? [{ component: apiServer.pod, watch: certificatePaths }]
@@ -117,9 +122,9 @@ function restartComponents(
   if (changed.length === 0) return pods.length === 0 ? [] : [...certificates, staticPods(node, pods)];
   return [
     ...certificates,
-    patches,
-    { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
-    ...changed.map(({ pod, phase }) => writtenByKubeadm(pod, ['control-plane', phase])),
+    patchDirectoryResource,
+    { kind: 'file', path: controlPlaneConfigPath, mode: 0o600, content: controlPlaneDocuments(site, node) },
+    ...changed.map(({ pod, phase }) => regenerateManifest(pod, ['control-plane', phase])),
     { ...staticPods(node, pods), kubeletSeconds },
   ];
 }

@@ -1,19 +1,19 @@
-import { decrypting, encryptionFlag } from '../../../components/hardening/strict/encryption.ts';
+import { decryptionConfig, encryptionFlag } from '../../../components/hardening/strict/encryption.ts';
 import { layout } from '../../../model/layout.ts';
 import type { CommandResource } from '../../../plan/resources/command.ts';
 import type { Site } from '../../../cluster/site.ts';
 import { withClusterSettings } from '../../../templates/kubeadm.ts';
 import { switchesEncryption } from '../hardening.ts';
-import { documents } from './written-by-kubeadm.ts';
+import { controlPlaneConfigPath } from './kubeadm-manifests.ts';
 
 /**
  * The site with the transitional settings for the first rolling update. An API server without the key cannot list Secrets once a
  * single one is encrypted. So when encryption is turned on or off, all API servers first read both forms and write plaintext.
  * That is compatible with every other configuration, so an interrupted run can restart from here, in either direction.
  */
-export const atFirst = (site: Site): Site =>
+export const withTransitionalEncryption = (site: Site): Site =>
   switchesEncryption(site)
-    ? { ...site, spec: withClusterSettings(site.spec, { apiServer: { extraArgs: { [encryptionFlag]: decrypting.path } } }) }
+    ? { ...site, spec: withClusterSettings(site.spec, { apiServer: { extraArgs: { [encryptionFlag]: decryptionConfig.path } } }) }
     : site;
 
 const marker = `${layout.state}/secrets-rewritten`;
@@ -22,7 +22,7 @@ const marker = `${layout.state}/secrets-rewritten`;
  * Sends a no-op patch to each Secret. The API server then rewrites it if its stored form is outdated (`stale` in
  * k8s.io/apiserver/pkg/storage/etcd3). Unlike `kubectl replace`, this cannot conflict with a concurrent change.
  */
-export const secretsRewritten: CommandResource = {
+export const rewriteSecretsCommand: CommandResource = {
   kind: 'command',
   unit: 'rewrite-secrets',
   argv: [
@@ -30,9 +30,9 @@ export const secretsRewritten: CommandResource = {
     ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf],
     ...['annotate', 'secrets', '--all', '--all-namespaces', 'barque/none-'],
   ],
-  done: ['find', marker, '-newer', documents],
+  done: ['find', marker, '-newer', controlPlaneConfigPath],
   donePrints: marker,
-  watch: [documents],
+  watch: [controlPlaneConfigPath],
   // a Secret that was deleted meanwhile
   passing: { text: '(NotFound)', times: 5, pauseSeconds: 1 },
   timeoutSeconds: 7200,

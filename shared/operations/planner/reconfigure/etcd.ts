@@ -4,17 +4,17 @@ import { initialCluster } from '../../../cluster/health/etcd-members.ts';
 import type { FileResource } from '../../../plan/resources/file.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../../cluster/site.ts';
-import { quotaOf } from '../../../spec/etcd-quota.ts';
+import { effectiveEtcdQuota } from '../../../spec/etcd-quota.ts';
 import * as kinds from '../../../plan/steps/etcd.ts';
 import type { StepId } from '../../../plan/plan.ts';
 import { memberName } from '../../../templates/etcd.ts';
 import { controlPlaneDocuments, withClusterSettings } from '../../../templates/kubeadm.ts';
-import { idsOf } from '../components.ts';
+import { stepIds } from '../components.ts';
 import { etcdService, etcdSettings } from '../etcd.ts';
 import { disarmStep, etcdRollingUpdate } from '../etcd-maintenance.ts';
 import { staticPods } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
-import { kubeletSeconds, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
+import { kubeletSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
 
 const etcdConfigPath = `${layout.config}/etcd.yaml`;
 
@@ -30,9 +30,9 @@ export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource {
 export function etcdFlags(site: Site, node: SiteNode): Resource[] {
   if (site.spec.etcd.topology === 'external') return [etcdSettings(site, node)];
   return [
-    patches,
+    patchDirectoryResource,
     stackedEtcdDocuments(site, node),
-    writtenByKubeadm('etcd', ['etcd', 'local'], etcdConfigPath),
+    regenerateManifest('etcd', ['etcd', 'local'], etcdConfigPath),
     { ...staticPods(node, [{ component: 'etcd', watch: [etcdConfigPath, manifestPath(layout, 'etcd')] }]), kubeletSeconds },
   ];
 }
@@ -44,10 +44,14 @@ export function etcdFlags(site: Site, node: SiteNode): Resource[] {
  */
 export function changeQuota(site: Site, joining: ReadonlySet<string>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters } = site;
-  const updateSteps = etcdRollingUpdate(site, masters, { kind: kinds.changeQuota, back: kinds.serveAgain, needs }, (node) =>
-    joining.has(node.name)
-      ? []
-      : [...etcdFlags(site, node), ...(spec.etcd.topology === 'external' ? [etcdService(site, node)] : [])],
+  const updateSteps = etcdRollingUpdate(
+    site,
+    masters,
+    { kind: kinds.changeQuota, returnStep: kinds.returnEtcdToService, needs },
+    (node) =>
+      joining.has(node.name)
+        ? []
+        : [...etcdFlags(site, node), ...(spec.etcd.topology === 'external' ? [etcdService(site, node)] : [])],
   );
-  return [...updateSteps, disarmStep(site, quotaOf(spec), idsOf(updateSteps))];
+  return [...updateSteps, disarmStep(site, effectiveEtcdQuota(spec), stepIds(updateSteps))];
 }

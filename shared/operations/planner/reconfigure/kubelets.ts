@@ -7,19 +7,19 @@ import { stepId } from '../../../plan/step-draft.ts';
 import { kubeletDocument, patchDirectory } from '../../../templates/kubeadm.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 import { changesHardening } from '../hardening.ts';
-import { kubeletFiles, kubeletServing } from '../kubelet.ts';
-import { filesOf } from '../leaf-files.ts';
+import { kubeletFiles, kubeletHealthProbe } from '../kubelet.ts';
+import { leafCertificateFiles } from '../leaf-files.ts';
 import { kernelSettings } from '../prepare.ts';
-import { api, of, healthCheck } from '../restart.ts';
+import { apiServerUrl, nodeCertificates, healthCheck } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
-import { renamedLeaves } from './renamed-leaves.ts';
+import { certificatesToReissue } from './reissued-certificates.ts';
 import { systemWorkloads } from '../verify.ts';
 
 /** The settings from which the kubelet's configuration was last generated. */
 const settingsPath = `${layout.config}/kubelet.yaml`;
 
 /** Has kubeadm regenerate a kubelet's configuration from the cluster's ConfigMap, unless it is newer than the file `since`. */
-export function kubeletConfigWritten({ master }: SiteNode, since: string): CommandResource {
+export function writeKubeletConfig({ master }: SiteNode, since: string): CommandResource {
   // a master's kubelet uses the local API server, which may be the broken one
   const access = master ? ['--kubeconfig', layout.adminConf] : [];
   return {
@@ -36,15 +36,15 @@ export function kubeletConfigWritten({ master }: SiteNode, since: string): Comma
 
 /**
  * Applies changed settings to the kubelets, one node at a time. kubeadm generates each configuration from the cluster's ConfigMap
- * (`kubeletSettings`). Pods keep running while their kubelet restarts.
+ * (`kubeletConfigMap`). Pods keep running while their kubelet restarts.
  * @param nodes the existing nodes, in update order
  */
 export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
   const { spec } = site;
-  const probe = kubeletServing(spec, layout);
-  const reissued = renamedLeaves(site);
+  const probe = kubeletHealthProbe(spec, layout);
+  const reissued = certificatesToReissue(site);
   return nodes.map((node, i) => {
-    const certificate = of(reissued, node, 'kubelet').flatMap(filesOf);
+    const certificate = nodeCertificates(reissued, node, 'kubelet').flatMap(leafCertificateFiles);
     const previous = nodes[i - 1];
     return {
       phase: node.master ? 'control-plane' : 'workers',
@@ -57,7 +57,7 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
         // these may be missing on a node deployed by an earlier Barque version
         ...kubeletFiles(spec, node),
         { kind: 'file', path: settingsPath, mode: 0o644, content: yaml(kubeletDocument(spec)) },
-        kubeletConfigWritten(node, settingsPath),
+        writeKubeletConfig(node, settingsPath),
         {
           kind: 'service',
           unit: layout.kubeletUnit,
@@ -68,7 +68,7 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
         // reserved memory may leave too little for a master's pods; the update must then stop before the next master
         ...(node.master
           ? [
-              healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
+              healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 120),
               // only this node's pods: the change may be meant to fix another node
               healthCheck(
                 {
@@ -86,5 +86,5 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
   });
 }
 
-const otherHostnames = ({ nodes, away: unreachable }: Site, node: SiteNode): string[] =>
+const otherHostnames = ({ nodes, unreachable }: Site, node: SiteNode): string[] =>
   [...nodes, ...unreachable].filter((one) => one !== node).map(({ hostname }) => hostname);

@@ -15,7 +15,7 @@ import type { StepDraft } from '../step.ts';
  */
 export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: readonly StepId[]): StepDraft[] {
   return nodes.flatMap((node): StepDraft[] => {
-    const previous = site.formerly.flatMap((spec) => spec.nodes.filter(({ name }) => name === node.name));
+    const previous = site.previousSpecs.flatMap((spec) => spec.nodes.filter(({ name }) => name === node.name));
     const resource = buildLabelsResource(node, previous);
     if (previous.every((row) => isSame(row, node))) return [];
     const phase = node.master ? 'control-plane' : 'workers';
@@ -24,7 +24,7 @@ export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: rea
 }
 
 /** Sets the topology and instance type labels of new nodes through the API. They are never passed as kubelet flags. */
-export const placeLabels = ({ nodes, first }: Site): StepDraft[] =>
+export const topologyLabels = ({ nodes, first }: Site): StepDraft[] =>
   nodes.flatMap((node): StepDraft[] => {
     const labels = Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label)));
     if (Object.keys(labels).length === 0) return [];

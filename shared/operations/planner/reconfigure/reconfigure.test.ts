@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { recordFor } from '../../../../test/fixtures/cluster.ts';
-import { followOf } from '../../../../test/fixtures/scope.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../../test/fixtures/site.ts';
-import { followed, type Followed } from '../../../cluster/changeable.ts';
+import { buildTestRecord } from '../../../../test/fixtures/cluster.ts';
+import { buildFollowScope } from '../../../../test/fixtures/scope.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../../test/fixtures/site.ts';
+import { mutableSettings, type MutableSetting } from '../../../cluster/mutability.ts';
 import type { Plan, Step } from '../../../plan/plan.ts';
 import { clusterSpec } from '../../../spec/cluster-spec.ts';
-import { siteOf } from '../../../cluster/site.ts';
+import { assembleSite } from '../../../cluster/site.ts';
 import { planSite } from '../plan.ts';
 
 const before = clusterSpec.parse({
-  ...specOf({ workers: 2 }),
-  nodes: specOf({ workers: 2 }).nodes.map((row) => (row.name === 'w2' ? { ...row, labels: { old: '1' } } : row)),
+  ...buildTestSpec({ workers: 2 }),
+  nodes: buildTestSpec({ workers: 2 }).nodes.map((row) => (row.name === 'w2' ? { ...row, labels: { old: '1' } } : row)),
 });
 const spec = clusterSpec.parse({
   ...before,
@@ -21,9 +21,14 @@ const spec = clusterSpec.parse({
   nodes: before.nodes.map((row) => ({ ...row, labels: { site: 'a' } })),
 });
 
-function planFor(settings: readonly Followed[], { ailing: broken = [] as string[], joining = [] as string[] } = {}): Plan {
-  const scope = followOf({ settings: new Set(settings), ailing: new Set(broken), joining: new Set(joining) });
-  return planSite(siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec), { record: recordFor(before), scope }));
+function planFor(
+  settings: readonly MutableSetting[],
+  { brokenMasters: broken = [] as string[], joining = [] as string[] } = {},
+): Plan {
+  const scope = buildFollowScope({ settings: new Set(settings), brokenMasters: new Set(broken), joining: new Set(joining) });
+  return planSite(
+    assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec), { record: buildTestRecord(before), scope }),
+  );
 }
 /** The steps that change nodes. Verification and handover are the same for every setting. */
 const changeSteps = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify' && phase !== 'hand-over');
@@ -36,10 +41,13 @@ const resourceNames = ({ resources }: Step) =>
   });
 
 /** The steps for these settings depend on the bundle, the workspace's keys or other hosts. */
-const untestedSettings: readonly Followed[] = ['directors', 'time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
-test.each(followed.filter((setting) => !untestedSettings.includes(setting)))('plans steps for a change of %s', (setting) => {
-  expect(ids(planFor([setting])).length).toBeGreaterThan(0);
-});
+const untestedSettings: readonly MutableSetting[] = ['directors', 'time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
+test.each(mutableSettings.filter((setting) => !untestedSettings.includes(setting)))(
+  'plans steps for a change of %s',
+  (setting) => {
+    expect(ids(planFor([setting])).length).toBeGreaterThan(0);
+  },
+);
 
 describe('a change of control plane settings', () => {
   test('updates one master at a time, and returns each to service before the next', () => {
@@ -69,7 +77,7 @@ describe('a change of control plane settings', () => {
   });
 
   test('first updates a master that an earlier attempt broke, before any step needs the API', () => {
-    const plan = planFor(['network.nodePorts'], { ailing: ['m3'] });
+    const plan = planFor(['network.nodePorts'], { brokenMasters: ['m3'] });
     expect(stepOf(plan, 'change-control-plane/m3').needs).toEqual([]);
     expect(stepOf(plan, 'store-settings/m1').needs).toContain('take-part/m3');
     expect(stepOf(plan, 'change-control-plane/m1').needs).toContain('store-settings/m1');

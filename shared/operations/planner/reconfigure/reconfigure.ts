@@ -1,6 +1,6 @@
-import type { Followed } from '../../../cluster/changeable.ts';
+import type { MutableSetting } from '../../../cluster/mutability.ts';
 import type { Scope } from '../../../cluster/changes.ts';
-import { endpointOf, hardeningOf, networkOf } from '../../../components/chosen.ts';
+import { resolveEndpoint, resolveHardening, resolveNetwork } from '../../../components/chosen.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { Site } from '../../../cluster/site.ts';
@@ -9,19 +9,19 @@ import type { StepId } from '../../../plan/plan.ts';
 import * as healthChecks from '../../../plan/steps/health-checks.ts';
 import * as kinds from '../../../plan/steps/settings.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
-import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../templates/cluster-settings.ts';
-import { changedEndpoint, idsOf, network } from '../components.ts';
-import { encrypts, switchesEncryption } from '../hardening.ts';
+import { kubeadmConfigMap, kubeletConfigMap, kubeProxySettings } from '../../../templates/cluster-settings.ts';
+import { reconfigureEndpoint, stepIds, network } from '../components.ts';
+import { encryptsSecrets, switchesEncryption } from '../hardening.ts';
 import type { StepDraft } from '../step.ts';
 import { changeControlPlane, switchEncryption } from './control-plane.ts';
-import { atFirst, secretsRewritten } from './encryption.ts';
+import { withTransitionalEncryption, rewriteSecretsCommand } from './encryption.ts';
 import { changeQuota } from './etcd.ts';
 import { changeKubelets } from './kubelets.ts';
 import { changeLabels } from './labels.ts';
 import { systemWorkloads } from '../verify.ts';
 
 /** Settings that kubeadm reads from the cluster: when a master joins, and when the cluster is upgraded. */
-const kubeadmConfigSettings: readonly Followed[] = [
+const kubeadmConfigSettings: readonly MutableSetting[] = [
   'hardening',
   'network.nodePorts',
   'endpoint.balancer',
@@ -33,7 +33,7 @@ const kubeadmConfigSettings: readonly Followed[] = [
   'merge.kubeadm.cluster.controllerManager',
   'merge.kubeadm.cluster.scheduler',
 ];
-const kubeletConfigSettings: readonly Followed[] = ['hardening', 'merge.kubeadm.kubelet'];
+const kubeletConfigSettings: readonly MutableSetting[] = ['hardening', 'merge.kubeadm.kubelet'];
 
 /**
  * Plans the steps that apply changed settings to a running cluster. Stages run in sequence, each one node at a time: kube-proxy,
@@ -42,9 +42,9 @@ const kubeletConfigSettings: readonly Followed[] = ['hardening', 'merge.kubeadm.
  * @param before all other steps of the plan that change nodes; they run first
  */
 export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }>, before: readonly StepId[]): StepDraft[] {
-  const { spec, nodes, masters, first, away: unreachable } = site;
-  const { settings, joining, ailing: brokenMasters } = scope;
-  const has = (...candidates: readonly Followed[]) => candidates.some((setting) => settings.has(setting));
+  const { spec, nodes, masters, first, unreachable } = site;
+  const { settings, joining, brokenMasters: brokenMasters } = scope;
+  const has = (...candidates: readonly MutableSetting[]) => candidates.some((setting) => settings.has(setting));
   const isExisting = ({ name }: NamedNode) => !joining.has(name);
   const stepOnFirstMaster = (kind: StepKind, needs: readonly StepId[], resources: readonly Resource[]): StepDraft => ({
     phase: 'control-plane',
@@ -67,33 +67,36 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
   // Resize before storing the settings, because a full etcd rejects writes. With joins, resize afterwards: they need the stored
   // settings, and no member may restart during a join.
   const planResize = (needs: readonly StepId[]) => (has('etcd.quota') ? changeQuota(site, joining, needs) : []);
-  const resizeSteps = joining.size === 0 ? planResize([...idsOf(repairSteps), ...before]) : [];
-  const etcdWritable = idsOf([...repairSteps, ...resizeSteps]);
+  const resizeSteps = joining.size === 0 ? planResize([...stepIds(repairSteps), ...before]) : [];
+  const etcdWritable = stepIds([...repairSteps, ...resizeSteps]);
   // kubeadm validates a joining master's certificates against the stored settings, so those must not list removed masters
   const isJoining = masters.some((node) => !isExisting(node));
   const configMaps = [
-    ...(isJoining || has(...kubeadmConfigSettings) ? [manifest('kubeadm-config', kubeadmSettings(atFirst(site)))] : []),
-    ...(has(...kubeletConfigSettings) ? [manifest('kubelet-config', kubeletSettings(spec))] : []),
+    ...(isJoining || has(...kubeadmConfigSettings)
+      ? [manifest('kubeadm-config', kubeadmConfigMap(withTransitionalEncryption(site)))]
+      : []),
+    ...(has(...kubeletConfigSettings) ? [manifest('kubelet-config', kubeletConfigMap(spec))] : []),
   ];
   const storeSteps = configMaps.length > 0 ? [stepOnFirstMaster(kinds.storeSettings, etcdWritable, configMaps)] : [];
   const nodesToLabel = has('labels', 'taints') ? [...nodes, ...unreachable].filter(isExisting) : [];
-  let previousStage: readonly StepId[] = [...etcdWritable, ...idsOf(storeSteps), ...before];
+  let previousStage: readonly StepId[] = [...etcdWritable, ...stepIds(storeSteps), ...before];
   const nextStage = (steps: readonly StepDraft[]): readonly StepDraft[] => {
-    if (steps.length > 0) previousStage = idsOf(steps);
+    if (steps.length > 0) previousStage = stepIds(steps);
     return steps;
   };
   const planRewrite = () =>
     nextStage([
       stepOnFirstMaster(kinds.rewriteSecrets, previousStage, [
-        secretsRewritten,
-        manifest('kubeadm-config', kubeadmSettings(site)),
+        rewriteSecretsCommand,
+        manifest('kubeadm-config', kubeadmConfigMap(site)),
       ]),
     ]);
   const planSwitch = () => nextStage(switchEncryption(site, previousStage));
   // Secrets are encrypted once all API servers encrypt, and decrypted while all still have the key
-  const planReencryption = () => (encrypts(spec) ? [...planSwitch(), ...planRewrite()] : [...planRewrite(), ...planSwitch()]);
-  const isPeersOnly = [spec, ...site.formerly].some(({ hardening }) => hardeningOf(hardening)?.peersOnly);
-  const changesEndpoint = has('endpoint.balancer') || (has('hardening') && isPeersOnly && endpointOf(spec.endpoint).vrrp);
+  const planReencryption = () =>
+    encryptsSecrets(spec) ? [...planSwitch(), ...planRewrite()] : [...planRewrite(), ...planSwitch()];
+  const isPeersOnly = [spec, ...site.previousSpecs].some(({ hardening }) => resolveHardening(hardening)?.peersOnly);
+  const changesEndpoint = has('endpoint.balancer') || (has('hardening') && isPeersOnly && resolveEndpoint(spec.endpoint).vrrp);
   return [
     ...repairSteps,
     ...resizeSteps,
@@ -115,7 +118,7 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
       ),
     ),
     ...(switchesEncryption(site) ? planReencryption() : []),
-    ...nextStage(changesEndpoint ? changedEndpoint(site, masters.filter(isExisting), previousStage) : []),
+    ...nextStage(changesEndpoint ? reconfigureEndpoint(site, masters.filter(isExisting), previousStage) : []),
     ...nextStage(
       has('network.plugin.backend', 'network.plugin.port')
         ? network(site).map((draft) => ({ ...draft, needs: previousStage }))
@@ -125,25 +128,25 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
 }
 
 /** The timeout for a DaemonSet rollout on this many nodes, in seconds. */
-export const rollOutSeconds = (nodes: number): number => 120 + 45 * nodes;
+export const rolloutTimeoutSeconds = (nodes: number): number => 120 + 45 * nodes;
 
 /** Verifies that the DaemonSets changed by these steps have rolled out to every node; empty if there are none. */
-export function rolledOut({ spec, nodes, first }: Site, steps: readonly StepDraft[]): StepDraft[] {
+export function rolloutCheckSteps({ spec, nodes, first }: Site, steps: readonly StepDraft[]): StepDraft[] {
   const daemonSetSteps = steps.filter(({ kind, phase }) => kind === kinds.changeKubeProxy || phase === 'network');
   if (daemonSetSteps.length === 0) return [];
-  const namespaces = ['kube-system', ...networkOf(spec.network.plugin).namespaces];
+  const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
   return [
     {
       phase: 'verify',
       kind: healthChecks.rolledOut,
       node: first,
-      needs: idsOf(daemonSetSteps),
+      needs: stepIds(daemonSetSteps),
       risk: 'read-only',
       resources: [
         {
           kind: 'proof',
           proof: { name: 'rolled-out', namespaces, only: systemWorkloads(spec) },
-          timeoutSeconds: rollOutSeconds(nodes.length),
+          timeoutSeconds: rolloutTimeoutSeconds(nodes.length),
         },
       ],
     },

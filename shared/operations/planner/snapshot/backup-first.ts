@@ -1,8 +1,8 @@
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
 import type { BackupPolicy, FoundCluster } from '../../operation.ts';
-import { backupOf, kubeSystemOf } from './steps.ts';
-import { nameAt, timeOf } from '../../../cluster/backups/backup.ts';
+import { planBackup, kubeSystemUid } from './steps.ts';
+import { formatBackupName, parseBackupTime } from '../../../cluster/backups/backup.ts';
 
 export interface BackupFirstOptions {
   readonly policy: BackupPolicy;
@@ -27,13 +27,16 @@ const none: BackupFirst = { steps: [], refused: [], warnings: [] };
 
 /** Plans the backup before an operation. A backup is reused only if an earlier attempt of the same request took it. */
 export function backupFirst(cluster: FoundCluster, { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions): BackupFirst {
-  const hasNoData = kubeSystemOf(cluster) === undefined || cluster.isEnded === true || cluster.state.kind === 'absent';
+  const hasNoData = kubeSystemUid(cluster) === undefined || cluster.isDeleted === true || cluster.state.kind === 'absent';
   if (policy === 'none' || hasNoData) return none;
   const latest = cluster.backups.at(-1)?.name ?? '';
   if (skipBackup) return { ...none, warnings: [problem('backup.skipped', { latest })] };
   const since = Math.max(firstAttemptAt ?? Infinity, now - maxBackupAgeMs);
-  if (cluster.backups.some(({ name, tested }) => timeOf(name) >= since && timeOf(name) <= now && tested !== false)) return none;
-  const planned = backupOf(cluster, nameAt(new Date(now)));
+  if (
+    cluster.backups.some(({ name, tested }) => parseBackupTime(name) >= since && parseBackupTime(name) <= now && tested !== false)
+  )
+    return none;
+  const planned = planBackup(cluster, formatBackupName(new Date(now)));
   if (!('refused' in planned)) return { ...none, steps: planned };
   if (policy === 'if-possible') return { ...none, warnings: [planned.refused] };
   if (policy === 'if-etcd-answers' && planned.refused.code === 'backup.no-member') return none;

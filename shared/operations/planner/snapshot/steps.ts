@@ -1,8 +1,8 @@
-import { seenIn } from '../../../cluster/state.ts';
+import { observedUidAndRevision } from '../../../cluster/state.ts';
 import type { EtcdView } from '../../../model/observed.ts';
 import { barqueFiles } from '../../../model/layout.ts';
-import { mountOf } from '../../../cluster/facts/mount-of.ts';
-import { etcdClientPkiOf } from '../etcd.ts';
+import { findMount } from '../../../cluster/facts/find-mount.ts';
+import { etcdClientPki } from '../etcd.ts';
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
 import { etcdctlAccess } from '../../../cluster/health/etcd.ts';
@@ -12,10 +12,10 @@ import * as steps from '../../../plan/steps/backup.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import { testRestore } from './test-restore.ts';
 import type { CleanupStep, FoundCluster } from '../../operation.ts';
-import { secondsFor } from '../../../cluster/backups/backup.ts';
+import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
 
 /** The names of the backups that a step copies to the workspace. */
-export const backupsIn = ({ resources }: StepDraft): string[] =>
+export const backupNamesInStep = ({ resources }: StepDraft): string[] =>
   resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : []));
 
 /**
@@ -24,12 +24,12 @@ export const backupsIn = ({ resources }: StepDraft): string[] =>
  */
 export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
   drafts.flatMap((draft) =>
-    backupsIn(draft).map((name) => ({
+    backupNamesInStep(draft).map((name) => ({
       phase: 'etcd',
       kind: steps.clearSnapshot,
       node: draft.node,
       after: stepId(steps.takeSnapshot, draft.node),
-      unless: stepId(steps.keepBackup, draft.node),
+      unless: stepId(steps.saveBackup, draft.node),
       timeoutSeconds: 30,
       resources: [
         ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),
@@ -39,7 +39,7 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
   );
 
 /** Wraps a command that writes the file `path`, so that it starts with an empty directory. */
-export const writing = (path: string, argv: readonly string[]): string[] => [
+export const inEmptyDirectory = (path: string, argv: readonly string[]): string[] => [
   'sh',
   '-c',
   'rm -rf "${0%/*}" && mkdir -m700 "${0%/*}" && "$@"',
@@ -48,17 +48,17 @@ export const writing = (path: string, argv: readonly string[]): string[] => [
 ];
 
 /** The database size in bytes that timeouts assume if no member reports one: the maximum that etcd recommends. */
-export const largest = 8 * 1024 ** 3;
+export const maxEtcdBytes = 8 * 1024 ** 3;
 
 /** The disk space to keep free in addition to the snapshot and its test restore, in bytes. */
 const headroomBytes = 256 * 1024 * 1024;
 
 /** Plans a backup, whose last step copies it to the workspace, or returns why none is possible now. */
-export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { readonly refused: Problem } {
-  const source = whoToAsk(cluster);
+export function planBackup(cluster: FoundCluster, name: string): StepDraft[] | { readonly refused: Problem } {
+  const source = chooseSnapshotSource(cluster);
   if (source === undefined) return { refused: problem('backup.no-member', {}) };
   const { node, size } = source;
-  const free = mountOf(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
+  const free = findMount(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
   if (free !== undefined && free < 2 * size + headroomBytes)
     return {
       refused: problem(
@@ -77,32 +77,32 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
         {
           kind: 'command',
           unit: `snapshot-${name}`,
-          argv: writing(path, [
+          argv: inEmptyDirectory(path, [
             node.layout.etcdctl,
-            ...etcdctlAccess(etcdClientPkiOf(cluster.spec, node.layout)),
+            ...etcdctlAccess(etcdClientPki(cluster.spec, node.layout)),
             'snapshot',
             'save',
             path,
           ]),
           // the file has another name until it is complete
           done: ['test', '-f', path],
-          timeoutSeconds: secondsFor(size, 1800),
+          timeoutSeconds: snapshotTimeoutSeconds(size, 1800),
           undo: 'none-needed',
         },
       ],
     },
-    ...verifiedAndSaved(cluster, node, name, path, size),
+    ...verifyAndSaveSteps(cluster, node, name, path, size),
   ];
 }
 
 /** The steps after a snapshot is taken: a test restore, and the copy to the workspace. */
-export function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
+export function verifyAndSaveSteps(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
   const verifyStep: StepDraft = {
     phase: 'etcd',
     kind: steps.verifySnapshot,
     node,
     needs: [stepId(steps.takeSnapshot, node)],
-    resources: testRestore(cluster.spec, node, path, kubeSystemOf(cluster), size),
+    resources: testRestore(cluster.spec, node, path, kubeSystemUid(cluster), size),
   };
   // clusters created by an earlier Barque version have no etcdutl
   const canVerify = node.facts.present.includes(node.layout.etcdutl);
@@ -110,7 +110,7 @@ export function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: st
     ...(canVerify ? [verifyStep] : []),
     {
       phase: 'etcd',
-      kind: steps.keepBackup,
+      kind: steps.saveBackup,
       node,
       needs: [stepId(canVerify ? steps.verifySnapshot : steps.takeSnapshot, node)],
       resources: [
@@ -123,14 +123,14 @@ export function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: st
 }
 
 /** The uid of the namespace kube-system; undefined if no API server has ever answered. */
-export const kubeSystemOf = ({ observed, record }: Pick<FoundCluster, 'observed' | 'record'>): string | undefined =>
-  seenIn(observed)?.uid ?? record.seen?.uid;
+export const kubeSystemUid = ({ observed, record }: Pick<FoundCluster, 'observed' | 'record'>): string | undefined =>
+  observedUidAndRevision(observed)?.uid ?? record.seen?.uid;
 
 /**
  * Chooses the master to take the snapshot from: a healthy follower, since it has the least load. Without a quorum, it prefers the
  * highest revision.
  */
-export function whoToAsk({ masters, observed }: FoundCluster): { node: SiteNode; size: number } | undefined {
+export function chooseSnapshotSource({ masters, observed }: FoundCluster): { node: SiteNode; size: number } | undefined {
   const [best] = observed.hosts
     .flatMap(({ host, etcd }) => {
       const node = masters.find(({ name }) => name === host);

@@ -1,14 +1,14 @@
-import { etcdClientPkiOf, etcdServerFilesOf } from '../etcd.ts';
+import { etcdClientPki, etcdServerFiles } from '../etcd.ts';
 import type { ClusterSpec } from '../../../spec/cluster-spec.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { SiteNode } from '../../../cluster/site.ts';
-import { secondsFor } from '../../../cluster/backups/backup.ts';
+import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
 
 /** The temporary directory for the test restore of a snapshot. */
 export const testRestoreDirectory = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');
 
 /** A command prefix for the lowest CPU priority and a timeout. */
-export const quietly = (seconds: number): string[] => ['timeout', String(seconds), 'nice', '-n', '19'];
+export const lowPriorityPrefix = (seconds: number): string[] => ['timeout', String(seconds), 'nice', '-n', '19'];
 
 /**
  * Restores a snapshot into a temporary directory, and serves it from a temporary etcd member to verify which cluster it belongs
@@ -22,17 +22,17 @@ export const testRestore = (
   kubeSystem: string | undefined,
   size: number,
 ): Resource[] => {
-  const seconds = secondsFor(size, 600);
-  const pki = etcdClientPkiOf(spec, node.layout);
+  const seconds = snapshotTimeoutSeconds(size, 600);
+  const pki = etcdClientPki(spec, node.layout);
   const { ca } = pki;
-  const server = etcdServerFilesOf(spec, node.layout);
+  const server = etcdServerFiles(spec, node.layout);
   const dataDirectory = testRestoreDirectory(snapshot);
   return [
     {
       kind: 'command',
       unit: 'restore-aside',
       argv: [
-        ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', dataDirectory, ...quietly(seconds)],
+        ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', dataDirectory, ...lowPriorityPrefix(seconds)],
         ...[node.layout.etcdutl, 'snapshot', 'restore', snapshot, `--data-dir=${dataDirectory}.part`],
       ],
       done: ['test', '-d', dataDirectory],
@@ -55,7 +55,7 @@ export const testRestore = (
         ],
         ...(kubeSystem !== undefined && { kubeSystem }),
       },
-      timeoutSeconds: secondsFor(size, 120),
+      timeoutSeconds: snapshotTimeoutSeconds(size, 120),
     },
   ];
 };

@@ -1,11 +1,11 @@
 import type { FoundBastion, FoundHost } from '../found.ts';
-import { loginOf } from '../found.ts';
-import { labelsIn, taintsIn } from '../labels.ts';
-import { hopOfArguments } from '../proxy.ts';
+import { optionalLogin } from '../found.ts';
+import { formatImportedLabels, formatImportedTaints } from '../labels.ts';
+import { parseSshArguments } from '../proxy.ts';
 import type { Variables } from './variables.ts';
 
 /** Variables that contain the name of a node. */
-export const nodeNames: ReadonlySet<string> = new Set([
+export const nodeNameVariables: ReadonlySet<string> = new Set([
   'k8s_nodename',
   'hostname',
   'override_hostname',
@@ -21,8 +21,8 @@ export const nodeNames: ReadonlySet<string> = new Set([
 const isAddress = (text: string): boolean => /^[\d.]+$/.test(text);
 
 /** How to connect to a host, and its name as a node, from its variables. */
-export function connectionOf(name: string, variables: Variables): FoundHost & { readonly bastion?: FoundBastion } {
-  const hostname = variables.text(...nodeNames) ?? '';
+export function readHostConnection(name: string, variables: Variables): FoundHost & { readonly bastion?: FoundBastion } {
+  const hostname = variables.text(...nodeNameVariables) ?? '';
   const hasHostVariable = variables.has('ansible_host') || variables.has('ansible_ssh_host');
   const address = variables.text('ansible_host', 'ansible_ssh_host');
   const internalAddress = variables.text('ip', 'access_ip', 'private_ip', 'node_ip');
@@ -33,8 +33,8 @@ export function connectionOf(name: string, variables: Variables): FoundHost & { 
     address: address ?? (hasHostVariable ? '' : isAddress(name) ? name : (internalAddress ?? '')),
     port: variables.text('ansible_port', 'ansible_ssh_port') ?? '',
     nodeAddress: internalAddress ?? '',
-    labels: labelsIn(variables.whole('node_labels')),
-    taints: taintsIn(variables.whole('node_taints')),
+    labels: formatImportedLabels(variables.raw('node_labels')),
+    taints: formatImportedTaints(variables.raw('node_taints')),
     ...readLogin(variables),
     ...readBastion(variables),
   };
@@ -42,10 +42,10 @@ export function connectionOf(name: string, variables: Variables): FoundHost & { 
 
 function readLogin(variables: Variables): Pick<FoundHost, 'login'> {
   // mark these as used: a user other than root always becomes root
-  variables.whole('ansible_become');
-  variables.whole('ansible_sudo');
+  variables.raw('ansible_become');
+  variables.raw('ansible_sudo');
   const method = variables.text('ansible_become_method');
-  return loginOf({
+  return optionalLogin({
     user: variables.text('ansible_user', 'ansible_ssh_user'),
     password: variables.secret('ansible_password', 'ansible_ssh_pass', 'ansible_ssh_password'),
     keyFile: variables.text('ansible_ssh_private_key_file', 'ansible_private_key_file'),
@@ -59,7 +59,7 @@ function readBastion(variables: Variables): { readonly bastion?: FoundBastion } 
   for (const name of ['ansible_ssh_common_args', 'ansible_ssh_extra_args', 'ansible_ssh_args']) {
     const args = variables.peek(name);
     if (args === undefined || !/Proxy(Jump|Command)|(^|\s)-J/.test(args)) continue;
-    const bastion = hopOfArguments(variables.secret(name) ?? '');
+    const bastion = parseSshArguments(variables.secret(name) ?? '');
     if (bastion) return { bastion };
   }
   return {};

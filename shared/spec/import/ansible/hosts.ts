@@ -1,11 +1,11 @@
 import type { FileKind } from '../../../problems/file-kinds.ts';
-import type { Read } from '../format.ts';
+import type { FormatResult } from '../format.ts';
 import type { FoundBastion, FoundHost, FoundSetting, ClusterField } from '../found.ts';
 import type { Inventory } from '../inventory.ts';
-import { left, type SkippedItem } from '../left.ts';
+import { skippedItem, type SkippedItem } from '../skipped.ts';
 import { isOff } from '../settings.ts';
-import { textOf } from '../yaml.ts';
-import { connectionOf, nodeNames } from './connection.ts';
+import { asString } from '../yaml.ts';
+import { readHostConnection, nodeNameVariables } from './connection.ts';
 import { k3sAnsible } from './k3s-ansible.ts';
 import { kubeasz } from './kubeasz.ts';
 import { kubespray } from './kubespray.ts';
@@ -40,8 +40,8 @@ const playbooks: AnsibleTool = {
 const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks];
 
 /** Reads the nodes of an inventory: the groups decide the roles, the variables how to connect. */
-export function hostsOfInventory(inventory: Inventory): Read {
-  const { nodes, assumed, bastions, left: skippedHosts } = inventory.sorted();
+export function readInventoryHosts(inventory: Inventory): FormatResult {
+  const { nodes, assumed, bastions, skipped: skippedHosts } = inventory.classify();
   const skipped: SkippedItem[] = [...skippedHosts];
   const levels = groupsByDepth(inventory);
   const hostVariables = (host: string): Variables => {
@@ -50,8 +50,9 @@ export function hostsOfInventory(inventory: Inventory): Read {
     );
     const all = [...inherited, ...(inventory.hosts.get(host)?.given ?? [])];
     // in an inventory of several systems, a host may have different names in each
-    const isForeign = ({ group, name }: { group: string; name: string }) => nodeNames.has(name) && !inventory.isOfCluster(group);
-    skipped.push(...all.filter(isForeign).map(({ name }) => left('variable', `${name} (${host})`, 'other-group')));
+    const isForeign = ({ group, name }: { group: string; name: string }) =>
+      nodeNameVariables.has(name) && !inventory.isOfCluster(group);
+    skipped.push(...all.filter(isForeign).map(({ name }) => skippedItem('variable', `${name} (${host})`, 'other-group')));
     const applicable = all.filter((one) => !isForeign(one)).map(({ name, value }) => [name, value] as const);
     return new Variables(new Map(applicable), host, skipped);
   };
@@ -60,12 +61,12 @@ export function hostsOfInventory(inventory: Inventory): Read {
   const proxiedHosts = new Set<string>();
   const readConnection = (host: string): FoundHost => {
     const variables = hostVariables(host);
-    const { bastion, ...found } = connectionOf(host, variables);
+    const { bastion, ...found } = readHostConnection(host, variables);
     if (bastion) {
       jumpHosts.push(bastion);
       proxiedHosts.add(host);
     }
-    variables.asked.forEach((name) => usedVariables.add(name));
+    variables.usedNames.forEach((name) => usedVariables.add(name));
     return found;
   };
   const hosts = [...nodes].map(([name, roles]): FoundHost => ({
@@ -83,26 +84,26 @@ export function hostsOfInventory(inventory: Inventory): Read {
   const isClusterGroup = (group: string): boolean =>
     inventory.isOfCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
   const settings = readSettings(allVariables(inventory, isClusterGroup), skipped, usedVariables);
-  for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(left('variable', name, 'unused'));
+  for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(skippedItem('variable', name, 'unused'));
   const direct = proxiedHosts.size > 0 ? [...nodes.keys()].filter((name) => !proxiedHosts.has(name)) : [];
   return {
     kind: detectKind(inventory, all),
     hosts,
     bastions: uniqueByAddress([...listedBastions, ...jumpHosts]),
     settings,
-    left: [...skipped, ...direct.map((name) => left('host', name, 'direct'))],
+    skipped: [...skipped, ...direct.map((name) => skippedItem('host', name, 'direct'))],
     problems: [],
   };
 }
 
 /** Reads the settings of variables without hosts: a file of group_vars. */
-export function settingsOfVariables(variables: ReadonlyMap<string, unknown>): Read {
+export function readVariableSettings(variables: ReadonlyMap<string, unknown>): FormatResult {
   const skipped: SkippedItem[] = [];
   const usedVariables = new Set<string>();
   const all = new Map([...variables].map(([name, value]) => [name, [value]]));
   const settings = readSettings(all, skipped, usedVariables);
-  for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(left('variable', name, 'unused'));
-  return { hosts: [], settings, left: skipped, problems: [] };
+  for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(skippedItem('variable', name, 'unused'));
+  return { hosts: [], settings, skipped, problems: [] };
 }
 
 /** Whether a variable belongs to a known installer. */
@@ -137,7 +138,7 @@ function readSettings(
     settings.flatMap(([field, path, enabledBy = '']) => {
       const [name = '', ...subkeys] = path.split('.');
       if (all.has(enabledBy)) usedVariables.add(enabledBy);
-      if (all.get(enabledBy)?.every((value) => isOff(textOf(value) ?? ''))) return [];
+      if (all.get(enabledBy)?.every((value) => isOff(asString(value) ?? ''))) return [];
       const texts = [...new Set(all.get(name) ?? [])].flatMap((value) =>
         new Variables(new Map([[name, value]]), '', skipped).texts(name, ...subkeys).join(', '),
       );
@@ -148,10 +149,10 @@ function readSettings(
   const readers = tools.flatMap(({ embedded = {} }) => Object.entries(embedded));
   const embeddedSettings = readers.flatMap(([name, read]) =>
     [...new Set(all.get(name))].flatMap((value) => {
-      const found = read(textOf(value) ?? '');
-      if (found === undefined || found.left.length + (found.settings?.length ?? 0) === 0) return [];
+      const found = read(asString(value) ?? '');
+      if (found === undefined || found.skipped.length + (found.settings?.length ?? 0) === 0) return [];
       usedVariables.add(name);
-      skipped.push(...found.left.map((one) => left('variable', `${name}: ${one.name}`, one.why)));
+      skipped.push(...found.skipped.map((one) => skippedItem('variable', `${name}: ${one.name}`, one.why)));
       return (found.settings ?? []).map((one) => ({ ...one, from: `${name}: ${one.from}` }));
     }),
   );

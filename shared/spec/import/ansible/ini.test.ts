@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('maps groups to roles, inherits variables, and skips hosts of other groups', () => {
   const text = `
@@ -28,7 +28,7 @@ node[2:4]
 kube_control_plane
 kube_node
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubespray',
     'node1 master address=95.54.0.12 nodeAddress=10.3.0.1',
     'node2 both address=95.54.0.13 port=2222 as ops',
@@ -69,11 +69,11 @@ test.each([
     ['master01 master address=192.0.2.11 port=2222', 'worker01 worker address=192.0.2.21'],
   ],
 ])('recognises common group names: %j', (text, rows) => {
-  expect(told(text).slice(1)).toEqual(rows);
+  expect(summarizeImport(text).slice(1)).toEqual(rows);
 });
 
 test('if no group names a role, all hosts are imported and the groups are listed', () => {
-  expect(told('[web]\na ansible_host=192.0.2.1\n[servers]\nb ansible_host=192.0.2.2')).toEqual([
+  expect(summarizeImport('[web]\na ansible_host=192.0.2.1\n[servers]\nb ansible_host=192.0.2.2')).toEqual([
     'ansible',
     'a worker address=192.0.2.1',
     'b worker address=192.0.2.2',
@@ -85,20 +85,20 @@ test('if no group names a role, all hosts are imported and the groups are listed
 test('prefers the variables of the nearest group, and tolerates a cycle of groups', () => {
   const near = '[workers]\nw1 ansible_host=10.0.0.1\n[workers:vars]\nansible_user=near\n';
   const far = '[top:children]\nworkers\n[top:vars]\nansible_user=far\n[all:vars]\nansible_user=farthest';
-  expect(told(near + far)).toContain('login near by password, sudo');
-  expect(told('[masters:children]\nb\n[b:children]\nmasters\n[b]\nm1 ansible_host=10.0.0.1')).toContain(
+  expect(summarizeImport(near + far)).toContain('login near by password, sudo');
+  expect(summarizeImport('[masters:children]\nb\n[b:children]\nmasters\n[b]\nm1 ansible_host=10.0.0.1')).toContain(
     'm1 master address=10.0.0.1',
   );
 });
 
 test('reads a bastion from a group, or from the arguments of ssh', () => {
   const nodes = '[kube_control_plane]\nm1 ansible_host=10.0.0.11\n[kube_node]\nw1 ansible_host=10.0.0.21\n';
-  expect(told(`${nodes}[bastion]\nb ansible_host=203.0.113.9 ansible_user=jump\n[all:vars]\nansible_user=ops`)).toContain(
-    'bastion 203.0.113.9 jump by password',
-  );
+  expect(
+    summarizeImport(`${nodes}[bastion]\nb ansible_host=203.0.113.9 ansible_user=jump\n[all:vars]\nansible_user=ops`),
+  ).toContain('bastion 203.0.113.9 jump by password');
   const command = `ansible_ssh_common_args='-o StrictHostKeyChecking=no -o ProxyCommand="ssh -i ~/.ssh/k -W %h:%p -q jump@203.0.113.9 -p 2200"'`;
-  expect(told(`${nodes}[all:vars]\n${command}`)).toContain('bastion 203.0.113.9:2200 jump by key');
-  expect(told(nodes.replace('11\n', '11 ansible_ssh_common_args="-J jump@203.0.113.9:2200"\n'))).toEqual([
+  expect(summarizeImport(`${nodes}[all:vars]\n${command}`)).toContain('bastion 203.0.113.9:2200 jump by key');
+  expect(summarizeImport(nodes.replace('11\n', '11 ansible_ssh_common_args="-J jump@203.0.113.9:2200"\n'))).toEqual([
     'kubespray',
     'm1 master address=10.0.0.11',
     'w1 worker address=10.0.0.21',
@@ -110,7 +110,7 @@ test('reads a bastion from a group, or from the arguments of ssh', () => {
 test('reads labels and taints given as JSON', () => {
   const text = `[kube_control_plane]\nm1 ansible_host=192.0.2.11\n[kube_node]
 g1 ansible_host=192.0.2.21 node_labels='{"node-pool":"gpu"}' node_taints='["gpu=true:NoSchedule"]'`;
-  expect(told(text)).toContain('g1 worker address=192.0.2.21 labels=node-pool=gpu taints=gpu=true:NoSchedule');
+  expect(summarizeImport(text)).toContain('g1 worker address=192.0.2.21 labels=node-pool=gpu taints=gpu=true:NoSchedule');
 });
 
 test('skips a templated address, and does not substitute another one', () => {
@@ -118,7 +118,7 @@ test('skips a templated address, and does not substitute another one', () => {
 m1 ansible_host="{{ m1_ip }}" ip=10.0.0.11 ansible_password="{{ lookup('env','PW') }}"
 m2 ansible_host=\${M2_IP}
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubespray',
     'm1 master nodeAddress=10.0.0.11',
     'm2 master',
@@ -130,7 +130,7 @@ m2 ansible_host=\${M2_IP}
 });
 
 test('ignores a host name that is set in an unrelated group', () => {
-  expect(told('[kube_master]\n192.0.2.11\n[rabbitmq_cluster]\n192.0.2.11 hostname=mq-1')).toEqual([
+  expect(summarizeImport('[kube_master]\n192.0.2.11\n[rabbitmq_cluster]\n192.0.2.11 hostname=mq-1')).toEqual([
     'ansible',
     'master01 master address=192.0.2.11',
     'left variable hostname (192.0.2.11): other-group',
@@ -139,7 +139,7 @@ test('ignores a host name that is set in an unrelated group', () => {
 
 test('reads the become method and its password', () => {
   const login = (vars: string) =>
-    told(`[masters]\n192.0.2.11\n[masters:vars]\n${vars}`).filter((line) => /^login|become/.test(line));
+    summarizeImport(`[masters]\n192.0.2.11\n[masters:vars]\n${vars}`).filter((line) => /^login|become/.test(line));
   expect(login('ansible_user=ops\nansible_become=on')).toEqual(['login ops by password, sudo']);
   expect(login('ansible_ssh_user=kylin\nansible_become_method=su\nansible_become_password=Root-1')).toEqual([
     'login kylin by password, su',
@@ -149,7 +149,7 @@ test('reads the become method and its password', () => {
 });
 
 test('expands ranges with letters and steps, and reports an invalid one', () => {
-  expect(told('[masters]\nm-[a:c] \n[workers]\nw[01:05:2]\n').slice(1, 7)).toEqual([
+  expect(summarizeImport('[masters]\nm-[a:c] \n[workers]\nw[01:05:2]\n').slice(1, 7)).toEqual([
     'm-a master',
     'm-b master',
     'm-c master',
@@ -157,12 +157,12 @@ test('expands ranges with letters and steps, and reports an invalid one', () => 
     'w03 worker',
     'w05 worker',
   ]);
-  expect(told('[masters]\nm[3:1] ansible_host=10.0.0.1')).toContain('import.range 2 m[3:1] form 5000');
+  expect(summarizeImport('[masters]\nm[3:1] ansible_host=10.0.0.1')).toContain('import.range 2 m[3:1] form 5000');
 });
 
 test('an invalid line is reported by its number, but never shown', () => {
   const text = '[masters]\nm1 ansible_host=192.0.2.11 hunter2\n[all:vars]\nhunter2\n';
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'ansible',
     'm1 master address=192.0.2.11',
     'left line 2: not-understood',
@@ -172,7 +172,7 @@ test('an invalid line is reported by its number, but never shown', () => {
 
 test('reads hosts that have a login but no group', () => {
   const login = 'ansible_ssh_user=ops ansible_ssh_pass=Secret1';
-  expect(told(`192.0.2.11 ${login}\n192.0.2.12 ${login}`)).toEqual([
+  expect(summarizeImport(`192.0.2.11 ${login}\n192.0.2.12 ${login}`)).toEqual([
     'ansible',
     'worker01 worker address=192.0.2.11',
     'worker02 worker address=192.0.2.12',
@@ -185,12 +185,12 @@ test.each(['nodes', 'k8s_all', 'servers', 'all_nodes', 'k8s_nodes'])(
   'the parent group %s of masters and workers assigns no role',
   (group) => {
     const text = `[masters]\nm1 ansible_host=10.0.0.11\n[workers]\nw1 ansible_host=10.0.0.21\n[${group}:children]\nmasters\nworkers`;
-    expect(told(text).slice(1)).toEqual(['m1 master address=10.0.0.11', 'w1 worker address=10.0.0.21']);
+    expect(summarizeImport(text).slice(1)).toEqual(['m1 master address=10.0.0.11', 'w1 worker address=10.0.0.21']);
   },
 );
 
 test('masters become workers too if they are the only children of the node group', () => {
-  expect(told('[kube_control_plane]\nm1 ansible_host=10.0.0.11\n[kube_node:children]\nkube_control_plane')).toContain(
+  expect(summarizeImport('[kube_control_plane]\nm1 ansible_host=10.0.0.11\n[kube_node:children]\nkube_control_plane')).toContain(
     'm1 both address=10.0.0.11',
   );
 });
@@ -204,7 +204,7 @@ ansible_user='ops' # "the operator"
 EX_APISERVER_VIP="192.0.2.100" # vip
 ansible_become_password="a # b"
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubeasz',
     'master01 master address=192.0.2.11',
     'login ops by password, sudo',
@@ -215,7 +215,7 @@ ansible_become_password="a # b"
 });
 
 test.each(['host_name', 'nodename', 'k8s_hostname'])('a host that is listed by its address is named by %s', (variable) => {
-  expect(told(`[masters]\n10.0.0.11 ${variable}=red\n[workers]\n10.0.0.21 ${variable}=blue\n`).slice(1, 3)).toEqual([
+  expect(summarizeImport(`[masters]\n10.0.0.11 ${variable}=red\n[workers]\n10.0.0.21 ${variable}=blue\n`).slice(1, 3)).toEqual([
     expect.stringMatching(/^red master address=10.0.0.11/),
     expect.stringMatching(/^blue worker address=10.0.0.21/),
   ]);

@@ -1,12 +1,12 @@
 import { problem, type Problem } from '../../../problems/problem.ts';
-import type { Read, TextFormat } from '../format.ts';
+import type { FormatResult, TextFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
 import { Inventory } from '../inventory.ts';
-import { left, type SkippedItem } from '../left.ts';
-import { expand } from '../ranges.ts';
-import { rolesOf } from '../roles.ts';
+import { skippedItem, type SkippedItem } from '../skipped.ts';
+import { expandRange } from '../ranges.ts';
+import { parseNodeRoles } from '../roles.ts';
 import { isIpv6 } from '../table/address.ts';
-import { hostsOfInventory } from './hosts.ts';
+import { readInventoryHosts } from './hosts.ts';
 
 const header = /^\[([^\]:\s]+)\s*(:\s*(\w+))?\s*\]\s*([#;].*)?$/;
 
@@ -32,17 +32,17 @@ export const ansibleIni: TextFormat = {
       else {
         const [, name = '', value = ''] = /^([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
         if (name !== '' && section.kind === 'vars') inventory.group(section.group).variables.set(name, unquote(value));
-        else skipped.push(left('line', String(i + 1), 'not-understood'));
+        else skipped.push(skippedItem('line', String(i + 1), 'not-understood'));
       }
     }
-    const result: Read = hostsOfInventory(inventory);
-    return { ...result, left: [...skipped, ...result.left], problems: [...problems, ...result.problems] };
+    const result: FormatResult = readInventoryHosts(inventory);
+    return { ...result, skipped: [...skipped, ...result.skipped], problems: [...problems, ...result.problems] };
   },
 };
 
 /** Rows such as `192.0.2.11 root secret` below `[master]` and `[node]`. With other groups, or a host in several, it is an inventory. */
 function isTable(text: string): boolean {
-  const groups = [...text.matchAll(/^[ \t]*\[([^\]\r\n]+)\]/gm)].map(([, group = '']) => rolesOf(group));
+  const groups = [...text.matchAll(/^[ \t]*\[([^\]\r\n]+)\]/gm)].map(([, group = '']) => parseNodeRoles(group));
   const addresses = [...text.matchAll(/^[ \t]*([\d.]+)(?=\s|$)/gm)].map(([, address]) => address);
   return (
     groups.every((roles) => roles === 'master' || roles === 'worker') &&
@@ -66,12 +66,12 @@ function addHosts(
     settings[0] === '=' ||
     (!/^[\d.]+$/.test(pattern) && settings.length > 2 && !settings.some((word) => word.includes('=')))
   ) {
-    skipped.push(left('line', at, 'not-understood'));
+    skipped.push(skippedItem('line', at, 'not-understood'));
     return;
   }
   const [, host = pattern, port] =
     (isIpv6(pattern) ? /^\[(.*)\]:(\d+)$/ : /^(.*?[^:[\d]|.*\]|[\d.]+):(\d+)$/).exec(pattern) ?? [];
-  const expanded = isIpv6(host) ? { all: [host] } : expand(host, limits.nodes);
+  const expanded = isIpv6(host) ? { all: [host] } : expandRange(host, limits.nodes);
   if ('wrong' in expanded) {
     problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.wrong, limit: limits.nodes }));
     return;
@@ -79,13 +79,13 @@ function addHosts(
   const variables = settings
     .map((setting) => /^([^=]+)=(.*)$/s.exec(setting))
     .map((pair) => [pair?.[1] ?? '', pair?.[2] ?? ''] as const);
-  if (variables.some(([name]) => name === '')) skipped.push(left('line', at, 'not-understood'));
+  if (variables.some(([name]) => name === '')) skipped.push(skippedItem('line', at, 'not-understood'));
   const hostVariables = [
     ...(port === undefined ? [] : [['ansible_port', port] as const]),
     ...variables.filter(([name]) => name !== ''),
   ];
   for (const name of expanded.all) {
-    if (inventory.full) return;
+    if (inventory.isFull) return;
     inventory.group(group).hosts.add(name);
     inventory.host(name, at, group, hostVariables);
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('maps server and agent to roles, and lists the token without its value', () => {
   const text = `
@@ -13,7 +13,7 @@ k3s_cluster:
     token: "changeme!"
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'k3s-ansible',
     'master01 master address=192.0.2.11',
     'master02 master address=192.0.2.12',

@@ -1,4 +1,4 @@
-import { k3sFlags, readK3s } from '../installers/k3s.ts';
+import { parseK3sFlags, readK3s } from '../installers/k3s.ts';
 import { isMap, readDocuments } from '../yaml.ts';
 import type { AnsibleTool } from './tools.ts';
 
@@ -15,7 +15,7 @@ export const k3sAnsible: AnsibleTool = {
     ['addressPool', 'metal_lb_ip_range'],
   ],
   embedded: {
-    extra_server_args: (text) => readK3s(k3sFlags(text)),
+    extra_server_args: (text) => readK3s(parseK3sFlags(text)),
     server_config_yaml: (text) => {
       const parsed = readDocuments(text);
       return 'documents' in parsed && isMap(parsed.documents[0]) ? readK3s(parsed.documents[0]) : undefined;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads node names, networks, and the VIP of the load balancers', () => {
   const text = `
@@ -19,7 +19,7 @@ CLUSTER_CIDR="172.20.0.0/16"
 NODE_PORT_RANGE="30000-32767"
 k8s_nodename=''
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubeasz',
     'cp-01 master address=192.0.2.11 hostname=cp-01',
     'worker01 worker address=192.0.2.21',

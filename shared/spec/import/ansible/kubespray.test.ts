@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 const variables = `kube_version: v1.34.4
 kube_service_addresses: 10.233.0.0/18
@@ -24,16 +24,18 @@ const trailingLines = ['cni: calico', 'left setting kube_vip_address: other-valu
 test("reads the cluster's settings from the variables of an inventory", () => {
   const text = `all:\n  vars:\n${variables.replace(/^/gm, '    ').trimEnd()}
   children: { kube_control_plane: { hosts: { m1: { ansible_host: 192.0.2.11 } } } }\n`;
-  expect(told(text)).toEqual(['kubespray', 'm1 master address=192.0.2.11', ...settings, ...trailingLines]);
+  expect(summarizeImport(text)).toEqual(['kubespray', 'm1 master address=192.0.2.11', ...settings, ...trailingLines]);
 });
 
 test('reads the same settings from a group_vars file alone', () => {
-  expect(told(`---\n${variables}`)).toEqual(['ansible-variables', ...settings, ...trailingLines]);
+  expect(summarizeImport(`---\n${variables}`)).toEqual(['ansible-variables', ...settings, ...trailingLines]);
 });
 
 test('reads time servers without their NTP options, and none if NTP is disabled', () => {
   const ntp = (enabled: string) =>
-    told(`kube_version: v1.34.4\n${enabled}ntp_servers: ["0.pool.ntp.org iburst", "server ntp1 minpoll 4", "10.0.0.1 10.0.0.2"]`);
+    summarizeImport(
+      `kube_version: v1.34.4\n${enabled}ntp_servers: ["0.pool.ntp.org iburst", "server ntp1 minpoll 4", "10.0.0.1 10.0.0.2"]`,
+    );
   const servers = 'timeServers: 0.pool.ntp.org, ntp1, 10.0.0.1, 10.0.0.2';
   expect(ntp('')).toEqual(['ansible-variables', servers, 'kubernetes: 1.34.4']);
   expect(ntp('ntp_enabled: true\n')).toEqual(['ansible-variables', servers, 'kubernetes: 1.34.4']);

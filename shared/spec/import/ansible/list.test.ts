@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { importText } from '../nodes.ts';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads the output of ansible-inventory --list', () => {
   const shared = { ansible_user: 'ops', ansible_password: '0123', kube_pods_subnet: '10.244.0.0/16' };
@@ -19,7 +19,7 @@ test('reads the output of ansible-inventory --list', () => {
     null,
     4,
   );
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubespray',
     'n1 master address=192.0.2.11',
     'n2 worker address=192.0.2.12 port=2222',
@@ -30,7 +30,7 @@ test('reads the output of ansible-inventory --list', () => {
 });
 
 test('reads groups that are plain lists, as inventory scripts print them', () => {
-  expect(told('{"masters": ["192.0.2.11"], "workers": ["192.0.2.21"], "_meta": {"hostvars": {}}}')).toEqual([
+  expect(summarizeImport('{"masters": ["192.0.2.11"], "workers": ["192.0.2.21"], "_meta": {"hostvars": {}}}')).toEqual([
     'ansible',
     'master01 master address=192.0.2.11',
     'worker01 worker address=192.0.2.21',

@@ -1,15 +1,15 @@
-import { isComputed, isComputedSecret, isEncrypted } from '../computed.ts';
-import { left, type SkippedItem } from '../left.ts';
-import { textOf, under } from '../yaml.ts';
+import { isTemplated, isTemplatedSecret, isAnsibleEncrypted } from '../placeholders.ts';
+import { skippedItem, type SkippedItem } from '../skipped.ts';
+import { asString, getIn } from '../yaml.ts';
 
 /** The variables of one host. It records which were used, and which are encrypted or filled in by a template. */
 export class Variables {
-  readonly asked = new Set<string>();
+  readonly usedNames = new Set<string>();
 
   constructor(
     private readonly all: ReadonlyMap<string, unknown>,
     private readonly host: string,
-    private readonly notes: SkippedItem[],
+    private readonly skipped: SkippedItem[],
   ) {}
 
   has(name: string): boolean {
@@ -18,49 +18,49 @@ export class Variables {
 
   /** Reads a string without marking it as used, because it may be irrelevant to Barque. */
   peek(name: string): string | undefined {
-    return textOf(this.all.get(name));
+    return asString(this.all.get(name));
   }
 
   /** The value of the first variable that is set; the current name comes before earlier ones. */
   text(...names: readonly string[]): string | undefined {
-    return this.first(names, isComputed)?.trim();
+    return this.first(names, isTemplated)?.trim();
   }
 
   secret(...names: readonly string[]): string | undefined {
-    return this.first(names, isComputedSecret);
+    return this.first(names, isTemplatedSecret);
   }
 
   /** Reads a list of strings, or a single string as a list. */
   texts(name: string, ...subkeys: readonly string[]): string[] {
-    this.asked.add(name);
-    const value = under(this.all.get(name), ...subkeys);
+    this.usedNames.add(name);
+    const value = getIn(this.all.get(name), ...subkeys);
     const all: unknown[] = Array.isArray(value) ? value : [value];
-    return all.flatMap((one) => textOf(one) ?? []).filter((text) => this.isPlain(name, text, isComputed));
+    return all.flatMap((one) => asString(one) ?? []).filter((text) => this.isLiteral(name, text, isTemplated));
   }
 
-  whole(name: string): unknown {
-    this.asked.add(name);
+  raw(name: string): unknown {
+    this.usedNames.add(name);
     return this.all.get(name);
   }
 
   private first(names: readonly string[], isPlaceholder: (value: string) => boolean): string | undefined {
     const values = names.flatMap((name) => {
-      this.asked.add(name);
-      const value = textOf(this.all.get(name));
+      this.usedNames.add(name);
+      const value = asString(this.all.get(name));
       return value === undefined ? [] : [{ name, value }];
     });
     const [first, ...others] = values;
-    for (const { name, value } of others) if (value !== first?.value) this.note(name, 'other-value');
-    return first && this.isPlain(first.name, first.value, isPlaceholder) ? first.value : undefined;
+    for (const { name, value } of others) if (value !== first?.value) this.skip(name, 'other-value');
+    return first && this.isLiteral(first.name, first.value, isPlaceholder) ? first.value : undefined;
   }
 
-  private isPlain(name: string, value: string, isPlaceholder: (value: string) => boolean): boolean {
-    const why = isEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
-    if (why !== undefined) this.note(name, why);
+  private isLiteral(name: string, value: string, isPlaceholder: (value: string) => boolean): boolean {
+    const why = isAnsibleEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
+    if (why !== undefined) this.skip(name, why);
     return why === undefined;
   }
 
-  private note(name: string, why: SkippedItem['why']): void {
-    this.notes.push(left('variable', this.host === '' ? name : `${name} (${this.host})`, why));
+  private skip(name: string, why: SkippedItem['why']): void {
+    this.skipped.push(skippedItem('variable', this.host === '' ? name : `${name} (${this.host})`, why));
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads nested groups, and lists encrypted and templated values by variable and host', () => {
   const text = `
@@ -17,7 +17,7 @@ all:
     kube_control_plane: { hosts: { node1: } }
     kube_node: { hosts: { node1: , node2: } }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubespray',
     'node1 both address=10.0.0.11 nodeAddress=10.1.0.11 labels=disk=ssd',
     'node2 worker address=10.0.0.12 as ops',
@@ -39,7 +39,7 @@ all:
     kube_node: { hosts: { w1: } }
     etcd: { hosts: { e1: , w1: , m1: } }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubespray',
     'm1 master address=192.0.2.11',
     'w1 worker address=192.0.2.21',
@@ -50,7 +50,7 @@ all:
 
 test('infers masters from host names if the only group is generic', () => {
   const inGroup = (group: string) =>
-    told(
+    summarizeImport(
       `all: { children: { ${group}: { hosts: { master: { ansible_host: 10.0.1.24 }, worker1: { ansible_host: 10.0.2.109 } } } } }`,
     );
   const byName = ['ansible', 'master master address=10.0.1.24', 'worker1 worker address=10.0.2.109'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads hosts, their bastion and labels, and the cluster settings', () => {
   const text = `
@@ -20,7 +20,7 @@ spec:
     version: 1.34.1+k0s.0
     config: { spec: { api: { externalAddress: 10.0.0.9, sans: [a.example.com, 10.0.0.9] }, network: { podCIDR: 10.244.0.0/16 } } }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'k0sctl',
     'master01 master address=10.0.0.1 labels=disk=ssd,zone=a',
     'w1 both address=10.0.0.2 port=2222 nodeAddress=192.168.0.2 interface=eth1 hostname=w1',
@@ -38,8 +38,8 @@ spec:
 
 test('reports a file without hosts, and an unknown role', () => {
   const head = 'apiVersion: k0sctl.k0sproject.io/v1beta1\nkind: Cluster\n';
-  expect(told(`${head}spec: { hosts: [] }`)).toEqual(['k0sctl', 'import.no-nodes 0']);
-  expect(told(`${head}spec: { hosts: [{ role: boss, ssh: { address: 10.0.0.1 } }] }`)).toEqual([
+  expect(summarizeImport(`${head}spec: { hosts: [] }`)).toEqual(['k0sctl', 'import.no-nodes 0']);
+  expect(summarizeImport(`${head}spec: { hosts: [{ role: boss, ssh: { address: 10.0.0.1 } }] }`)).toEqual([
     'k0sctl',
     'worker01 worker address=10.0.0.1',
     'import.role spec.hosts[0] boss',

@@ -1,19 +1,19 @@
 import { problem, type Problem } from '../../../problems/problem.ts';
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { loginOf, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
-import { Reading } from '../reading.ts';
-import { rolesOf } from '../roles.ts';
-import { textOf, under } from '../yaml.ts';
+import { optionalLogin, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
+import { DocumentCursor } from '../document-cursor.ts';
+import { parseNodeRoles } from '../roles.ts';
+import { asString, getIn } from '../yaml.ts';
 
 /** A k0sctl.yaml: hosts with their roles and their SSH settings. */
 export const k0sctl: DocumentFormat = {
   kind: 'k0sctl',
-  recognises: (document) => (textOf(under(document, 'apiVersion')) ?? '').startsWith('k0sctl.k0sproject.io/'),
+  recognises: (document) => (asString(getIn(document, 'apiVersion')) ?? '').startsWith('k0sctl.k0sproject.io/'),
   read: (document) => {
-    const root = Reading.of(document);
-    root.at('apiVersion').pass();
-    root.at('kind').pass();
+    const root = DocumentCursor.of(document);
+    root.at('apiVersion').markRead();
+    root.at('kind').markRead();
     const problems: Problem[] = [];
     const rows = root
       .at('spec', 'hosts')
@@ -26,23 +26,23 @@ export const k0sctl: DocumentFormat = {
       ['kubernetes', 'spec', 'k0s', 'version'],
     ]);
     settings.push(...readSettings(root.at('spec', 'k0s', 'config', 'spec')));
-    return { hosts, bastions: uniqueBastions(bastions), settings, left: root.rest(), problems };
+    return { hosts, bastions: uniqueBastions(bastions), settings, skipped: root.listUnread(), problems };
   },
 };
 
 /** A k0s.yaml, alone or as a further document of a k0sctl.yaml. */
 export const k0s: DocumentFormat = {
   kind: 'k0s',
-  recognises: (document) => (textOf(under(document, 'apiVersion')) ?? '').startsWith('k0s.k0sproject.io/'),
+  recognises: (document) => (asString(getIn(document, 'apiVersion')) ?? '').startsWith('k0s.k0sproject.io/'),
   read: (document) => {
-    const root = Reading.of(document);
-    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
-    return { hosts: [], settings: readSettings(root.at('spec')), left: root.rest(), problems: [] };
+    const root = DocumentCursor.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).markRead();
+    return { hosts: [], settings: readSettings(root.at('spec')), skipped: root.listUnread(), problems: [] };
   },
 };
 
 /** The settings in the `spec` of a ClusterConfig. */
-function readSettings(spec: Reading): FoundSetting[] {
+function readSettings(spec: DocumentCursor): FoundSetting[] {
   const balancing = spec.at('network', 'controlPlaneLoadBalancing');
   const [vrrp] = balancing.at('enabled').text() === 'true' ? balancing.at('keepalived', 'vrrpInstances').items() : [];
   return [
@@ -69,17 +69,17 @@ const uniqueBastions = (bastions: readonly FoundBastion[]): FoundBastion[] => [
   ...new Map(bastions.map((one) => [`${one.address}:${one.port ?? ''}`, one])).values(),
 ];
 
-function readBastion(section: Reading): FoundBastion[] {
+function readBastion(section: DocumentCursor): FoundBastion[] {
   const address = section.at('address').text();
-  const login = loginOf({ user: section.at('user').text(), keyFile: section.at('keyPath').text() });
+  const login = optionalLogin({ user: section.at('user').text(), keyFile: section.at('keyPath').text() });
   return address === undefined ? [] : [{ address, port: section.at('port').text(), ...login }];
 }
 
-function readHost(row: Reading, at: string, problems: Problem[]): FoundHost {
+function readHost(row: DocumentCursor, at: string, problems: Problem[]): FoundHost {
   const [ssh, openSsh] = [row.at('ssh'), row.at('openSSH')];
   const text = (key: string): string | undefined => ssh.at(key).text() ?? openSsh.at(key).text();
   const role = row.at('role').text() ?? '';
-  const roles = rolesOf(role);
+  const roles = parseNodeRoles(role);
   if (roles === undefined) problems.push(problem('import.role', { at, found: role.slice(0, 80) }));
   const hostname = row.at('hostname').text() ?? '';
   const flags = row.at('installFlags');
@@ -100,7 +100,7 @@ function readHost(row: Reading, at: string, problems: Problem[]): FoundHost {
     roles,
     at,
     // k0sctl has no passwords, and a default key path
-    ...loginOf({
+    ...optionalLogin({
       user: text('user'),
       keyFile: text('keyPath') ?? (ssh.at('user').text() === undefined ? undefined : '~/.ssh/id_rsa'),
     }),

@@ -1,19 +1,19 @@
-import type { DocumentFormat, Read } from '../format.ts';
-import { Reading } from '../reading.ts';
-import { entriesOf } from '../yaml.ts';
+import type { DocumentFormat, FormatResult } from '../format.ts';
+import { DocumentCursor } from '../document-cursor.ts';
+import { mapEntries } from '../yaml.ts';
 
 /** The config.yaml of K3s or RKE2. Its keys are the flags of the server. */
 export const k3s: DocumentFormat = {
   kind: 'k3s',
   recognises: (document) =>
-    entriesOf(document).some(([key]) =>
+    mapEntries(document).some(([key]) =>
       /^(tls-san|cluster-cidr|service-cidr|flannel-backend|cluster-init|write-kubeconfig-mode)$/.test(key),
     ),
   read: readK3s,
 };
 
-export function readK3s(document: unknown): Read {
-  const root = Reading.of(document);
+export function readK3s(document: unknown): FormatResult {
+  const root = DocumentCursor.of(document);
   const settings = root.settings([
     ['cni', 'cni'],
     ['flannelBackend', 'flannel-backend'],
@@ -25,11 +25,11 @@ export function readK3s(document: unknown): Read {
     ['localPath', 'default-local-storage-path'],
     ['backupRetention', 'etcd-snapshot-retention'],
   ]);
-  return { hosts: [], settings, left: root.rest(), problems: [] };
+  return { hosts: [], settings, skipped: root.listUnread(), problems: [] };
 }
 
 /** The flags of a command line as the keys of config.yaml: `--tls-san a --tls-san=b`. */
-export function k3sFlags(line: string): Record<string, string[]> {
+export function parseK3sFlags(line: string): Record<string, string[]> {
   const flags = new Map<string, string[]>();
   const pattern = /(?:^|\s)--([a-z][\w-]*)(?:(?:=|\s+)(?!--)["']?(\{\{[^{}]*\}\}|[^\s"']+))?/g;
   for (const [, name = '', value = 'true'] of line.slice(0, 8192).matchAll(pattern))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads the cluster settings and the master of an InitConfiguration, and shows no token', () => {
   const text = `
@@ -20,7 +20,7 @@ apiServer: { certSANs: [api.example.com] }
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubeadm',
     'm1 master address=192.0.2.11',
     'name: prod',
@@ -40,11 +40,11 @@ test('accepts a DNS name as the endpoint, but skips a node address and an invali
   const text = (endpoint: string, version = 'stable') =>
     `apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\nkubernetesVersion: ${version}\ncontrolPlaneEndpoint: "${endpoint}"\n`;
   const node = `---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration\nlocalAPIEndpoint: { advertiseAddress: 192.0.2.11 }\n`;
-  expect(told(text('api.example.com:6443'))).toEqual([
+  expect(summarizeImport(text('api.example.com:6443'))).toEqual([
     'kubeadm',
     'endpointName: api.example.com',
     'endpointPort: 6443',
     'left setting kubernetesVersion: version',
   ]);
-  expect(told(text('192.0.2.11:6443', 'v1.34.4') + node)).toContain('left setting controlPlaneEndpoint: node-address');
+  expect(summarizeImport(text('192.0.2.11:6443', 'v1.34.4') + node)).toContain('left setting controlPlaneEndpoint: node-address');
 });

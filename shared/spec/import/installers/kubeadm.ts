@@ -1,7 +1,7 @@
 import type { DocumentFormat } from '../format.ts';
 import type { FoundHost } from '../found.ts';
-import { Reading } from '../reading.ts';
-import { textOf, under } from '../yaml.ts';
+import { DocumentCursor } from '../document-cursor.ts';
+import { asString, getIn } from '../yaml.ts';
 
 /** The address that `kubeadm config print init-defaults` prints as a placeholder. */
 const placeholder = '1.2.3.4';
@@ -9,11 +9,11 @@ const placeholder = '1.2.3.4';
 /** The documents of kubeadm: the cluster's settings (`ClusterConfiguration`), and the node that they are for. */
 export const kubeadm: DocumentFormat = {
   kind: 'kubeadm',
-  recognises: (document) => (textOf(under(document, 'apiVersion')) ?? '').startsWith('kubeadm.k8s.io/'),
+  recognises: (document) => (asString(getIn(document, 'apiVersion')) ?? '').startsWith('kubeadm.k8s.io/'),
   read: (document) => {
-    const root = Reading.of(document);
-    root.at('apiVersion').pass();
-    root.at('kind').pass();
+    const root = DocumentCursor.of(document);
+    root.at('apiVersion').markRead();
+    root.at('kind').markRead();
     const settings = root.settings([
       ['name', 'clusterName'],
       ['kubernetes', 'kubernetesVersion'],
@@ -35,18 +35,18 @@ export const kubeadm: DocumentFormat = {
       ['dnsDomain', 'Networking', 'DNSDomain'],
       ['extraSans', 'APIServer', 'CertSANs'],
     ]);
-    if (under(document, 'etcd', 'local') !== undefined)
+    if (getIn(document, 'etcd', 'local') !== undefined)
       settings.push({ field: 'etcdTopology', value: 'stacked', from: 'etcd.local' });
     settings.push(
       ...root.at('apiServer', 'extraArgs').flag('nodePorts', 'service-node-port-range'),
       ...root.at('nodeRegistration', 'kubeletExtraArgs').flag('kubeletDir', 'root-dir'),
     );
-    return { hosts: readMaster(root), settings, left: root.rest(), problems: [] };
+    return { hosts: readMaster(root), settings, skipped: root.listUnread(), problems: [] };
   },
 };
 
 /** The master that an InitConfiguration or a JoinConfiguration is for. */
-function readMaster(root: Reading): FoundHost[] {
+function readMaster(root: DocumentCursor): FoundHost[] {
   const address =
     root.at('localAPIEndpoint', 'advertiseAddress').text() ??
     root.at('controlPlane', 'localAPIEndpoint', 'advertiseAddress').text();

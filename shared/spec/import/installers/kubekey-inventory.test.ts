@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads hosts by name, with roles from nested groups', () => {
   const text = `
@@ -18,7 +18,7 @@ spec:
     etcd: { hosts: [node1] }
     nfs: { hosts: [nfs1] }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubekey-inventory',
     'node1 master address=192.0.2.11 nodeAddress=10.0.0.11',
     'node2 worker address=192.0.2.12 port=2222',
@@ -39,7 +39,7 @@ spec:
     control_plane_endpoint: { host: lb.kubesphere.local, port: "{{ .kubernetes.apiserver.port }}", type: kube_vip, kube_vip: { address: 192.0.2.10 } }
   cni: { pod_cidr: 10.233.64.0/18, service_cidr: 10.233.0.0/18 }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubekey',
     'kubernetes: 1.34.4',
     'endpointAddress: 192.0.2.10',

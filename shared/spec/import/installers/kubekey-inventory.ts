@@ -1,20 +1,20 @@
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { loginOf } from '../found.ts';
+import { optionalLogin } from '../found.ts';
 import { Inventory } from '../inventory.ts';
-import { Reading } from '../reading.ts';
-import { textOf, under } from '../yaml.ts';
+import { DocumentCursor } from '../document-cursor.ts';
+import { asString, getIn } from '../yaml.ts';
 
 const hasKind = (kind: string) => (document: unknown) =>
-  textOf(under(document, 'apiVersion')) === 'kubekey.kubesphere.io/v1' && under(document, 'kind') === kind;
+  asString(getIn(document, 'apiVersion')) === 'kubekey.kubesphere.io/v1' && getIn(document, 'kind') === kind;
 
 /** KubeKey v4's `kind: Inventory`: hosts by name, and groups of them. */
 export const kubekeyInventory: DocumentFormat = {
   kind: 'kubekey-inventory',
   recognises: hasKind('Inventory'),
   read: (document) => {
-    const root = Reading.of(document);
-    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
+    const root = DocumentCursor.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).markRead();
     const inventory = new Inventory();
     const rows = root
       .at('spec', 'hosts')
@@ -32,10 +32,10 @@ export const kubekeyInventory: DocumentFormat = {
         .texts()
         .forEach((child) => target.children.add(child));
     }
-    const { nodes, assumed, left: skipped } = inventory.sorted();
+    const { nodes, assumed, skipped } = inventory.classify();
     const hosts = rows.map(([name, row]) => {
       const connector = row.at('connector');
-      connector.at('type').pass();
+      connector.at('type').markRead();
       const user = connector.at('user').text();
       const password = connector.at('password').secret();
       const host = connector.at('host').text();
@@ -49,7 +49,7 @@ export const kubekeyInventory: DocumentFormat = {
         roles: nodes.get(name),
         assumed: assumed.get(name),
         at: `spec.hosts.${name}`,
-        ...loginOf({
+        ...optionalLogin({
           user,
           password,
           key: connector.at('private_key_content').secret(),
@@ -58,7 +58,7 @@ export const kubekeyInventory: DocumentFormat = {
         }),
       };
     });
-    return { hosts: hosts.filter(({ name }) => nodes.has(name)), left: [...skipped, ...root.rest()], problems: [] };
+    return { hosts: hosts.filter(({ name }) => nodes.has(name)), skipped: [...skipped, ...root.listUnread()], problems: [] };
   },
 };
 
@@ -67,8 +67,8 @@ export const kubekeyConfig: DocumentFormat = {
   kind: 'kubekey',
   recognises: hasKind('Config'),
   read: (document) => {
-    const root = Reading.of(document);
-    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
+    const root = DocumentCursor.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).markRead();
     const settings = root.settings([
       ['name', 'spec', 'kubernetes', 'cluster_name'],
       ['kubernetes', 'spec', 'kubernetes', 'kube_version'],
@@ -87,6 +87,6 @@ export const kubekeyConfig: DocumentFormat = {
       ['containerdDir', 'spec', 'cri', 'containerd', 'data_root'],
       ['autoRenew', 'spec', 'kubernetes', 'certs', 'renew'],
     ]);
-    return { hosts: [], settings, left: root.rest(), problems: [] };
+    return { hosts: [], settings, skipped: root.listUnread(), problems: [] };
   },
 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 const cluster = (spec: string, version = 'v1alpha2') =>
   `apiVersion: kubekey.kubesphere.io/${version}\nkind: Cluster\nmetadata: { name: sample }\nspec:\n${spec}`;
@@ -16,7 +16,7 @@ test('reads hosts, roles, labels, the endpoint, networks and the version', () =>
   network: { plugin: calico, kubePodsCIDR: 10.233.64.0/18, kubeServiceCIDR: 10.233.0.0/18 }
   registry: { privateRegistry: "", insecureRegistries: [] }
 `);
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubekey',
     'node1 master address=172.16.0.2 port=8022',
     'node2 both address=172.16.0.3 nodeAddress=10.0.0.3',
@@ -41,7 +41,7 @@ test('passwords keep the text that was written, even if YAML reads a number', ()
     (password, i) => `  - {name: n${i}, address: 192.0.2.${i + 1}, user: root, password: ${password}}\n`,
   );
   const text = cluster(`  hosts:\n${hosts.join('')}  roleGroups: { master: [n0], worker: ["n[1:5]", n9] }\n`, 'v1alpha1');
-  const all = told(text);
+  const all = summarizeImport(text);
   expect(all.filter((line) => line.includes('password:'))).toEqual([
     'ssh.password: 012345',
     'node.n2.password: 1e3',
@@ -63,7 +63,7 @@ apiVersion: installer.kubesphere.io/v1alpha1
 kind: ClusterConfiguration
 metadata: { name: ks-installer }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubekey',
     'm1 both address=192.0.2.11 nodeAddress=10.0.0.11',
     'name: sample',
@@ -79,7 +79,7 @@ test('skips hosts that only run a registry or etcd', () => {
   hosts: [{name: m1, address: 192.0.2.11}, {name: harbor, address: 192.0.2.31}, {name: e1, address: 192.0.2.41}, {name: x, address: 192.0.2.51}]
   roleGroups: { etcd: [e1], control-plane: [m1], registry: [harbor] }
 `);
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubekey',
     'm1 master address=192.0.2.11',
     'name: sample',
@@ -91,7 +91,7 @@ test('skips hosts that only run a registry or etcd', () => {
 
 test("the cluster's name is its DNS domain only in earlier versions", () => {
   const domain = (kubernetes: string) =>
-    told(cluster(`  hosts: []\n  kubernetes: { version: v1.34.4, ${kubernetes} }\n`)).filter((line) =>
+    summarizeImport(cluster(`  hosts: []\n  kubernetes: { version: v1.34.4, ${kubernetes} }\n`)).filter((line) =>
       /dnsDomain|clusterName/.test(line),
     );
   const isUnused = 'left setting spec.kubernetes.clusterName: unused';
@@ -110,7 +110,7 @@ test('recognises a file that mostly consists of a private key', () => {
     privateKey: |-
 ${key.map((line) => `      ${line}\n`).join('')}  roleGroups: { master: [m1] }
 `);
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'kubekey',
     'm1 master address=192.0.2.11',
     'login root by key, none',
@@ -118,7 +118,7 @@ ${key.map((line) => `      ${line}\n`).join('')}  roleGroups: { master: [m1] }
     'name: sample',
   ]);
   // in a file that cannot be parsed, the lines of a key are no table
-  expect(told(text.replace('[m1]', '{{ masters }}'))).toEqual(['private-key', 'import.refused private-key']);
+  expect(summarizeImport(text.replace('[m1]', '{{ masters }}'))).toEqual(['private-key', 'import.refused private-key']);
 });
 
 const rows = (indent: string): string =>
@@ -135,7 +135,7 @@ test.each([
   ['below their key', `  hosts:\n${rows('  ')}`],
   ['below spec', `spec:\n  hosts:\n${rows('  ')}`],
 ])('the rows of hosts are read %s', (_, text) => {
-  expect(told(text).slice(0, 3)).toEqual([
+  expect(summarizeImport(text).slice(0, 3)).toEqual([
     'kubekey',
     'k8s-master1 master address=172.16.0.2',
     'db worker address=172.16.0.3 nodeAddress=10.0.0.3',
@@ -144,5 +144,8 @@ test.each([
 
 test('pasted groups decide the roles of pasted rows', () => {
   const text = `hosts:\n${rows('')}roleGroups: { control-plane: [db], worker: [k8s-master1] }\n`;
-  expect(told(text).slice(1, 3)).toEqual([expect.stringMatching(/^k8s-master1 worker/), expect.stringMatching(/^db master/)]);
+  expect(summarizeImport(text).slice(1, 3)).toEqual([
+    expect.stringMatching(/^k8s-master1 worker/),
+    expect.stringMatching(/^db master/),
+  ]);
 });

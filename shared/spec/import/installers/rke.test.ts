@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads nodes with their roles, the bastion, networks and the version', () => {
   const text = `
@@ -16,7 +16,7 @@ services:
   kube-api: { service_cluster_ip_range: 10.43.0.0/16 }
   kube-controller: { cluster_cidr: 10.42.0.0/16, service_cluster_ip_range: 10.43.0.0/16 }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'rke',
     'm1 master address=192.0.2.11 nodeAddress=10.0.0.11 hostname=m1',
     'worker01 worker address=192.0.2.21 labels=app=web taints=gpu=true:NoSchedule',

@@ -1,19 +1,19 @@
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { loginOf, type FoundLogin } from '../found.ts';
-import { sortedBy } from '../inventory.ts';
-import { labelsIn, taintsIn } from '../labels.ts';
-import { Reading } from '../reading.ts';
-import { nodeRolesOf } from '../roles.ts';
+import { optionalLogin, type FoundLogin } from '../found.ts';
+import { classifyHosts } from '../inventory.ts';
+import { formatImportedLabels, formatImportedTaints } from '../labels.ts';
+import { DocumentCursor } from '../document-cursor.ts';
+import { parseHostRoles } from '../roles.ts';
 import { isOff } from '../settings.ts';
-import { isMap, listOf, under } from '../yaml.ts';
+import { isMap, asList, getIn } from '../yaml.ts';
 
 /** Rancher's RKE 1, `cluster.yml`: nodes with lists of roles. */
 export const rke: DocumentFormat = {
   kind: 'rke',
-  recognises: (document) => listOf(under(document, 'nodes')).some((node) => isMap(node) && 'address' in node && 'role' in node),
+  recognises: (document) => asList(getIn(document, 'nodes')).some((node) => isMap(node) && 'address' in node && 'role' in node),
   read: (document) => {
-    const root = Reading.of(document);
+    const root = DocumentCursor.of(document);
     const clusterLogin = readLogin(root);
     // RKE has no passwords, and a default key path
     const common = [clusterLogin.key, clusterLogin.keyFile, clusterLogin.agent].some(Boolean)
@@ -26,8 +26,8 @@ export const rke: DocumentFormat = {
     const rowsByName = rows.map(
       (row, i) => [row.at('hostname_override').text() ?? row.at('address').text() ?? `nodes[${i}]`, row] as const,
     );
-    const { nodes, left: skipped } = sortedBy(
-      new Map(rowsByName.map(([name, row]) => [name, nodeRolesOf(row.at('role').texts().join(',')) ?? new Set()])),
+    const { nodes, skipped } = classifyHosts(
+      new Map(rowsByName.map(([name, row]) => [name, parseHostRoles(row.at('role').texts().join(',')) ?? new Set()])),
     );
     const hosts = rowsByName.map(([name, row], i) => {
       const hostname = row.at('hostname_override').text() ?? '';
@@ -38,11 +38,11 @@ export const rke: DocumentFormat = {
         address: row.at('address').text() ?? '',
         port: row.at('port').text() ?? '',
         nodeAddress: row.at('internal_address').text() ?? '',
-        labels: labelsIn(row.at('labels').whole()),
-        taints: taintsIn(row.at('taints').whole()),
+        labels: formatImportedLabels(row.at('labels').raw()),
+        taints: formatImportedTaints(row.at('taints').raw()),
         roles: nodes.get(name),
         at: `nodes[${i}]`,
-        ...loginOf(
+        ...optionalLogin(
           nodeLogin.key === undefined && nodeLogin.keyFile === undefined ? { ...common, user: nodeLogin.user } : nodeLogin,
         ),
       };
@@ -76,15 +76,15 @@ export const rke: DocumentFormat = {
     settings.push(...(registry?.at('url').setting('registry') ?? []));
     return {
       hosts: hosts.filter(({ name }) => nodes.has(name)),
-      bastions: address === undefined ? [] : [{ address, port: bastion.at('port').text(), ...loginOf(readLogin(bastion)) }],
+      bastions: address === undefined ? [] : [{ address, port: bastion.at('port').text(), ...optionalLogin(readLogin(bastion)) }],
       settings,
-      left: [...skipped, ...root.rest()],
+      skipped: [...skipped, ...root.listUnread()],
       problems: [],
     };
   },
 };
 
-const readLogin = (section: Reading): FoundLogin => ({
+const readLogin = (section: DocumentCursor): FoundLogin => ({
   user: section.at('user').text(),
   key: section.at('ssh_key').secret(),
   keyFile: section.at('ssh_key_path').text(),

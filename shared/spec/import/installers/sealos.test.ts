@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { told } from '../told.fixture.ts';
+import { summarizeImport } from '../summary.fixture.ts';
 
 test('reads addresses by role, the common login, and the settings of embedded kubeadm documents', () => {
   const text = `
@@ -17,7 +17,7 @@ apiVersion: kubeadm.k8s.io/v1beta3
 kind: ClusterConfiguration
 networking: { podSubnet: 100.64.0.0/10 }
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'sealos',
     'master01 master address=192.0.2.11',
     'master02 master address=192.0.2.12 port=2222',
@@ -39,6 +39,6 @@ spec:
   ssh: { user: root, passwd: one, port: "2222" }
   hosts: [{ ips: [192.0.2.11], roles: [master] }, { ips: [192.0.2.12], roles: [master] }, { ips: [192.0.2.21], roles: [node], ssh: { passwd: two } }]
 `;
-  expect(told(text)).toContain('node.n3.password: two');
-  expect(told(text)).toContain('worker01 worker address=192.0.2.21 port=2222 as root');
+  expect(summarizeImport(text)).toContain('node.n3.password: two');
+  expect(summarizeImport(text)).toContain('worker01 worker address=192.0.2.21 port=2222 as root');
 });

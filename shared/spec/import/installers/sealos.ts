@@ -1,22 +1,22 @@
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { loginOf, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
-import { sortedBy } from '../inventory.ts';
-import { left } from '../left.ts';
-import { Reading } from '../reading.ts';
-import { nodeRolesOf } from '../roles.ts';
-import { textOf, under } from '../yaml.ts';
+import { optionalLogin, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
+import { classifyHosts } from '../inventory.ts';
+import { skippedItem } from '../skipped.ts';
+import { DocumentCursor } from '../document-cursor.ts';
+import { parseHostRoles } from '../roles.ts';
+import { asString, getIn } from '../yaml.ts';
 
 /** A Clusterfile of sealos or sealer: addresses by role, and one login for all. */
 export const sealos: DocumentFormat = {
   kind: 'sealos',
   recognises: (document) =>
-    /^(apps\.sealos\.io|sealer\.(cloud|io|aliyun\.com))\//.test(textOf(under(document, 'apiVersion')) ?? '') &&
-    under(document, 'kind') === 'Cluster',
+    /^(apps\.sealos\.io|sealer\.(cloud|io|aliyun\.com))\//.test(asString(getIn(document, 'apiVersion')) ?? '') &&
+    getIn(document, 'kind') === 'Cluster',
   read: (document) => {
-    const root = Reading.of(document);
-    root.at('apiVersion').pass();
-    root.at('kind').pass();
+    const root = DocumentCursor.of(document);
+    root.at('apiVersion').markRead();
+    root.at('kind').markRead();
     const common = root.at('spec', 'ssh');
     const login = readLogin(common);
     const port = common.at('port').text() ?? '';
@@ -33,9 +33,9 @@ export const sealos: DocumentFormat = {
     ]
       .flatMap(({ row, ips, roles, at }) => {
         // a host may have custom roles: `[node, db]`
-        const hostRoles = new Set(roles.flatMap((role) => [...(nodeRolesOf(role) ?? [])]));
+        const hostRoles = new Set(roles.flatMap((role) => [...(parseHostRoles(role) ?? [])]));
         const hostSsh = row.at('ssh');
-        const hostLogin = loginOf(readLogin(hostSsh)).login;
+        const hostLogin = optionalLogin(readLogin(hostSsh)).login;
         const hostPort = hostSsh.at('port').text();
         return ips.texts().map((ip) => {
           const [, address = ip, inlinePort] = /^([^:]+|\[.+\]):(\d+)$/.exec(ip) ?? [];
@@ -43,20 +43,20 @@ export const sealos: DocumentFormat = {
             address,
             port: inlinePort ?? hostPort ?? port,
             at,
-            ...loginOf({ ...login, ...hostLogin }),
+            ...optionalLogin({ ...login, ...hostLogin }),
           };
           return { host, hostRoles };
         });
       })
       .slice(0, limits.nodes + 1);
-    const { nodes, left: skipped } = sortedBy(new Map(rows.map(({ host, hostRoles }) => [host.address, hostRoles])));
+    const { nodes, skipped } = classifyHosts(new Map(rows.map(({ host, hostRoles }) => [host.address, hostRoles])));
     const hosts = rows.flatMap(({ host }): FoundHost[] =>
       nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],
     );
     const images = root.at('spec', 'image').texts().map(imageToSetting);
     const settings = [...root.settings([['name', 'metadata', 'name']]), ...images.flatMap((one) => one ?? [])];
-    const others = images.includes(undefined) ? [left('setting', 'spec.image', 'unused')] : [];
-    return { hosts, settings, left: [...skipped, ...others, ...root.rest()], problems: [] };
+    const others = images.includes(undefined) ? [skippedItem('setting', 'spec.image', 'unused')] : [];
+    return { hosts, settings, skipped: [...skipped, ...others, ...root.listUnread()], problems: [] };
   },
 };
 
@@ -69,7 +69,7 @@ function imageToSetting(image: string): FoundSetting | undefined {
   return name === 'metrics-server' ? { field: 'metricsServer', value: 'true', from } : undefined;
 }
 
-function readLogin(section: Reading): FoundLogin {
+function readLogin(section: DocumentCursor): FoundLogin {
   const login = {
     user: section.at('user').text(),
     password: section.at('passwd').secret(),

@@ -1,19 +1,19 @@
-import { plain } from '../../draft/lists.ts';
+import { normalizeInput } from '../../draft/normalize.ts';
 
 /** Whether a cell begins with an IPv4 address, maybe after a user: `root@10.0.0.11`. */
 export const looksLikeAddress = (cell: string): boolean =>
-  /^([^\s@]+@)?\d{1,3}(\.\d{1,3}){2}\.[\d[][^\s\p{L}(,;]*(?:$|[\s(]|[,;]\s*(?:$|\d+\.|[\da-f]*:))/iu.test(plain(cell));
+  /^([^\s@]+@)?\d{1,3}(\.\d{1,3}){2}\.[\d[][^\s\p{L}(,;]*(?:$|[\s(]|[,;]\s*(?:$|\d+\.|[\da-f]*:))/iu.test(normalizeInput(cell));
 
 /** Splits an annotated address: `root@10.0.0.11:2222`, `10.0.0.11/24`, `10.0.0.11 (management)`. */
-export function partsOfAddress(cell: string) {
+export function splitAddressCell(cell: string) {
   const pattern = /^(?:([^\s@]+)@)?(\d{1,3}(?:\.\d{1,3}){3})(?::(\d{1,5}))?(?:\/\d{1,2})?\s*(?:\([^()]*\))?$/;
-  const [, user, address, port] = pattern.exec(plain(cell)) ?? [];
+  const [, user, address, port] = pattern.exec(normalizeInput(cell)) ?? [];
   return address === undefined ? undefined : { user, address, port };
 }
 
 /** The addresses in a cell that lists several of them; empty for any other cell. */
-export function severalIn(cell: string): { readonly ipv4: readonly string[]; readonly ipv6: readonly string[] } {
-  const all = plain(cell)
+export function parseAddressList(cell: string): { readonly ipv4: readonly string[]; readonly ipv6: readonly string[] } {
+  const all = normalizeInput(cell)
     .split(/[\s,;/|]+/)
     .filter((one) => one !== '');
   const ipv4 = all.filter((one) => /^\d{1,3}(\.\d{1,3}){3}$/.test(one));

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { plain, readLabels, readTaints, wholeNumber } from '../../draft/lists.ts';
+import { normalizeInput, parseLabelList, parseTaintList, parseIntegerInput } from '../../draft/normalize.ts';
 import type { Format } from '../../../model/format.ts';
 import { address, hostname, interfaceName, path, port } from '../../../model/scalars.ts';
 import { problem, type Problem } from '../../../problems/problem.ts';
@@ -15,19 +15,19 @@ const columnFormats: Partial<Record<Column, readonly [format: Format, schema: z.
 };
 
 /** Validates a cell, or one value of a range in it. Columns with secrets are not checked. */
-export function wrongCell(column: Column, value: string, at: string): Problem[] {
+export function validateCell(column: Column, value: string, at: string): Problem[] {
   const invalid = (found: string, format: Format) => problem('import.value', { at, found: found.slice(0, 80), format });
-  if (column === 'labels') return readLabels(value).wrong.map((entry) => invalid(entry, 'labels'));
-  if (column === 'taints') return readTaints(value).wrong.map((entry) => invalid(entry, 'taints'));
+  if (column === 'labels') return parseLabelList(value).wrong.map((entry) => invalid(entry, 'labels'));
+  if (column === 'taints') return parseTaintList(value).wrong.map((entry) => invalid(entry, 'taints'));
   const [format, schema] = columnFormats[column] ?? [];
   if (!format || !schema) return [];
-  const normalized = column === 'port' ? wholeNumber(value) : plain(value);
+  const normalized = column === 'port' ? parseIntegerInput(value) : normalizeInput(value);
   return schema.safeParse(normalized).success ? [] : [invalid(value, format)];
 }
 
 /** Strips a spreadsheet's formatting from an integer: `22.0`, `2,222`, `2.2E+01`, `'22`, `="22"`. */
-export const unformatted = (text: string): string =>
-  plain(text)
+export const stripNumberFormat = (text: string): string =>
+  normalizeInput(text)
     .replace(/^'|^="(.*)"$/, '$1')
     .replace(/^\d(\.\d+)?e\+0?[1-4]$/i, (number) => String(Number(number)))
     .replace(/(?<=\d)[.,]0{1,2}$/, '')

@@ -1,4 +1,4 @@
-import { plain } from '../../draft/lists.ts';
+import { normalizeInput } from '../../draft/normalize.ts';
 
 /** The possible columns of a node table. */
 export const columns = [
@@ -21,7 +21,7 @@ export type Column = (typeof columns)[number];
 /**
  * The known headers of each column, in lower case without spaces and punctuation. The first two are those of Barque's template.
  */
-export const titles: Readonly<Record<Column, readonly string[]>> = {
+export const columnHeaders: Readonly<Record<Column, readonly string[]>> = {
   name: [
     'name',
     '名称',
@@ -118,11 +118,11 @@ export const titles: Readonly<Record<Column, readonly string[]>> = {
   ],
 };
 
-const columnByHeader = new Map(columns.flatMap((column) => titles[column].map((header) => [header, column] as const)));
+const columnByHeader = new Map(columns.flatMap((column) => columnHeaders[column].map((header) => [header, column] as const)));
 
 /** Finds the column for a header, if it is known. */
-export function columnOf(header: string): Column | undefined {
-  const normalized = plain(header)
+export function findColumn(header: string): Column | undefined {
+  const normalized = normalizeInput(header)
     .toLowerCase()
     .replace(/\(.*\)$/, '')
     .replace(/[\s_.:*/-]/g, '')

@@ -11,7 +11,7 @@ export interface Line {
  * same number of cells, and an address is a cell of its own. Other cells may contain any separator: `master,worker`, `gateway
  * 10.0.0.1`.
  */
-export function separatorOf(text: string): '\t' | ',' | ';' | ' ' {
+export function detectSeparator(text: string): '\t' | ',' | ';' | ' ' {
   const head = text.slice(0, 4096);
   // ignore comments, since the only tab may be the one before a comment
   const lines = head

@@ -1,10 +1,10 @@
-import { plain } from '../../draft/lists.ts';
+import { normalizeInput } from '../../draft/normalize.ts';
 import { limits } from '../../../model/limits.ts';
 import type { Roles } from '../found.ts';
-import { rolesOf } from '../roles.ts';
+import { parseNodeRoles } from '../roles.ts';
 import { isIpv6, looksLikeAddress } from './address.ts';
 import type { Column } from './columns.ts';
-import { isRowNumber, type Cell, type Row, type SortedRow } from './row.ts';
+import { isRowNumber, type Cell, type Row, type MappedRow } from './row.ts';
 
 // Without a header row, a cell may be anything, even a password. So a cell is only used if its format and position are
 // unambiguous: a name comes before the address or right after it, and a user is a well-known one or is followed by a password.
@@ -20,7 +20,7 @@ interface Word extends Cell {
 /** Whether a word can only be a role, as `master`. `master1` and `k8s-master` may be names. */
 const isOnlyRole = ({ text, role }: Word): boolean => role !== undefined && !/\d/.test(text);
 /** Smaller numbers are CPU counts or memory sizes. */
-const isPort = ({ text }: Cell): boolean => /^(22|\d{3,5})(\.0+)?$/.test(plain(text));
+const isPort = ({ text }: Cell): boolean => /^(22|\d{3,5})(\.0+)?$/.test(normalizeInput(text));
 const isWellKnownUser = (text: string): boolean =>
   /^(root|admin|administrator|ubuntu|centos|debian|rocky|ops|deploy|kylin|uos|ec2-user)$/.test(text);
 /** A word with small and capital letters is more likely a password. */
@@ -60,7 +60,7 @@ function splitRow({ cells, at }: Row): Parts | undefined {
   const isAddress = all.map(({ text }) => isAddressCell(text));
   const first = isAddress.indexOf(true);
   if (first === -1) return undefined;
-  const words = all.map((cell): Word => ({ ...cell, role: rolesOf(cell.text) }));
+  const words = all.map((cell): Word => ({ ...cell, role: parseNodeRoles(cell.text) }));
   return {
     addresses: words.filter((_, i) => isAddress[i]),
     before: words.slice(0, first).filter(({ text }) => !isRowNumber(text)),
@@ -100,7 +100,7 @@ function nameCandidate(after: readonly Word[]): Word | undefined {
 }
 
 /** Creates a function that guesses the columns of a row without a header. It returns undefined for a row that is not a host. */
-export function guesserFor(rows: readonly Row[]): (row: Row) => SortedRow | undefined {
+export function createColumnGuesser(rows: readonly Row[]): (row: Row) => MappedRow | undefined {
   const conventions = inferConventions(rows.slice(0, limits.nodes).flatMap((row) => splitRow(row) ?? []));
   return (row) => {
     const parts = splitRow(row);
@@ -109,7 +109,7 @@ export function guesserFor(rows: readonly Row[]): (row: Row) => SortedRow | unde
   };
 }
 
-function guessColumns({ addresses, before, after }: Parts, conventions: Conventions): SortedRow {
+function guessColumns({ addresses, before, after }: Parts, conventions: Conventions): MappedRow {
   const cells = new Map<Column, Cell>();
   const unassigned = new Set([...addresses, ...before, ...after]);
   const assign = (column: Column, word: Word | undefined): void => {

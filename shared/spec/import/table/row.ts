@@ -1,4 +1,4 @@
-import { plain } from '../../draft/lists.ts';
+import { normalizeInput } from '../../draft/normalize.ts';
 import type { Column } from './columns.ts';
 
 /** A row of a table. `at` names a cell for the user: by its line, or as `B7`. */
@@ -13,7 +13,7 @@ export interface Cell {
 }
 
 /** The cells of a row by their columns, and the positions of those that were not understood. */
-export interface SortedRow {
+export interface MappedRow {
   readonly cells: ReadonlyMap<Column, Cell>;
   readonly unknown: readonly string[];
   /** The texts that were not read. They may say what the host is for. */
@@ -21,4 +21,4 @@ export interface SortedRow {
 }
 
 /** Whether a cell is the number of its row: `1`, `2.` or `3)`. */
-export const isRowNumber = (text: string): boolean => /^\d{1,5}[.,)]?$/.test(plain(text));
+export const isRowNumber = (text: string): boolean => /^\d{1,5}[.,)]?$/.test(normalizeInput(text));

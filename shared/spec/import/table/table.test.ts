@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { importText, importWorkbook } from '../nodes.ts';
-import { lines, told } from '../told.fixture.ts';
+import { summaryLines, summarizeImport } from '../summary.fixture.ts';
 
 test.each([
   ['copied from Excel, with a header', 'Name\tIP Address\tRole\nM1\t10.0.0.11\tmaster\nw_1\t10.0.0.21\tworker\n'],
@@ -15,11 +15,11 @@ test.each([
   ['with Excel’s sep= line', 'sep=;\nname;address;role\nm1;10.0.0.11;master\nw-1;10.0.0.21;worker\n'],
   ['with a hostname column as the node name', 'hostname,ip,role\nm1,10.0.0.11,master\nw-1,10.0.0.21,worker'],
 ])('reads a table %s', (_, text) => {
-  expect(told(text)).toEqual(['table', 'm1 master address=10.0.0.11', 'w-1 worker address=10.0.0.21']);
+  expect(summarizeImport(text)).toEqual(['table', 'm1 master address=10.0.0.11', 'w-1 worker address=10.0.0.21']);
 });
 
 test('passwords are kept apart from the rows; the most frequent one becomes the common one', () => {
-  expect(told('m1 10.0.0.11 root hunter2\nm2 10.0.0.12 root hunter2\nm3 10.0.0.13 ops 012345')).toEqual([
+  expect(summarizeImport('m1 10.0.0.11 root hunter2\nm2 10.0.0.12 root hunter2\nm3 10.0.0.13 ops 012345')).toEqual([
     'table',
     'm1 worker address=10.0.0.11',
     'm2 worker address=10.0.0.12',
@@ -31,7 +31,7 @@ test('passwords are kept apart from the rows; the most frequent one becomes the 
 });
 
 test('a cell may contain line breaks, tabs and quotes', () => {
-  expect(told('name\taddress\tlabels\nm1\t10.0.0.11\t"a=b\nc=d"')).toEqual([
+  expect(summarizeImport('name\taddress\tlabels\nm1\t10.0.0.11\t"a=b\nc=d"')).toEqual([
     'table',
     'm1 worker address=10.0.0.11 labels=a=b\nc=d',
   ]);
@@ -39,17 +39,20 @@ test('a cell may contain line breaks, tabs and quotes', () => {
 
 describe('ranges', () => {
   test('become rows, with a name for each address', () => {
-    expect(told('node[01-03] 10.0.0.9-11 master').slice(1)).toEqual([
+    expect(summarizeImport('node[01-03] 10.0.0.9-11 master').slice(1)).toEqual([
       'node01 master address=10.0.0.9',
       'node02 master address=10.0.0.10',
       'node03 master address=10.0.0.11',
     ]);
-    expect(told('10.0.0.254-10.0.1.1')).toHaveLength(5);
-    expect(told('web 10.0.0.[1-2]').slice(1)).toEqual(['web-1 worker address=10.0.0.1', 'web-2 worker address=10.0.0.2']);
+    expect(summarizeImport('10.0.0.254-10.0.1.1')).toHaveLength(5);
+    expect(summarizeImport('web 10.0.0.[1-2]').slice(1)).toEqual([
+      'web-1 worker address=10.0.0.1',
+      'web-2 worker address=10.0.0.2',
+    ]);
   });
 
   test.each(['n[1-3] 10.0.0.1-2', 'a 10.0.0.9-3', 'a 10.0.0.1-10.255.0.0'])('%s cannot be expanded', (text) => {
-    expect(told(text).join()).toContain('import.range 1');
+    expect(summarizeImport(text).join()).toContain('import.range 1');
   });
 });
 
@@ -60,7 +63,7 @@ b,192.0.2.12:2222,master
 c,ops@192.0.2.13,master
 d,192.0.2.14（管理口）,worker
 `;
-  expect(told(text).slice(1)).toEqual([
+  expect(summarizeImport(text).slice(1)).toEqual([
     'a master address=192.0.2.11',
     'b master address=192.0.2.12 port=2222',
     'c master address=192.0.2.13',
@@ -77,7 +80,7 @@ test('lists lines above the header, unknown columns and hosts that are not nodes
 3,lb1,192.0.2.31,负载均衡,
 4,jump1,192.0.2.41,堡垒机,
 `;
-  expect(told(text)).toEqual([
+  expect(summarizeImport(text)).toEqual([
     'table',
     'k8s-m1 master address=192.0.2.11',
     'k8s-w1 worker address=192.0.2.12',
@@ -94,12 +97,12 @@ test('reads the output of kubectl get nodes', () => {
   const text = `NAME  STATUS  ROLES          AGE  VERSION  INTERNAL-IP
 m1    Ready   control-plane  10d  v1.34.1  192.0.2.11
 w1    Ready   <none>         10d  v1.34.1  192.0.2.21`;
-  expect(told(text).slice(1, 3)).toEqual(['m1 master address=192.0.2.11', 'w1 worker address=192.0.2.21']);
+  expect(summarizeImport(text).slice(1, 3)).toEqual(['m1 master address=192.0.2.11', 'w1 worker address=192.0.2.21']);
 });
 
 test('an invalid value is reported with its cell, and its row is imported anyway', () => {
   const rows = [['名称', '地址', '端口', '角色', '机架'], [], ['m1', '10.0.0.300', '99999', 'boss', 'A3']];
-  expect(lines(importWorkbook([{ name: '节点', rows }]))).toEqual([
+  expect(summaryLines(importWorkbook([{ name: '节点', rows }]))).toEqual([
     'workbook',
     'm1 worker address=10.0.0.300 port=99999',
     'left column 机架: unused',
@@ -121,7 +124,7 @@ test('in a workbook, the sheet with the nodes is read, even if a cover comes fir
     },
     { name: 'Sheet3', rows: [] },
   ];
-  expect(lines(importWorkbook(sheets))).toEqual(['workbook', 'm1 worker address=10.0.0.11', 'left sheet Cover: sheet']);
+  expect(summaryLines(importWorkbook(sheets))).toEqual(['workbook', 'm1 worker address=10.0.0.11', 'left sheet Cover: sheet']);
 });
 
 test('a sheet that explains the columns may have more rows than the one with the nodes', () => {
@@ -133,11 +136,15 @@ test('a sheet that explains the columns may have more rows than the one with the
       ['m1', '10.0.0.11'],
     ],
   };
-  expect(lines(importWorkbook([nodes, about]))).toEqual(['workbook', 'm1 worker address=10.0.0.11', 'left sheet About: sheet']);
+  expect(summaryLines(importWorkbook([nodes, about]))).toEqual([
+    'workbook',
+    'm1 worker address=10.0.0.11',
+    'left sheet About: sheet',
+  ]);
 });
 
 test('text that is not understood is reported by its position and never shown', () => {
-  expect(told('m1 10.0.0.11 master root pw hunter2 more')).toEqual([
+  expect(summarizeImport('m1 10.0.0.11 master root pw hunter2 more')).toEqual([
     'table',
     'm1 master address=10.0.0.11',
     'login root by password, none',
@@ -147,7 +154,7 @@ test('text that is not understood is reported by its position and never shown', 
 });
 
 test('reads a single line of addresses', () => {
-  expect(told('10.0.0.11, 10.0.0.12, 10.0.0.13').slice(1)).toEqual([
+  expect(summarizeImport('10.0.0.11, 10.0.0.12, 10.0.0.13').slice(1)).toEqual([
     'worker01 worker address=10.0.0.11',
     'worker02 worker address=10.0.0.12',
     'worker03 worker address=10.0.0.13',
@@ -205,12 +212,12 @@ describe('a table without a header', () => {
   ])('a word that may be a password is reported and never shown: %j', (text) => {
     const imported = importText(text);
     expect(JSON.stringify(imported).toLowerCase()).not.toContain('hunter2');
-    expect(imported.left).toContainEqual({ what: 'line', name: '1', why: 'not-understood' });
+    expect(imported.skipped).toContainEqual({ what: 'line', name: '1', why: 'not-understood' });
     expect(imported.nodes[0]?.address).toBe('10.0.0.11');
   });
 
   test('does not mistake the size of a host for a login', () => {
-    expect(told('k8s-master1 192.168.1.11 4C8G\n192.168.1.21 k8s-node1 4核 8G 100G')).toEqual([
+    expect(summarizeImport('k8s-master1 192.168.1.11 4C8G\n192.168.1.21 k8s-node1 4核 8G 100G')).toEqual([
       'table',
       'k8s-master1 master address=192.168.1.11',
       'k8s-node1 worker address=192.168.1.21',
@@ -220,7 +227,7 @@ describe('a table without a header', () => {
   });
 
   test('skips a heading such as `Nodes:`', () => {
-    expect(told('Nodes:\n  10.0.0.11 m1 master\n  10.0.0.12 m2 master\n  10.0.0.21 w1 worker')).toEqual([
+    expect(summarizeImport('Nodes:\n  10.0.0.11 m1 master\n  10.0.0.12 m2 master\n  10.0.0.21 w1 worker')).toEqual([
       'table',
       'm1 master address=10.0.0.11',
       'm2 master address=10.0.0.12',
@@ -237,8 +244,8 @@ describe('separators and quotes', () => {
     'name ip role remark\nm1 10.0.0.11 master,control a;b\nw1 10.0.0.21 worker',
     '集群 网关 10.0.0.1,,,\nname,ip,role,remark\nm1,10.0.0.11,master,a;b\nw1,10.0.0.21,worker,',
   ])('other cells may contain any separator: %j', (text) => {
-    expect(told(text).slice(0, 3)).toEqual(['table', 'm1 master address=10.0.0.11', 'w1 worker address=10.0.0.21']);
-    expect(told(text)).toContain('left column remark: unused');
+    expect(summarizeImport(text).slice(0, 3)).toEqual(['table', 'm1 master address=10.0.0.11', 'w1 worker address=10.0.0.21']);
+    expect(summarizeImport(text)).toContain('left column remark: unused');
   });
 
   test.each([',', ';', '\t', ' '])('a quote that is not closed belongs to the password (separator %j)', (separator) => {
@@ -248,7 +255,7 @@ describe('separators and quotes', () => {
       ['m2', '10.0.0.12', 'root', 'abc'],
       ['m3', '10.0.0.13', 'root', '"a,; ""b"""'],
     ];
-    expect(told(rows.map((cells) => cells.join(separator)).join('\n'))).toEqual([
+    expect(summarizeImport(rows.map((cells) => cells.join(separator)).join('\n'))).toEqual([
       'table',
       'm1 worker address=10.0.0.11',
       'm2 worker address=10.0.0.12 as root',
@@ -278,14 +285,14 @@ describe('column headers', () => {
     ['| # | 主机名 | IP |\n|---|---|---|\n| 1 | m1 | 10.0.0.11 |', ['m1 worker address=10.0.0.11', 'left column #: unused']],
     ['# name address role\nm1 10.0.0.11 master', ['m1 master address=10.0.0.11']],
   ])('are corrected by the content of their columns: %j', (text, expected) => {
-    expect(told(text).slice(1)).toEqual(expected);
+    expect(summarizeImport(text).slice(1)).toEqual(expected);
   });
 
   test("root's password is that of the login, unless another user logs in", () => {
     const login = ['login root by password, none', 'ssh.password: Passw0rd!'];
-    expect(told('主机名,IP地址,root密码,角色\nm1,10.0.0.11,Passw0rd!,master').slice(2)).toEqual(login);
-    expect(told('主机名,IP地址,用户名,root密码\nm1,10.0.0.11,root,Passw0rd!').slice(2)).toEqual(login);
-    expect(told('主机名,IP地址,用户名,root密码\nm1,10.0.0.11,ops,Passw0rd!').slice(2)).toEqual([
+    expect(summarizeImport('主机名,IP地址,root密码,角色\nm1,10.0.0.11,Passw0rd!,master').slice(2)).toEqual(login);
+    expect(summarizeImport('主机名,IP地址,用户名,root密码\nm1,10.0.0.11,root,Passw0rd!').slice(2)).toEqual(login);
+    expect(summarizeImport('主机名,IP地址,用户名,root密码\nm1,10.0.0.11,ops,Passw0rd!').slice(2)).toEqual([
       'login ops by password, sudo',
       'ssh.become: Passw0rd!',
     ]);
@@ -294,7 +301,7 @@ describe('column headers', () => {
 
 test('a host with several addresses is one node; without a name, each address is one', () => {
   const several = 'name,ip,role\nm1,"10.0.0.11, 192.168.1.11",master\nm2,"10.0.0.12\nfe80::250:56ff:fe01:1",master';
-  expect(told(several)).toEqual([
+  expect(summarizeImport(several)).toEqual([
     'table',
     'm1 master address=10.0.0.11',
     'm2 master address=10.0.0.12',
@@ -302,12 +309,15 @@ test('a host with several addresses is one node; without a name, each address is
     'left host fe80::250:56ff:fe01:1: ipv6',
   ]);
   const two = ['address=10.0.0.11', 'address=10.0.0.12'];
-  expect(told('ip\n"10.0.0.11, 10.0.0.12"').slice(1)).toEqual([`worker01 worker ${two[0]}`, `worker02 worker ${two[1]}`]);
-  expect(told('name,ip\n"a,b","10.0.0.11, 10.0.0.12"').slice(1)).toEqual([`a worker ${two[0]}`, `b worker ${two[1]}`]);
+  expect(summarizeImport('ip\n"10.0.0.11, 10.0.0.12"').slice(1)).toEqual([
+    `worker01 worker ${two[0]}`,
+    `worker02 worker ${two[1]}`,
+  ]);
+  expect(summarizeImport('name,ip\n"a,b","10.0.0.11, 10.0.0.12"').slice(1)).toEqual([`a worker ${two[0]}`, `b worker ${two[1]}`]);
 });
 
 test('a host without a role is a master if it is named so', () => {
-  expect(told('name,ip,role\nmaster1,10.0.0.11,master\nmaster2,10.0.0.12,\nw1,10.0.0.21,worker').slice(1)).toEqual([
+  expect(summarizeImport('name,ip,role\nmaster1,10.0.0.11,master\nmaster2,10.0.0.12,\nw1,10.0.0.21,worker').slice(1)).toEqual([
     'master1 master address=10.0.0.11',
     'master2 master address=10.0.0.12',
     'w1 worker address=10.0.0.21',
@@ -316,9 +326,14 @@ test('a host without a role is a master if it is named so', () => {
 
 test('does not read prose as a table', () => {
   const text = 'Dear colleague,\nthe servers are 10.0.0.1 and 10.0.0.2, and the password is hunter2.\n';
-  expect(told(text)).toEqual(['table', 'left line 1: not-understood', 'left line 2: not-understood', 'import.no-nodes 0']);
+  expect(summarizeImport(text)).toEqual([
+    'table',
+    'left line 1: not-understood',
+    'left line 2: not-understood',
+    'import.no-nodes 0',
+  ]);
 });
 
 test.each(['', 'name,address\n', 'm1\nm2\n'])('%j has no nodes', (text) => {
-  expect(told(text).at(-1)).toBe('import.no-nodes 0');
+  expect(summarizeImport(text).at(-1)).toBe('import.no-nodes 0');
 });

@@ -1,44 +1,52 @@
 import { problem, type Problem } from '../../../problems/problem.ts';
 import { limits } from '../../../model/limits.ts';
-import { endpointOf, loginOf, type ImportResult, type FoundHost } from '../found.ts';
-import { sortedBy } from '../inventory.ts';
-import { left, type SkippedItem, type Reason } from '../left.ts';
-import { expand } from '../ranges.ts';
-import { nodeRolesOf, isControlNode, isMasterByName, rolesIn, rolesOf, saysMaster, type NodeRole } from '../roles.ts';
-import { isIpv6, looksLikeAddress, partsOfAddress, severalIn } from './address.ts';
-import { unformatted, wrongCell } from './cell.ts';
+import { vipRowToSetting, optionalLogin, type ImportResult, type FoundHost } from '../found.ts';
+import { classifyHosts } from '../inventory.ts';
+import { skippedItem, type SkippedItem, type SkipReason } from '../skipped.ts';
+import { expandRange } from '../ranges.ts';
+import {
+  parseHostRoles,
+  isControlNode,
+  isMasterByName,
+  toNodeRoles,
+  parseNodeRoles,
+  isExplicitMaster,
+  type HostRole,
+} from '../roles.ts';
+import { isIpv6, looksLikeAddress, splitAddressCell, parseAddressList } from './address.ts';
+import { stripNumberFormat, validateCell } from './cell.ts';
 import type { Column } from './columns.ts';
-import { guesserFor } from './guess.ts';
-import { otherUse, settingOfRow, vipsBelow } from './planning.ts';
-import type { Cell, Row, SortedRow } from './row.ts';
-import { columnsOf, sortedByTitles, titlesAt, unknownTitles, withoutComments } from './titles.ts';
+import { createColumnGuesser } from './guess.ts';
+import { inferNonNodeRole, parseSettingRow, readVipColumn } from './non-node-rows.ts';
+import type { Cell, Row, MappedRow } from './row.ts';
+import { inferColumns, mapRowByHeader, findHeaderRow, findUnknownColumns, withoutComments } from './headers.ts';
 
 /** A table with more columns is not a list of nodes. */
 const maxColumns = 64;
 
 /** Reads the hosts of a table. The header row names the columns; without one, they are guessed from their cells. */
-export function hostsOfTable(rows: readonly Row[]): ImportResult {
+export function readTable(rows: readonly Row[]): ImportResult {
   const all = fillDittoCells(withoutComments(rows.filter(({ cells }) => cells.some(Boolean))));
-  const filled = all.filter((row) => settingOfRow(row) === undefined).flatMap(splitAddressRow);
+  const filled = all.filter((row) => parseSettingRow(row) === undefined).flatMap(splitAddressRow);
   const columnCount = Math.max(0, ...filled.slice(0, limits.nodes).map(({ cells }) => cells.length));
   if (columnCount > maxColumns)
     return {
       hosts: [],
-      left: [],
+      skipped: [],
       problems: [problem('import.too-large', { size: columnCount, limit: maxColumns, what: 'columns' })],
     };
-  const headerIndex = titlesAt(filled);
+  const headerIndex = findHeaderRow(filled);
   const header = headerIndex === undefined ? undefined : filled[headerIndex];
   const body = headerIndex === undefined ? filled : filled.slice(headerIndex + 1);
-  const columns = header && columnsOf(header, body);
-  const vips = header ? vipsBelow(header, body) : [];
+  const columns = header && inferColumns(header, body);
+  const vips = header ? readVipColumn(header, body) : [];
   const skipped: SkippedItem[] = [
     ...filled.slice(0, headerIndex ?? 0).map((row) => skippedAt(row.at(0), 'heading')),
-    ...(header && columns ? unknownTitles(header, columns, body) : []).filter(
+    ...(header && columns ? findUnknownColumns(header, columns, body) : []).filter(
       ({ name }) => !vips.some(({ from }) => from === name),
     ),
   ];
-  const mapRow = header && columns ? (row: Row) => sortedByTitles(row, columns, header) : guesserFor(body);
+  const mapRow = header && columns ? (row: Row) => mapRowByHeader(row, columns, header) : createColumnGuesser(body);
   const problems: Problem[] = [];
   const found: FoundRow[] = [];
   const isCommonText = findCommonTexts(body);
@@ -48,7 +56,7 @@ export function hostsOfTable(rows: readonly Row[]): ImportResult {
     const mapped = mapRow(row);
     const rowHeading = columns ? undefined : parseHeading(row);
     // a first heading such as `Nodes:` may cover all rows, so it assigns no role
-    if (rowHeading && (heading !== undefined || rolesOf(rowHeading.text) !== 'worker')) heading = rowHeading;
+    if (rowHeading && (heading !== undefined || parseNodeRoles(rowHeading.text) !== 'worker')) heading = rowHeading;
     else if (mapped) {
       const cells = heading ? new Map<Column, Cell>([['roles', heading], ...mapped.cells]) : mapped.cells;
       found.push(
@@ -57,14 +65,14 @@ export function hostsOfTable(rows: readonly Row[]): ImportResult {
     } else skipped.push(skippedAt(row.at(0), 'not-understood'));
   }
   const isVip = ({ host, roles }: FoundRow): boolean =>
-    roles?.has('vip') === true && rolesIn(roles) === undefined && host.address !== undefined;
-  const { left: skippedHosts, ...classified } = classifyRows(found.filter((row) => !isVip(row)));
+    roles?.has('vip') === true && toNodeRoles(roles) === undefined && host.address !== undefined;
+  const { skipped: skippedHosts, ...classified } = classifyRows(found.filter((row) => !isVip(row)));
   const settings = [
-    ...found.filter(isVip).map(({ host }) => endpointOf(host)),
+    ...found.filter(isVip).map(({ host }) => vipRowToSetting(host)),
     ...vips,
-    ...all.flatMap((row) => settingOfRow(row) ?? []),
+    ...all.flatMap((row) => parseSettingRow(row) ?? []),
   ];
-  return { ...classified, settings, left: [...skipped, ...skippedHosts], problems };
+  return { ...classified, settings, skipped: [...skipped, ...skippedHosts], problems };
 }
 
 /** Creates a test for texts that most rows share, and that therefore say nothing about one row. */
@@ -88,7 +96,7 @@ function fillDittoCells(rows: readonly Row[]): Row[] {
 function parseHeading({ cells, at }: Row): Cell | undefined {
   const [only = '', ...others] = cells.filter(Boolean);
   const text = only.replace(/^[[【#]+|[\]】:：]+$/g, '');
-  const isRole = rolesOf(text) !== undefined || (nodeRolesOf(text)?.size ?? 0) > 0;
+  const isRole = parseNodeRoles(text) !== undefined || (parseHostRoles(text)?.size ?? 0) > 0;
   return others.length === 0 && text.length < 40 && isRole ? { text, at: at(0) } : undefined;
 }
 
@@ -99,12 +107,12 @@ const splitAddressRow = (row: Row): Row[] =>
     : [row];
 
 /** A line of a text, or a cell of a sheet, that was not used. */
-const skippedAt = (at: string, why: Reason): SkippedItem => left(/^\d+$/.test(at) ? 'line' : 'cell', at, why);
+const skippedAt = (at: string, why: SkipReason): SkippedItem => skippedItem(/^\d+$/.test(at) ? 'line' : 'cell', at, why);
 
 interface FoundRow {
   readonly host: FoundHost;
   /** Undefined if the row has no role, or an unknown one. */
-  readonly roles: ReadonlySet<NodeRole> | undefined;
+  readonly roles: ReadonlySet<HostRole> | undefined;
   /** The text of the role cell. */
   readonly role: string | undefined;
 }
@@ -113,13 +121,13 @@ interface FoundRow {
 function classifyRows(rows: readonly FoundRow[]): Omit<ImportResult, 'settings' | 'problems'> {
   const nameOf = ({ name, address }: FoundHost): string => name ?? address ?? '';
   const known = rows.map(({ host, roles, role }) => roles ?? (role === undefined ? rolesByName(nameOf(host)) : undefined));
-  const hasMasters = rows.some(({ role = '' }) => saysMaster(role));
+  const hasMasters = rows.some(({ role = '' }) => isExplicitMaster(role));
   const roleAssumption = ({ host, role }: FoundRow): FoundHost['assumed'] => {
     if (role === undefined) return 'role-from-name';
     return hasMasters && isControlNode(role) && !isMasterByName(nameOf(host)) ? 'control-node' : undefined;
   };
   const byIndex = new Map(known.flatMap((roles, i) => (roles === undefined ? [] : [[String(i), roles] as const])));
-  const { nodes, bastions, left: skippedHosts } = sortedBy(byIndex);
+  const { nodes, bastions, skipped: skippedHosts } = classifyHosts(byIndex);
   const hostAt = (index: string): FoundHost => rows[Number(index)]?.host ?? {};
   const rowsWithoutRole = rows.some(({ roles, role }) => roles && role)
     ? rows.filter(({ role }, i) => role === undefined && !known[i])
@@ -133,30 +141,32 @@ function classifyRows(rows: readonly FoundRow[]): Omit<ImportResult, 'settings' 
           : [],
     ),
     bastions: bastions.map(hostAt).map(({ address = '', port, login }) => ({ address, port, login })),
-    left: [
+    skipped: [
       ...skippedHosts.map((one) => ({ ...one, name: nameOf(hostAt(one.name)) })),
-      ...rowsWithoutRole.map(({ host }) => left('host', nameOf(host), 'role-empty')),
+      ...rowsWithoutRole.map(({ host }) => skippedItem('host', nameOf(host), 'role-empty')),
     ],
   };
 }
 
 /** The roles that a host's name stands for: `k8s-master01`, `cp1`, `k8s-node01`. */
-function rolesByName(name: string): ReadonlySet<NodeRole> | undefined {
+function rolesByName(name: string): ReadonlySet<HostRole> | undefined {
   if (isMasterByName(name)) return new Set(['master']);
-  return /(?<![a-z])(worker|agent)|k8s[_-]?node/i.test(name) && rolesOf(name) === 'worker' ? new Set(['worker']) : undefined;
+  return /(?<![a-z])(worker|agent)|k8s[_-]?node/i.test(name) && parseNodeRoles(name) === 'worker'
+    ? new Set(['worker'])
+    : undefined;
 }
 
-function readRow({ cells, unknown, remarks }: SortedRow, skipped: SkippedItem[], problems: Problem[]): FoundRow[] {
+function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[], problems: Problem[]): FoundRow[] {
   skipped.push(...unknown.map((at) => skippedAt(at, 'not-understood')));
   const found = new Map(cells);
   for (const column of ['address', 'nodeAddress'] as const) keepOneAddress(found, column, skipped);
   const [, annotation = ''] = /[(（]([^()（）]*)[)）]$/.exec(found.get('address')?.text ?? '') ?? [];
   splitAddress(found);
   const port = found.get('port');
-  if (port) found.set('port', { ...port, text: unformatted(port.text) });
+  if (port) found.set('port', { ...port, text: stripNumberFormat(port.text) });
   const text = (column: Column): string | undefined => found.get(column)?.text;
   const role = found.get('roles');
-  const nonNodeRole = otherUse({
+  const nonNodeRole = inferNonNodeRole({
     name: text('name') ?? text('hostname') ?? '',
     role: role?.text ?? '',
     remarks: [...remarks, annotation],
@@ -165,23 +175,23 @@ function readRow({ cells, unknown, remarks }: SortedRow, skipped: SkippedItem[],
   if (role && !roles?.size) problems.push(problem('import.role', { at: role.at, found: role.text.slice(0, 80) }));
   for (const column of ['port', 'interface', 'labels', 'taints', 'storageRoot'] as const) {
     const entry = found.get(column);
-    if (entry) problems.push(...wrongCell(column, entry.text, entry.at));
+    if (entry) problems.push(...validateCell(column, entry.text, entry.at));
   }
   const becomePassword = text('becomePassword');
   // root does not become root: this is the password of the login
   const password = text('password') ?? (text('user') === 'root' ? becomePassword : undefined);
   const common: FoundHost = {
     ...pickFields(text, ['port', 'interface', 'labels', 'taints', 'storageRoot']),
-    ...loginOf({ user: text('user'), password, becomePassword }),
+    ...optionalLogin({ user: text('user'), password, becomePassword }),
   };
   const known = roles?.size === 0 ? undefined : roles;
   return expandRow(found, problems).map((host) => ({ host: { ...common, ...host }, roles: known, role: role?.text }));
 }
 
 /** Parses the roles in a role cell, which may be abbreviated to their initials. */
-function rolesOfCell(cell: string): ReadonlySet<NodeRole> | undefined {
-  const roles = rolesOf(cell);
-  return nodeRolesOf(cell) ?? (roles && new Set(roles === 'both' ? (['master', 'worker'] as const) : [roles]));
+function rolesOfCell(cell: string): ReadonlySet<HostRole> | undefined {
+  const roles = parseNodeRoles(cell);
+  return parseHostRoles(cell) ?? (roles && new Set(roles === 'both' ? (['master', 'worker'] as const) : [roles]));
 }
 
 /**
@@ -190,20 +200,20 @@ function rolesOfCell(cell: string): ReadonlySet<NodeRole> | undefined {
  */
 function keepOneAddress(found: Map<Column, Cell>, column: 'address' | 'nodeAddress', skipped: SkippedItem[]): void {
   const entry = found.get(column);
-  const { ipv4, ipv6 } = severalIn(entry?.text ?? '');
+  const { ipv4, ipv6 } = parseAddressList(entry?.text ?? '');
   if (entry === undefined || ipv4.length === 0) return;
-  const name = expand(found.get('name')?.text ?? found.get('hostname')?.text ?? '', 2);
+  const name = expandRange(found.get('name')?.text ?? found.get('hostname')?.text ?? '', 2);
   const isOne = 'all' in name && name.all.length === 1;
   const used = isOne ? ipv4.slice(0, 1) : ipv4;
   found.set(column, { ...entry, text: used.join(', ') });
-  skipped.push(...ipv6.map((address) => left('host', address, 'ipv6')));
-  skipped.push(...ipv4.slice(used.length).map((address) => left('host', address, 'other-address')));
+  skipped.push(...ipv6.map((address) => skippedItem('host', address, 'ipv6')));
+  skipped.push(...ipv4.slice(used.length).map((address) => skippedItem('host', address, 'other-address')));
 }
 
 /** Moves the user and the port of an address cell into their own columns. */
 function splitAddress(found: Map<Column, Cell>): void {
   const entry = found.get('address');
-  const parts = partsOfAddress(entry?.text ?? '');
+  const parts = splitAddressCell(entry?.text ?? '');
   if (entry === undefined || parts === undefined) return;
   const { user, address, port } = parts;
   found.set('address', { ...entry, text: address });
@@ -229,7 +239,7 @@ function expandRow(found: ReadonlyMap<Column, Cell>, problems: Problem[]): Found
       lists.push({ column, all: [entry.text], at: entry.at });
       continue;
     }
-    const expanded = expand(entry.text, limits.nodes);
+    const expanded = expandRange(entry.text, limits.nodes);
     if ('wrong' in expanded) {
       problems.push(
         problem('import.range', { at: entry.at, found: entry.text.slice(0, 80), why: expanded.wrong, limit: limits.nodes }),
@@ -237,7 +247,7 @@ function expandRow(found: ReadonlyMap<Column, Cell>, problems: Problem[]): Found
       lists.push({ column, all: [entry.text], at: entry.at });
     } else {
       lists.push({ column, all: expanded.all, at: entry.at });
-      problems.push(...expanded.all.flatMap((value) => wrongCell(column, value, entry.at)).slice(0, 1));
+      problems.push(...expanded.all.flatMap((value) => validateCell(column, value, entry.at)).slice(0, 1));
     }
   }
   const count = Math.max(0, ...lists.map(({ all }) => all.length));

@@ -1,6 +1,6 @@
 import type { TextFormat } from '../format.ts';
-import { readDelimited, separatorOf } from './delimited.ts';
-import { hostsOfTable } from './table.ts';
+import { readDelimited, detectSeparator } from './delimited.ts';
+import { readTable } from './table.ts';
 
 /** A table as text: copied from a spreadsheet, CSV with commas or semicolons, or columns separated by white space. */
 export const table: TextFormat = {
@@ -8,8 +8,8 @@ export const table: TextFormat = {
   recognises: () => true,
   read: (text) => {
     const normalized = convertDrawnTable(separateValues(text));
-    return hostsOfTable(
-      readDelimited(normalized, separatorOf(normalized)).map(({ line, cells }) => ({ cells, at: () => String(line) })),
+    return readTable(
+      readDelimited(normalized, detectSeparator(normalized)).map(({ line, cells }) => ({ cells, at: () => String(line) })),
     );
   },
 };

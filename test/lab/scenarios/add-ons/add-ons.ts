@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { chartImages } from '../../../../electron/engine/bundle/build/chart-images.ts';
 import { findImage } from '../../../../shared/bundle/find.ts';
 import { repositories } from '../../../../shared/catalog/repositories.ts';
-import { applicationOf } from '../../../../shared/components/chosen.ts';
+import { resolveApplication } from '../../../../shared/components/chosen.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { run, succeeds } from '../../command.ts';
@@ -13,16 +13,16 @@ import { hasPrograms } from '../../kit/kit.ts';
 import { addOnRecipes } from '../../kit/recipes.ts';
 import { inLab, kit, labSpec, networks, onNode } from '../../lab.ts';
 import { packChart } from '../applications.ts';
-import { program, trusting } from '../barque.ts';
-import { changedBundle } from '../changed-bundle.ts';
-import { applyAgain, prepare, succeeded } from '../deploy.ts';
-import { raise } from '../firewall/raise.ts';
+import { program, trustedKeysEnv } from '../barque.ts';
+import { modifyBundleCopy } from '../changed-bundle.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { enableFirewall } from '../firewall/enable.ts';
 import { type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { page, routes } from './page.ts';
+import { pageObjects, pageRoutes } from './page.ts';
 import { addOnParts } from './parts.ts';
 
 /** Every add-on that this kernel can run, with programs that are built from their sources; Traefik is conda-forge's. */
@@ -35,7 +35,7 @@ export const addOns: Scenario = {
   lacks: async () => ((await succeeds('micromamba', ['--version'])) ? undefined : 'micromamba (for Traefik)'),
   run: async (stage) => {
     const { step, check, lab, signal } = stage;
-    const cluster = await prepare(stage, { masters: 1 });
+    const cluster = await prepareLab(stage, { masters: 1 });
     const bundle = await step('pack a signed bundle with the add-ons and a chart', () => packBundle(stage, cluster));
     const operator = cluster.operator.with({ bundle });
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -47,7 +47,7 @@ export const addOns: Scenario = {
         { kind: 'chart', chart: 'page', values: { says } },
       ];
       await operator.writeSpec({ ...labSpec(cluster.nodes), ...more, applications });
-      await succeeded(operator.run('apply'));
+      await expectSuccess(operator.run('apply'));
     };
     const assertPageServes = (service: string, text: string, pool: RegExp, host = 'page.example') => {
       const isServed = async () => {
@@ -67,7 +67,9 @@ export const addOns: Scenario = {
       return until(`the page at ${host}`, 60, isServed, signal);
     };
 
-    await step('each node enables a firewall', () => Promise.all(cluster.nodes.map((node) => raise(stage, node, 'nftables'))));
+    await step('each node enables a firewall', () =>
+      Promise.all(cluster.nodes.map((node) => enableFirewall(stage, node, 'nftables'))),
+    );
     await step('apply with local-path, MetalLB and the chart', () => apply(`${networks[0]}.200/32`, 'one'));
     await step("the page is served at the pool's LoadBalancer address", () => assertPageServes('page', 'one\n', /\.200$/));
     await step('the volume is in the directory that the spec names', async () => {
@@ -87,7 +89,7 @@ export const addOns: Scenario = {
       assertPageServes('page', 'one\ntwo\n', /\.20[12]$/),
     );
     await check('the gateway serves the page, by an HTTPRoute and by an Ingress', async () => {
-      await kubectl(['apply', '-f', '-'], { input: yaml(...routes) });
+      await kubectl(['apply', '-f', '-'], { input: yaml(...pageRoutes) });
       for (const host of ['route.example', 'ingress.example']) await assertPageServes('gateway', 'one\ntwo\n', /\.20[12]$/, host);
     });
     await check('kubectl top lists every node', async () => {
@@ -113,7 +115,7 @@ export const addOns: Scenario = {
     });
     await check('the API accepts the objects for NFS, which this kernel cannot mount', async () => {
       const emptyBundle = { schema: 'barque-bundle/v1', kubernetes: cluster.version } as const;
-      const [objects] = applicationOf({ kind: 'nfs', export: '10.77.0.1:/data', default: false }).resources({
+      const [objects] = resolveApplication({ kind: 'nfs', export: '10.77.0.1:/data', default: false }).resources({
         bundle: { ...emptyBundle, parts: [] },
       });
       await kubectl(['create', 'namespace', 'nfs-volumes']);
@@ -121,7 +123,7 @@ export const addOns: Scenario = {
         input: objects?.kind === 'manifest' ? objects.content : '',
       });
     });
-    await applyAgain(stage, operator);
+    await checkReapplyIsNoOp(stage, operator);
   },
 };
 
@@ -129,10 +131,10 @@ export const addOns: Scenario = {
 async function packBundle(stage: Stage, { operator, version }: Cluster): Promise<string> {
   const { lab, say, signal } = stage;
   const directory = await stage.directory();
-  const bundle = await changedBundle(stage, operator.bundle, async (parts, blobs) => {
+  const bundle = await modifyBundleCopy(stage, operator.bundle, async (parts, blobs) => {
     const image =
       findImage({ schema: 'barque-bundle/v1', kubernetes: version, parts: [...parts] }, repositories.busybox)?.name ?? '';
-    const chart = await packChart(stage, yaml(...page(image)));
+    const chart = await packChart(stage, yaml(...pageObjects(image)));
     await writeFile(join(directory, 'page.tgz'), chart);
     process.env['PATH'] = `${dirname((await kit(lab, version, say, signal)).get('helm') ?? '')}:${process.env['PATH'] ?? ''}`;
     const found = await chartImages({ path: join(directory, 'page.tgz'), name: 'page', defaults: '' }, version, signal);
@@ -141,7 +143,7 @@ async function packBundle(stage: Stage, { operator, version }: Cluster): Promise
     return [...parts, ...(await addOnParts(stage, blobs)), { kind: 'chart', arch: 'any', ...chartPart }];
   });
   const file = join(directory, 'site.barque');
-  await run(process.execPath, [program, 'bundle', 'pack', bundle, '-o', file], { env: trusting(lab), signal });
+  await run(process.execPath, [program, 'bundle', 'pack', bundle, '-o', file], { env: trustedKeysEnv(lab), signal });
   return file;
 }
 

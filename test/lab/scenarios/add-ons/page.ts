@@ -1,5 +1,5 @@
 /** A web server behind a LoadBalancer. Each of its pods adds a line to the page in its volume. */
-export function page(image: string) {
+export function pageObjects(image: string) {
   const [metadata, labels] = [{ name: 'page' }, { app: 'page' }];
   const container = {
     ...{ name: 'page', image, env: [{ name: 'SAYS', value: '{{ .Values.says }}' }] },
@@ -18,7 +18,7 @@ export function page(image: string) {
 }
 
 /** An HTTPRoute and an Ingress for that server, each with its own host name. */
-export const routes = [
+export const pageRoutes = [
   {
     ...{ apiVersion: 'gateway.networking.k8s.io/v1', kind: 'HTTPRoute', metadata: { name: 'page' } },
     spec: {

@@ -6,9 +6,9 @@ import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
 import { addOnChoices } from '../../../../shared/components/chosen.ts';
 import type { BundlePart, FilePart } from '../../../../shared/model/bundle.ts';
-import { publishedOf } from '../../../../shared/needs/published.ts';
+import { selectPublishedImages } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
-import { condaPrograms, programsOf, sourcesOf } from '../../kit/kit.ts';
+import { condaPrograms, buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
 import { addOnRecipes } from '../../kit/recipes.ts';
 import type { BundleBlobs } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
@@ -47,7 +47,7 @@ export async function addOnManifests({ signal }: Stage): Promise<FilePart[]> {
   const parts: FilePart[] = [];
   for (const [id, module] of Object.entries(modules))
     for (const { url } of addOn(id).manifests)
-      parts.push(await pinnedFile(url, join(await sourcesOf(module, signal), url.split(/\/v[\d.]+\//)[1] ?? '')));
+      parts.push(await pinnedFile(url, join(await downloadModuleSource(module, signal), url.split(/\/v[\d.]+\//)[1] ?? '')));
   return parts;
 }
 
@@ -55,7 +55,7 @@ export async function addOnManifests({ signal }: Stage): Promise<FilePart[]> {
 export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
   const parts = await addOnManifests(stage);
   for (const { text = '' } of parts) await blobs.store(Buffer.from(text));
-  const firstImageName = (id: string) => publishedOf(addOn(id).images)[0]?.name ?? '';
+  const firstImageName = (id: string) => selectPublishedImages(addOn(id).images)[0]?.name ?? '';
   const images = Object.entries({
     'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,
     controller: `quay.io/metallb/controller:${tags.metallb}`,
@@ -72,7 +72,7 @@ export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<Bund
 }
 
 async function buildAddOnPrograms({ lab, say, signal }: Stage): Promise<Map<string, string>> {
-  const built = await programsOf(lab, Object.values(addOnRecipes), say, signal);
+  const built = await buildPrograms(lab, Object.values(addOnRecipes), say, signal);
   const conda = await condaPrograms(lab, [`traefik=${traefik}`], signal);
   return built.set('loader', await realpath(loader)).set('traefik', join(conda, 'traefik'));
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { bundleManifest } from '../../../../shared/model/bundle.ts';
 import { run } from '../../command.ts';
-import { program, trusting } from '../barque.ts';
+import { program, trustedKeysEnv } from '../barque.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { type Internet, kubernetes, systems } from './internet.ts';
@@ -16,17 +16,17 @@ import { type Internet, kubernetes, systems } from './internet.ts';
  * Builds a bundle from the simulated internet, kills the build once and repeats it several times, and checks the results. Returns
  * the path of the bundle.
  */
-export async function builtBundle(stage: Stage, directory: string, internet: Internet): Promise<string> {
+export async function buildAndCheckBundle(stage: Stage, directory: string, internet: Internet): Promise<string> {
   const { step } = stage;
   const site = join(directory, 'site.barque');
-  const args = (cache: string, out: string) => [...buildArguments, ...internet.means(cache), '-o', out];
+  const args = (cache: string, out: string) => [...buildArguments, ...internet.sourceArgs(cache), '-o', out];
   await killDuringDownload(stage, directory, internet, args('cache', site));
   const first = await step('the build resumes after the kill', () => build(stage, args('cache', site)));
-  stage.say(`        ${figures(first)}`);
+  stage.say(`        ${formatBuildResult(first)}`);
   await checkResumedDownload(stage, directory, internet);
   await step('a build with an empty cache gives the same bytes', async () => {
     const again = join(directory, 'again.barque');
-    stage.say(`        ${figures(await build(stage, args('other-cache', again)))}`);
+    stage.say(`        ${formatBuildResult(await build(stage, args('other-cache', again)))}`);
     const digest = await hashFile(site);
     assert.equal(await hashFile(again), digest);
     stage.say(`        both sha256:${digest}`);
@@ -81,7 +81,7 @@ export async function build(
 }
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
-export const figures = ({ parts, fetched, present, seconds }: BuildResult): string =>
+export const formatBuildResult = ({ parts, fetched, present, seconds }: BuildResult): string =>
   `${parts} parts, ${megabytes(fetched)} MB over the line, ${megabytes(present)} MB here already, ${seconds.toFixed(1)} s`;
 
 /** The largest download of a program. */
@@ -137,7 +137,7 @@ async function hashFile(path: string): Promise<string> {
 async function verify(stage: Stage, path: string, ...options: string[]) {
   const child = spawn(process.execPath, [program, 'bundle', 'verify', path, ...options], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...trusting(stage.lab) },
+    env: { ...process.env, ...trustedKeysEnv(stage.lab) },
   });
   let text = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));

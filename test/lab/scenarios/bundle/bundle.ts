@@ -4,15 +4,15 @@ import { dirname, join } from 'node:path';
 import { run } from '../../command.ts';
 import { labSpec, onNode } from '../../lab.ts';
 import { program } from '../barque.ts';
-import { applyAgain, prepare, succeeded } from '../deploy.ts';
-import { proveFromOutside } from '../proofs.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { verifyClusterExternally } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { builtBundle } from './build.ts';
-import { builtFromDvds } from './dvd.ts';
-import { findsHoles } from './holes.ts';
+import { buildAndCheckBundle } from './build.ts';
+import { checkBuildFromDvds } from './dvd.ts';
+import { checkDoctorFindsDefects } from './doctor.ts';
 import { openInternet } from './internet.ts';
-import { outOfReach } from './out-of-reach.ts';
-import { provideTools } from './tools.ts';
+import { checkAirGap } from './air-gap.ts';
+import { installBundleTools } from './tools.ts';
 
 /** Builds a bundle from real servers on loopback, copies it, and deploys it in a network that only has the nodes. */
 export const bundle: Scenario = {
@@ -23,27 +23,27 @@ export const bundle: Scenario = {
   run: async (stage) => {
     const { step, signal } = stage;
     const directory = await stage.directory();
-    await step('install docker-registry, skopeo, createrepo_c, rpm, gpg and xorriso', () => provideTools(signal));
+    await step('install docker-registry, skopeo, createrepo_c, rpm, gpg and xorriso', () => installBundleTools(signal));
     const internet = await openInternet(stage, directory);
     try {
-      const site = await builtBundle(stage, directory, internet);
-      await builtFromDvds(stage, directory, internet, site);
-      const cluster = await prepare(stage, { bare: true });
-      await outOfReach(stage, cluster, internet);
-      await findsHoles(stage, cluster, { site, directory, internet });
+      const site = await buildAndCheckBundle(stage, directory, internet);
+      await checkBuildFromDvds(stage, directory, internet, site);
+      const cluster = await prepareLab(stage, { bare: true });
+      await checkAirGap(stage, cluster, internet);
+      await checkDoctorFindsDefects(stage, cluster, { site, directory, internet });
       await internet.close();
       const operator = cluster.operator.with({
         bundle: await splitOntoMedium(stage, site, join(cluster.operator.directory, 'stick')),
       });
       await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd: 'stacked' }), packages: ['app'] });
-      await step(`apply from the split bundle: ${cluster.nodes.length} bare nodes`, () => succeeded(operator.run('apply')));
+      await step(`apply from the split bundle: ${cluster.nodes.length} bare nodes`, () => expectSuccess(operator.run('apply')));
       await step("the spec's OS package and its dependency are installed on every node", async () => {
         const query = "dpkg-query -W -f '${Package} ${Version} ${db:Status-Status}\\n' app app-lib";
         for (const { name } of cluster.nodes)
           assert.equal(await onNode(stage.lab, name, query), 'app 1.0-1 installed\napp-lib 1.0-1 installed\n', name);
       });
-      await proveFromOutside(stage, { ...cluster, operator, topology: 'stacked' });
-      await applyAgain(stage, operator);
+      await verifyClusterExternally(stage, { ...cluster, operator, topology: 'stacked' });
+      await checkReapplyIsNoOp(stage, operator);
     } finally {
       await internet.close();
     }

@@ -3,9 +3,9 @@ import { createReadStream } from 'node:fs';
 import { cp, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { createServer, type ServerResponse } from 'node:http';
 import { dirname, join, normalize } from 'node:path';
-import { components } from '../../../../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
 import { run } from '../../command.ts';
-import { type Kit, programIn } from '../../kit/kit.ts';
+import { type Kit, programPath } from '../../kit/kit.ts';
 import { catalogued } from '../../kit/recipes.ts';
 
 /** A web server on loopback for a directory. It supports ranges and counts the bytes it sends. */
@@ -65,16 +65,16 @@ const drained = (response: ServerResponse): Promise<void> =>
 /** Writes the kit's programs and checksums to the paths of the catalogue's URLs, below a directory for each host. */
 export async function publishPrograms(root: string, kubernetes: string, kit: Kit, signal: AbortSignal): Promise<void> {
   const release = catalogued(kubernetes);
-  for (const { name, programs, url, checksum, version } of components.filter(({ onDemand }) => !onDemand)) {
+  for (const { name, programs, url, checksum, version } of binaryDownloads.filter(({ onDemand }) => !onDemand)) {
     const componentVersion = version(release);
     const address = new URL(url(componentVersion, 'amd64'));
     const target = join(root, address.host, address.pathname);
     await mkdir(dirname(target), { recursive: true });
-    if (programs === 'itself') await cp(programIn(kit, name), target);
+    if (programs === 'itself') await cp(programPath(kit, name), target);
     else {
       const content = join(root, '..', `content-${name}`);
       await mkdir(content, { recursive: true });
-      for (const [program, file] of Object.entries(programs)) await cp(programIn(kit, program), join(content, file));
+      for (const [program, file] of Object.entries(programs)) await cp(programPath(kit, program), join(content, file));
       await run('tar', ['-C', content, '-I', 'gzip -1', '-cf', target, ...(await readdir(content))], { signal });
     }
     const digest = createHash('sha256')

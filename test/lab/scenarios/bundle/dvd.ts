@@ -13,7 +13,7 @@ import type { Internet } from './internet.ts';
  * Builds a bundle with packages from ISO images that are unsigned like the DVDs of distributions. Its packages must be the same
  * as those from the repositories.
  */
-export async function builtFromDvds(stage: Stage, directory: string, internet: Internet, site: string): Promise<void> {
+export async function checkBuildFromDvds(stage: Stage, directory: string, internet: Internet, site: string): Promise<void> {
   const { step, check, signal } = stage;
   const isos = await step('create an ISO image for each of the two systems', () => createDvds(directory, signal));
   const sums = join(directory, 'SHA256SUMS');
@@ -21,7 +21,7 @@ export async function builtFromDvds(stage: Stage, directory: string, internet: I
   const out = join(directory, 'dvd.barque');
   const buildArgs = [
     ...buildArguments,
-    ...without(internet.means('cache'), ['--repository', '--repository-keys']),
+    ...without(internet.sourceArgs('cache'), ['--repository', '--repository-keys']),
     ...Object.entries(isos).flatMap(([system, iso]) => ['--repository', `${system}=${iso}`]),
     ...['-o', out],
   ];

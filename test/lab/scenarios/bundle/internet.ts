@@ -11,7 +11,7 @@ import { bundle as labBundle, kit, signingKeys } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 import { publishPrograms, serveDirectory, type WebServer } from './downloads.ts';
 import { login, type Registry, startRegistry } from './registry.ts';
-import { makeAptRepository, makeRpmRepository, makeSigningKey } from './repositories.ts';
+import { createAptRepository, createRpmRepository, createSigningKey } from './repositories.ts';
 
 /** The Kubernetes version of the bundle. */
 export const kubernetes = defaultVersion;
@@ -29,7 +29,7 @@ export interface Upstream {
 /** The same with packages for two systems. */
 export interface Internet extends Upstream {
   /** The `barque bundle build` options for these servers: mirrors, credentials, keys, and the cache with this name. */
-  readonly means: (cache: string) => string[];
+  readonly sourceArgs: (cache: string) => string[];
 }
 
 export async function openUpstream(stage: Stage, directory: string): Promise<Upstream> {
@@ -66,13 +66,13 @@ export async function openInternet(stage: Stage, directory: string): Promise<Int
   const { step, signal } = stage;
   const root = join(directory, 'web');
   await mkdir(root, { recursive: true });
-  const key = await makeSigningKey(directory, signal);
+  const key = await createSigningKey(directory, signal);
   await step('create signed apt and rpm repositories', async () => {
-    await makeAptRepository(root, key, signal);
-    await makeRpmRepository(root, key, signal);
+    await createAptRepository(root, key, signal);
+    await createRpmRepository(root, key, signal);
   });
   const upstream = await openUpstream(stage, directory);
-  return { ...upstream, means: await createSourceArgs(stage, directory, { ...upstream, keys: key.publicKeys }) };
+  return { ...upstream, sourceArgs: await createSourceArgs(stage, directory, { ...upstream, keys: key.publicKeys }) };
 }
 
 /** The packages in the layout of Debian's server, from the lab's own downloads. */

@@ -5,13 +5,13 @@ import { createServer as createTlsServer } from 'node:https';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
-import { components } from '../../../../shared/catalog/downloads.ts';
+import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
 import { run } from '../../command.ts';
 import { catalogued } from '../../kit/recipes.ts';
 import type { Stage } from '../stage.ts';
 import { kubernetes, openUpstream, type Upstream } from './internet.ts';
 import { login } from './registry.ts';
-import { provideTools } from './tools.ts';
+import { installBundleTools } from './tools.ts';
 
 /** The registries by the hosts that serve them. */
 const registries: Readonly<Record<string, string>> = {
@@ -28,13 +28,13 @@ export interface Proxy {
   /** `BARQUE_MIRRORS` for the programs that the catalogue pins: the lab's builds of them have other digests. */
   readonly mirrors: Readonly<Record<string, string>>;
   /** The hosts that clients have connected to. */
-  readonly asked: ReadonlySet<string>;
+  readonly requestedHosts: ReadonlySet<string>;
 }
 
 /** Runs `work` while the proxy and the servers behind it are up. The proxy connects to nothing else. */
 export async function behindProxy<T>(stage: Stage, work: (proxy: Proxy) => Promise<T>): Promise<T> {
   const directory = await stage.directory();
-  await provideTools(stage.signal, ['docker-registry', 'skopeo', 'openssl']);
+  await installBundleTools(stage.signal, ['docker-registry', 'skopeo', 'openssl']);
   const [key, cert] = [join(directory, 'upstream.key'), join(directory, 'upstream.crt')];
   const names = `subjectAltName=${hosts.map((host) => `DNS:${host}`).join(',')}`;
   await run('openssl', [
@@ -83,7 +83,7 @@ export async function behindProxy<T>(stage: Stage, work: (proxy: Proxy) => Promi
       no_proxy: '127.0.0.1',
       NODE_EXTRA_CA_CERTS: cert,
     };
-    return await work({ env, mirrors: { BARQUE_MIRRORS: pinnedProgramMirrors(upstream).join(',') }, asked: requestedHosts });
+    return await work({ env, mirrors: { BARQUE_MIRRORS: pinnedProgramMirrors(upstream).join(',') }, requestedHosts });
   } finally {
     proxy.close();
     await upstream.close();
@@ -108,7 +108,7 @@ function routeRequest({ headers, method, url = '' }: IncomingMessage, { registry
 }
 
 const pinnedProgramMirrors = ({ web }: Upstream): string[] =>
-  components
+  binaryDownloads
     .map(({ url, version }) => url(version(catalogued(kubernetes)), 'amd64'))
     .filter((url) => pinnedDigest(url) !== undefined)
     .map((url) => url.slice('https://'.length, url.lastIndexOf('/')))

@@ -34,7 +34,7 @@ export async function startRegistry(directory: string, port: number, signal: Abo
   return {
     host,
     push: async (bundle, image, name) => {
-      const layout = await layoutOf(directory, bundle, image);
+      const layout = await createImageLayout(directory, bundle, image);
       const credentials = ['--dest-creds', `${login.user}:${login.password}`, '--dest-tls-verify=false'];
       await run(
         'skopeo',
@@ -60,7 +60,7 @@ const respondsToPing = (host: string): Promise<true | undefined> =>
   });
 
 /** skopeo needs a layout with a single image. */
-export async function layoutOf(directory: string, bundle: string, { digest, size }: ImagePart): Promise<string> {
+export async function createImageLayout(directory: string, bundle: string, { digest, size }: ImagePart): Promise<string> {
   const layout = join(directory, `layout-${digest.slice(7, 19)}`);
   await mkdir(layout, { recursive: true });
   await cp(join(bundle, 'oci-layout'), join(layout, 'oci-layout'));

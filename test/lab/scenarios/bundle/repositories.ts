@@ -9,7 +9,7 @@ interface SigningKey {
   readonly sign: (file: string, how: 'clear' | 'detached', out: string) => Promise<void>;
 }
 
-export async function makeSigningKey(directory: string, signal: AbortSignal): Promise<SigningKey> {
+export async function createSigningKey(directory: string, signal: AbortSignal): Promise<SigningKey> {
   const home = join(directory, 'gnupg');
   await mkdir(home, { mode: 0o700 });
   const gpg = (...args: string[]) => run('gpg', ['--homedir', home, '--batch', '--yes', ...args], { signal });
@@ -25,7 +25,7 @@ export async function makeSigningKey(directory: string, signal: AbortSignal): Pr
 }
 
 /** Creates a real apt repository below `root`/debian: `app` depends on `app-lib`; there is also `other`. */
-export async function makeAptRepository(root: string, key: SigningKey, signal: AbortSignal): Promise<void> {
+export async function createAptRepository(root: string, key: SigningKey, signal: AbortSignal): Promise<void> {
   const base = join(root, 'debian');
   const pool = join(base, 'pool');
   await mkdir(pool, { recursive: true });
@@ -63,7 +63,7 @@ export async function makeAptRepository(root: string, key: SigningKey, signal: A
 }
 
 /** Creates a real rpm repository below `root`/rpm: `app` requires a file of `app-lib`; there is also `other`. */
-export async function makeRpmRepository(root: string, key: SigningKey, signal: AbortSignal): Promise<void> {
+export async function createRpmRepository(root: string, key: SigningKey, signal: AbortSignal): Promise<void> {
   const base = join(root, 'rpm');
   await mkdir(base, { recursive: true });
   const top = join(root, '..', 'rpmbuild');

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { commandLine } from '../../../../shared/model/text/shell-words.ts';
+import { commandLine } from '../../../../shared/model/text/shell-quoting.ts';
 import { run } from '../../command.ts';
-import { inLab, off, onNode, sshArgv, virtualAddress } from '../../lab.ts';
+import { inLab, off, onNode, sshArgv, vipAddress } from '../../lab.ts';
 import { program } from '../barque.ts';
-import { prepare } from '../deploy.ts';
-import { holderOf } from '../endpoints/masters.ts';
-import { raise } from '../firewall/raise.ts';
+import { prepareLab } from '../deploy.ts';
+import { findVipHolder } from '../endpoints/masters.ts';
+import { enableFirewall } from '../firewall/enable.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import { provePods } from '../pods.ts';
+import { verifyPodNetwork } from '../pods.ts';
 import type { Scenario } from '../stage.ts';
 import { until } from '../until.ts';
-import { installPackages } from '../debian-packages.ts';
-import { lacksConda } from '../../kit/kit.ts';
-import { containerCommands, partsOf, translateKubeadm, withDocker, writePackages } from './stand-ins.ts';
+import { installNodePackages } from '../debian-packages.ts';
+import { findMissingConda } from '../../kit/kit.ts';
+import { containerShims, componentsVersion, translateKubeadm, dockershimVersion, writePackages } from './stand-ins.ts';
 
 /**
  * Runs the script that `barque classic` writes, unchanged. Its steps are called points. Point 15 is skipped: Tiller needs APIs of
@@ -22,12 +22,12 @@ import { containerCommands, partsOf, translateKubeadm, withDocker, writePackages
  */
 export const classic: Scenario = {
   name: 'classic',
-  shows: `the procedure of 2018 by its own script, with Debian's Docker and Kubernetes ${withDocker}: all points but 15 (Helm 2)`,
-  lacks: lacksConda,
+  shows: `the procedure of 2018 by its own script, with Debian's Docker and Kubernetes ${dockershimVersion}: all points but 15 (Helm 2)`,
+  lacks: findMissingConda,
   minutes: 30,
   run: async (stage) => {
     const { lab, step, signal } = stage;
-    const cluster = await prepare(stage, { as: 'root', version: partsOf });
+    const cluster = await prepareLab(stage, { as: 'root', version: componentsVersion });
     const { operator, nodes, version } = cluster;
     const [first, second] = nodes;
     assert.ok(first && second);
@@ -40,7 +40,10 @@ export const classic: Scenario = {
       await writeFile(join(bin, 'ssh'), `#!/bin/sh\nexec /usr/bin/${commandLine(sshArgv(lab, first).slice(0, -1))} "$@"\n`, {
         mode: 0o755,
       });
-      await Promise.all([raise(stage, second, 'firewalld'), ...nodes.map(({ name }) => onNode(lab, name, containerCommands))]);
+      await Promise.all([
+        enableFirewall(stage, second, 'firewalld'),
+        ...nodes.map(({ name }) => onNode(lab, name, containerShims)),
+      ]);
     });
     const env = { PATH: `${bin}:${process.env['PATH'] ?? ''}` };
     const point = (number: number) =>
@@ -48,7 +51,9 @@ export const classic: Scenario = {
 
     for (const number of [1, 2, 3]) await point(number);
     assert.match(await point(4), /2379-2380\/tcp/);
-    await step("install Debian's Docker", () => Promise.all(nodes.map((node) => installPackages(stage, node, ['docker.io']))));
+    await step("install Debian's Docker", () =>
+      Promise.all(nodes.map((node) => installNodePackages(stage, node, ['docker.io']))),
+    );
     await point(5);
     assert.equal((await point(6)).match(/Cgroup Driver: systemd/g)?.length, nodes.length);
     for (const number of [7, 8, 9, 10, 11, 12]) await point(number);
@@ -57,7 +62,7 @@ export const classic: Scenario = {
     );
     for (const number of [13, 14, 16, 17]) await point(number);
 
-    const server = `server: https://${virtualAddress(1)}:6443`;
+    const server = `server: https://${vipAddress(1)}:6443`;
     await mkdir(dirname(operator.adminConf), { recursive: true });
     const kubeconfig = await onNode(lab, first.name, 'cat ~/.kube/config');
     await writeFile(operator.adminConf, kubeconfig.replace(/server: .*/, server), { mode: 0o600 });
@@ -73,9 +78,9 @@ export const classic: Scenario = {
       assert.equal(runtimes.match(/docker:\/\//g)?.length, nodes.length);
       stage.say(`        ${nodes.length} nodes with ${runtimes.split(' ')[0] ?? ''}`);
     });
-    await provePods(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37.0' });
+    await verifyPodNetwork(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37.0' });
     await step('the VIP holder loses power: the API answers, and the worker renews its lease', async () => {
-      await off(lab, await holderOf(stage, cluster));
+      await off(lab, await findVipHolder(stage, cluster));
       const cutAt = Date.now();
       const lease = ['get', 'lease', 'w1', '-n', 'kube-node-lease', '-o', 'jsonpath={.spec.renewTime}'];
       await until('the worker renews its lease', 90, async () => Date.parse(await kubectl(lease)) > cutAt || undefined, signal);

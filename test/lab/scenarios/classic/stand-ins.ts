@@ -10,17 +10,17 @@ import { imageParts } from '../../bundle/bundle.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { type ImageContents, imagesFor } from '../../bundle/contents.ts';
 import { layerTar } from '../../rootfs.ts';
-import { condaPrograms, type Kit, kit, programIn, sourcesOf } from '../../kit/kit.ts';
+import { condaPrograms, type Kit, kit, programPath, downloadModuleSource } from '../../kit/kit.ts';
 import { condaForge, flannel, kubernetesPrograms } from '../../kit/recipes.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 
 // Everything in which the lab differs from the procedure of 2018, whose programs do not run on today's systems.
 
 /** The last minor version with dockershim, in conda-forge's build. */
-export const withDocker = '1.23.6';
+export const dockershimVersion = '1.23.6';
 /** The version whose etcd, CoreDNS, Flannel and CNI plugins are used: the oldest that the kit has. */
-export const partsOf = condaForge.kubernetes;
+export const componentsVersion = condaForge.kubernetes;
 
 /** Strict, so that no key of the original is left out. */
 const masterConfiguration = z.strictObject({
@@ -44,7 +44,7 @@ export async function translateKubeadm(folder: string, { nodes }: Cluster): Prom
     const text = yaml(
       { apiVersion, kind: 'InitConfiguration', localAPIEndpoint: old.api },
       {
-        ...{ apiVersion, kind: 'ClusterConfiguration', kubernetesVersion: `v${withDocker}`, networking: old.networking },
+        ...{ apiVersion, kind: 'ClusterConfiguration', kubernetesVersion: `v${dockershimVersion}`, networking: old.networking },
         ...{ apiServer: { certSANs: old.apiServerCertSANs, extraArgs: old.apiServerExtraArgs }, etcd: { external: old.etcd } },
       },
       {
@@ -62,7 +62,7 @@ export async function translateKubeadm(folder: string, { nodes }: Cluster): Prom
  * The kernel has its modules built in, and kubeadm cannot read its configuration. A system container may lack CAP_SYS_RESOURCE, and Docker
  * has no setting for that. `yum` installs the files of `writePackages`, in place of RPMs.
  */
-export const containerCommands = `cd /usr/local/sbin
+export const containerShims = `cd /usr/local/sbin
 printf '#!/bin/sh\\n' >modprobe
 cat >kubeadm <<'END'
 #!/bin/sh
@@ -97,10 +97,10 @@ WantedBy=multi-user.target
 `;
 
 /** The lab's images under the names that this kubeadm expects. conda-forge's builds need the dynamic loader. */
-const images = imagesFor(partsOf).flatMap((image): ImageContents[] => {
+const images = imagesFor(componentsVersion).flatMap((image): ImageContents[] => {
   const [, program = ''] = /([^/]+):[^:]+$/.exec(image.name) ?? [];
   if (program.startsWith('kube-'))
-    return [{ name: `k8s.gcr.io/${program}:v${withDocker}`, layers: [{ rootfs: 'netbase' }, ...image.layers.slice(-1)] }];
+    return [{ name: `k8s.gcr.io/${program}:v${dockershimVersion}`, layers: [{ rootfs: 'netbase' }, ...image.layers.slice(-1)] }];
   if (program === 'flannel') return [{ ...image, layers: [...image.layers, { files: { 'opt/bin/install-conf': 'copy' } }] }];
   const names: Readonly<Record<string, string>> = { pause: 'k8s.gcr.io/pause:3.6', coredns: 'k8s.gcr.io/coredns/coredns:v1.8.6' };
   return program === 'etcd' ? [] : [{ ...image, name: names[program] ?? image.name }];
@@ -111,7 +111,7 @@ export async function writePackages(stage: Stage, packages: string): Promise<voi
   const { lab, say, signal } = stage;
   const built = await condaPrograms(
     lab,
-    ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${withDocker}`),
+    ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${dockershimVersion}`),
     signal,
   );
   const kubernetesBinaries = Object.values(kubernetesPrograms)
@@ -121,16 +121,16 @@ export async function writePackages(stage: Stage, packages: string): Promise<voi
   // in place of the program with which Flannel's own manifest installs its configuration
   const copy = join(work, 'copy');
   await writeFile(copy, '#!/bin/sh\nexec cp -f "$@"\n', { mode: 0o755 });
-  const programs: Kit = new Map([...(await kit(lab, partsOf, say, signal)), ...kubernetesBinaries, ['copy', copy]]);
+  const programs: Kit = new Map([...(await kit(lab, componentsVersion, say, signal)), ...kubernetesBinaries, ['copy', copy]]);
   await mkdir(packages, { recursive: true });
   const cni = ['bridge', 'host-local', 'loopback', 'portmap'].map((name) => `cni-${name}`);
-  for (const name of [...kubernetesPrograms.host, ...cni]) await copyFile(programIn(programs, name), join(packages, name));
+  for (const name of [...kubernetesPrograms.host, ...cni]) await copyFile(programPath(programs, name), join(packages, name));
   await writeFile(join(packages, 'kubelet.service'), kubelet);
-  const sources = await sourcesOf(`${flannel.module ?? ''}@v${flannel.version}`, signal);
+  const sources = await downloadModuleSource(`${flannel.module ?? ''}@v${flannel.version}`, signal);
   await copyFile(join(sources, 'Documentation/kube-flannel.yml'), join(packages, 'kube-flannel.yml'));
 
   await mkdir(join(work, 'release'));
-  for (const name of ['etcd', 'etcdctl']) await symlink(programIn(programs, name), join(work, 'release', name));
+  for (const name of ['etcd', 'etcdctl']) await symlink(programPath(programs, name), join(work, 'release', name));
   const archive = join(packages, `etcd-v${versions.etcd}-linux-amd64.tar.gz`);
   await run('tar', ['--dereference', '-I', 'gzip -1', '-cf', archive, '-C', work, 'release']);
 

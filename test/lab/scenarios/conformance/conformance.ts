@@ -5,13 +5,13 @@ import { load } from 'js-yaml';
 import { z } from 'zod';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { merge } from '../../../../shared/model/merge.ts';
-import { type Kit, programsOf, sourcesOf } from '../../kit/kit.ts';
+import { type Kit, buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
 import { e2eRecipe } from '../../kit/recipes.ts';
-import { inLab, kit, labSpec, programIn } from '../../lab.ts';
+import { inLab, kit, labSpec, programPath } from '../../lab.ts';
 import { containerdInContainer } from '../../spec.ts';
-import { prepare, succeeded } from '../deploy.ts';
+import { prepareLab, expectSuccess } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { readsMirror, testImages, withImages } from './images.ts';
+import { containerdMirrorConfig, buildTestImages, withImages } from './images.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 
 /** The directory for the suite's log and report. */
@@ -37,21 +37,21 @@ async function runConformance(stage: Stage): Promise<void> {
   const version = defaultVersion;
   const programs = new Map([
     ...(await kit(lab, version, say, signal)),
-    ...(await programsOf(lab, [e2eRecipe(version)], say, signal)),
+    ...(await buildPrograms(lab, [e2eRecipe(version)], say, signal)),
   ]);
-  const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
-  const images = await step('build substitutes for the e2e test images', () => testImages(stage, programs, sources));
-  const { operator, nodes } = await prepare(stage, { version: previousVersion, masters: 1, workers: 2, etcd: 'stacked' });
+  const sources = await downloadModuleSource(`k8s.io/kubernetes@v${version}`, signal);
+  const images = await step('build substitutes for the e2e test images', () => buildTestImages(stage, programs, sources));
+  const { operator, nodes } = await prepareLab(stage, { version: previousVersion, masters: 1, workers: 2, etcd: 'stacked' });
   const baseSpec = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
   await operator.writeSpec({
     ...baseSpec,
     kubernetes: { version: previousVersion },
-    merge: { ...baseSpec.merge, containerd: merge(containerdInContainer, readsMirror) },
+    merge: { ...baseSpec.merge, containerd: merge(containerdInContainer, containerdMirrorConfig) },
   });
-  await step(`apply: three nodes, stacked etcd, ${previousVersion}`, () => succeeded(operator.run('apply')));
+  await step(`apply: three nodes, stacked etcd, ${previousVersion}`, () => expectSuccess(operator.run('apply')));
 
   await step('barque upgrade', async () =>
-    succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, previousVersion, version)]).ended),
+    expectSuccess(operator.operate(['upgrade', '-b', await upgradeBundle(stage, previousVersion, version)]).ended),
   );
   const focus = process.env['BARQUE_LAB_CASES'];
   const tests = await withImages(stage, nodes, images, () =>
@@ -89,14 +89,14 @@ async function runSuite({ lab, signal }: Stage, programs: Kit, kubeconfig: strin
   const [log, report] = [join(reports, 'e2e.log'), join(reports, 'report.json')];
   await rm(report, { force: true });
   const ginkgo = [
-    ...[programIn(programs, 'ginkgo'), `--procs=${processes}`, '--no-color', '--silence-skips', '--timeout=100m'],
+    ...[programPath(programs, 'ginkgo'), `--procs=${processes}`, '--no-color', '--silence-skips', '--timeout=100m'],
     ...[
       '--label-filter=Conformance',
       ...skippedTests.map((name) => `--skip=${name}`),
       ...(focus === undefined ? [] : [`--focus=${focus}`]),
     ],
-    ...[`--output-dir=${reports}`, '--json-report=report.json', programIn(programs, 'e2e.test'), '--'],
-    ...[`--kubeconfig=${kubeconfig}`, `--kubectl-path=${programIn(programs, 'kubectl')}`, '--provider=skeleton'],
+    ...[`--output-dir=${reports}`, '--json-report=report.json', programPath(programs, 'e2e.test'), '--'],
+    ...[`--kubeconfig=${kubeconfig}`, `--kubectl-path=${programPath(programs, 'kubectl')}`, '--provider=skeleton'],
   ];
   // the report says which tests failed; without one, reading it fails
   await inLab(lab, ['sh', '-c', 'exec "$@" >"$0" 2>&1', log, ...ginkgo], { signal }).catch(() => signal.throwIfAborted());

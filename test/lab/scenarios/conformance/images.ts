@@ -7,12 +7,12 @@ import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import type { ImageContents, Layer } from '../../bundle/contents.ts';
 import { run } from '../../command.ts';
-import { type Kit, programIn } from '../../kit/kit.ts';
+import { type Kit, programPath } from '../../kit/kit.ts';
 import { argvInLab, inLab, type LabNode, networks, sshArgv } from '../../lab.ts';
-import { archive } from '../../offline-files.ts';
+import { writeImageArchive } from '../../offline-files.ts';
 import { layerTar } from '../../rootfs.ts';
-import { layoutOf } from '../bundle/registry.ts';
-import { provideTools } from '../bundle/tools.ts';
+import { createImageLayout } from '../bundle/registry.ts';
+import { installBundleTools } from '../bundle/tools.ts';
 import type { Stage } from '../stage.ts';
 
 const tools: Layer = { rootfs: 'tools' };
@@ -52,9 +52,9 @@ export interface TestImages {
  * Builds substitutes for the suite's images, under the names that it expects.
  * @param sources Kubernetes' source tree, which has files of some images
  */
-export async function testImages(stage: Stage, programs: Kit, sources: string): Promise<TestImages> {
+export async function buildTestImages(stage: Stage, programs: Kit, sources: string): Promise<TestImages> {
   const { lab, signal } = stage;
-  const listed = await run(programIn(programs, 'e2e.test'), ['--list-images'], { signal });
+  const listed = await run(programPath(programs, 'e2e.test'), ['--list-images'], { signal });
   const images = listed.split('\n').flatMap((name) => {
     const contents = substitutes[/^registry\.k8s\.io\/(?:e2e-test-images\/)?([^/:]+):/.exec(name)?.[1] ?? ''];
     return contents ? [{ name, ...contents }] : [];
@@ -76,7 +76,7 @@ const registry = `${networks[0]}.1:15000`;
 const mirrors = '/etc/containerd/certs.d';
 
 /** Without a registry in the spec, Barque's containerd reads no `hosts.toml` unless `merge.containerd` names their directory. */
-export const readsMirror = { plugins: { 'io.containerd.cri.v1.images': { registry: { config_path: mirrors } } } };
+export const containerdMirrorConfig = { plugins: { 'io.containerd.cri.v1.images': { registry: { config_path: mirrors } } } };
 
 /** Runs `work` while the nodes have the images. Some tests always pull theirs, so a registry in the lab's network has them too. */
 export async function withImages<T>(
@@ -87,14 +87,14 @@ export async function withImages<T>(
 ): Promise<T> {
   const { lab, step, signal } = stage;
   const directory = await stage.directory();
-  await provideTools(signal, ['docker-registry', 'skopeo']);
+  await installBundleTools(signal, ['docker-registry', 'skopeo']);
   const config = { version: 0.1, storage: { filesystem: { rootdirectory: join(directory, 'store') } }, http: { addr: registry } };
   await writeFile(join(directory, 'config.yml'), JSON.stringify(config));
   const [file, ...args] = argvInLab(lab, ['docker-registry', 'serve', join(directory, 'config.yml')]);
   const server = spawn(file, args, { stdio: 'ignore' });
   try {
     await step('the images are on every node, and in a mirror of registry.k8s.io', async () => {
-      await archive(directory, layout, parts);
+      await writeImageArchive(directory, layout, parts);
       const command = [
         `mkdir -p ${mirrors}/registry.k8s.io`,
         `echo 'server = "http://${registry}"' >${mirrors}/registry.k8s.io/hosts.toml`,
@@ -104,7 +104,7 @@ export async function withImages<T>(
       await Promise.all(nodes.map((node) => inLab(lab, [...piped, ...sshArgv(lab, node), command], { signal })));
       for (const image of parts) {
         const copyArgs = [
-          `oci:${await layoutOf(directory, layout, image)}`,
+          `oci:${await createImageLayout(directory, layout, image)}`,
           `docker://${image.name.replace('registry.k8s.io', registry)}`,
         ];
         await inLab(lab, ['skopeo', '--insecure-policy', 'copy', '--preserve-digests', '--dest-tls-verify=false', ...copyArgs], {

@@ -1,22 +1,22 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { labSpec } from '../../lab.ts';
-import { deploy, prepare, succeeded } from '../deploy.ts';
-import { type Endpoint, settingsOf, withBalancer, withHaproxy } from '../endpoints/kinds.ts';
+import { deploy, prepareLab, expectSuccess } from '../deploy.ts';
+import { type Endpoint, endpointSettings, withBalancer, withHaproxy } from '../endpoints/kinds.ts';
 import { checkHealthy } from '../health/status.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { healsAlone, losesHosts } from './interrupted.ts';
-import { passesBesideClient } from './measured.ts';
-import { failsWith, findsDefects } from './not-available.ts';
+import { checkRecoveryAfterKill, checkRebootAndPowerCut } from './interrupted.ts';
+import { checkDrillAgainstClient } from './measured.ts';
+import { assertDrillFails, checkDrillFindsDefects } from './defects.ts';
 
 /** The directory for the drills' reports. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-drill');
 
 async function checkDrillPasses(stage: Stage, cluster: Cluster, endpoint: Endpoint): Promise<void> {
   await checkHealthy(stage, cluster, endpoint);
-  await passesBesideClient(stage, cluster, endpoint);
+  await checkDrillAgainstClient(stage, cluster, endpoint);
   const exportsDirectory = join(cluster.operator.workspace, 'exports');
   await cp(exportsDirectory, reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
 }
@@ -43,7 +43,8 @@ const vip: Scenario = {
       shows: `with Keepalived and ${endpoint}`,
       minutes: 20,
       expectedSeconds: 270,
-      run: async (stage: Stage) => checkDrillPasses(stage, await deploy(stage, { endpoint: settingsOf(endpoint) }), endpoint),
+      run: async (stage: Stage) =>
+        checkDrillPasses(stage, await deploy(stage, { endpoint: endpointSettings(endpoint) }), endpoint),
     })),
   ],
   run: async (stage) => {
@@ -51,8 +52,8 @@ const vip: Scenario = {
     const { operator, nodes } = cluster;
     await checkDrillPasses(stage, cluster, 'keepalived');
     for (const endpoint of balancers) {
-      await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
-      await stage.step(`change the endpoint to ${endpoint}`, () => succeeded(operator.run('apply')));
+      await operator.writeSpec(labSpec(nodes, { endpoint: endpointSettings(endpoint) }));
+      await stage.step(`change the endpoint to ${endpoint}`, () => expectSuccess(operator.run('apply')));
       await checkDrillPasses(stage, cluster, endpoint);
     }
   },
@@ -62,7 +63,7 @@ export const drillDefects: SharingScenario = {
   name: 'drill-defects',
   shows: 'four clusters that look healthy and are not highly available: the drill names each cause',
   minutes: 20,
-  ...onStandardCluster('external', 'changed', findsDefects),
+  ...onStandardCluster('external', 'changed', checkDrillFindsDefects),
 };
 
 export const drillKilled: Scenario = {
@@ -71,9 +72,9 @@ export const drillKilled: Scenario = {
     'stacked etcd and HAProxy: Barque is killed during each fault, and the cluster recovers by itself; a cancel; a reboot and a power cut',
   minutes: 40,
   run: async (stage) => {
-    const cluster = await deploy(stage, { etcd: 'stacked', endpoint: settingsOf('haproxy') });
-    await healsAlone(stage, cluster);
-    await losesHosts(stage, cluster);
+    const cluster = await deploy(stage, { etcd: 'stacked', endpoint: endpointSettings('haproxy') });
+    await checkRecoveryAfterKill(stage, cluster);
+    await checkRebootAndPowerCut(stage, cluster);
   },
 };
 
@@ -81,7 +82,8 @@ const nodeLocal: Scenario = {
   name: 'drill-node-local',
   shows: 'the drill with a load balancer on each worker',
   minutes: 20,
-  run: async (stage) => passesBesideClient(stage, await deploy(stage, { endpoint: settingsOf('node-local') }), 'node-local'),
+  run: async (stage) =>
+    checkDrillAgainstClient(stage, await deploy(stage, { endpoint: endpointSettings('node-local') }), 'node-local'),
 };
 
 const external: Scenario = {
@@ -89,17 +91,17 @@ const external: Scenario = {
   shows: "the drill with the customer's load balancer: it fails without health checks, and passes with Debian's HAProxy",
   minutes: 25,
   run: async (stage) => {
-    const cluster = await prepare(stage, { endpoint: settingsOf('external') });
+    const cluster = await prepareLab(stage, { endpoint: endpointSettings('external') });
     await withBalancer(stage, 'external', cluster, async () => {
-      await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
+      await stage.step('apply', () => expectSuccess(cluster.operator.run('apply')));
       await stage.check('the drill reports a load balancer without health checks', () =>
-        failsWith(stage, cluster, ['--fault', 'etcd-member'], 'drill.no-health-check'),
+        assertDrillFails(stage, cluster, ['--fault', 'etcd-member'], 'drill.no-health-check'),
       );
     });
     await withHaproxy(stage, cluster, async () => {
       // the nodes first have to connect to the new load balancer
       await checkHealthy(stage, cluster, 'external', 120);
-      await passesBesideClient(stage, cluster, 'external');
+      await checkDrillAgainstClient(stage, cluster, 'external');
     });
   },
 };

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { timedFaults } from '../../../../shared/plan/resources/fault.ts';
 import { off, on, onNode } from '../../lab.ts';
-import { succeeded } from '../deploy.ts';
-import { holderOf, isHealthy } from '../endpoints/masters.ts';
+import { expectSuccess } from '../deploy.ts';
+import { findVipHolder, waitForMaster } from '../endpoints/masters.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { drilled, resultsOf } from './measured.ts';
+import { runDrill, faultResults } from './measured.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { faultLine } from '../../../../shared/operations/drill/verdict.ts';
+import { formatFaultResult } from '../../../../shared/operations/drill/verdict.ts';
 
 /** Prints whatever a fault has left on a node. */
 const listFaultLeftovers = 'ls -d /run/barque/fault 2>/dev/null; ip xfrm policy list; ps -eo stat=,comm= | grep ^T; true';
@@ -31,12 +31,12 @@ async function interruptDrill({ operator }: Cluster, fault: string, signal: 'SIG
 
 async function waitUntilHealthy(stage: Stage, cluster: Cluster): Promise<void> {
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
-  for (const { name, role } of cluster.nodes) if (role === 'master') await isHealthy(stage, cluster, kubectl, name);
-  await until('one holder of the VIP', 10, () => holderOf(stage, cluster), stage.signal);
+  for (const { name, role } of cluster.nodes) if (role === 'master') await waitForMaster(stage, cluster, kubectl, name);
+  await until('one holder of the VIP', 10, () => findVipHolder(stage, cluster), stage.signal);
 }
 
 /** Barque is killed during each kind of fault, and cancelled during one. */
-export async function healsAlone(stage: Stage, cluster: Cluster): Promise<void> {
+export async function checkRecoveryAfterKill(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, signal, say } = stage;
   for (const fault of timedFaults)
     await stage.check(`killed during ${fault}: the cluster recovers by itself`, async () => {
@@ -71,12 +71,12 @@ export async function healsAlone(stage: Stage, cluster: Cluster): Promise<void> 
 }
 
 /** One master is rebooted, and then the one with the VIP loses its power. */
-export const losesHosts = (stage: Stage, cluster: Cluster): Promise<void> =>
+export const checkRebootAndPowerCut = (stage: Stage, cluster: Cluster): Promise<void> =>
   stage.check('a reboot and a power cut are measured', async () => {
     const { lab, signal } = stage;
     let powerCycle = Promise.resolve();
-    const ended = await succeeded(
-      drilled(stage, cluster, ['--fault', 'keepalived', '--reboot', 'm1', '--unplug', 'm3'], {
+    const ended = await expectSuccess(
+      runDrill(stage, cluster, ['--fault', 'keepalived', '--reboot', 'm1', '--unplug', 'm3'], {
         onEvent: (event) => {
           if (event.type === 'fault-injected' && event.fault === 'unplug')
             powerCycle = off(lab, event.host).then(async () => {
@@ -88,8 +88,8 @@ export const losesHosts = (stage: Stage, cluster: Cluster): Promise<void> =>
     );
     await powerCycle;
     assert.deepEqual(
-      resultsOf(ended).map(({ fault }) => fault),
+      faultResults(ended).map(({ fault }) => fault),
       ['keepalived', 'reboot', 'unplug'],
     );
-    for (const result of resultsOf(ended)) stage.say(`        ${faultLine(result, 'en')}`);
+    for (const result of faultResults(ended)) stage.say(`        ${formatFaultResult(result, 'en')}`);
   });

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { longestOutage } from '../../../../shared/operations/run/availability.ts';
 import type { FaultResult } from '../../../../shared/operations/run/fault-result.ts';
-import { outage, periodMs as subtractedMs } from '../../../bench/probe.ts';
-import { serveFirst } from '../../processor-time.ts';
-import type { BarqueOptions, Ended } from '../barque.ts';
-import { succeeded } from '../deploy.ts';
+import { measureOutage, periodMs as subtractedMs } from '../../../bench/probe.ts';
+import { prioritizeControlPlane } from '../../processor-time.ts';
+import type { BarqueOptions, BarqueResult } from '../barque.ts';
+import { expectSuccess } from '../deploy.ts';
 import type { Endpoint } from '../endpoints/kinds.ts';
-import { placeOfClients } from '../endpoints/power-cut.ts';
+import { clientLocation } from '../endpoints/power-cut.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { startWriters, writePeriodMs } from '../writer.ts';
 
@@ -19,24 +19,24 @@ const toleranceMs = 300;
 /** The longest outage of the API when a master is isolated, with an endpoint that Barque configures, in ms. */
 const failoverMs = 3000;
 
-export const resultsOf = ({ events }: Ended): FaultResult[] =>
+export const faultResults = ({ events }: BarqueResult): FaultResult[] =>
   events.flatMap((event) => (event.type === 'fault-measured' ? [event.result] : []));
 
 /** Runs `barque drill`, with a high CPU priority for it and for the servers that it probes. */
-export async function drilled(
+export async function runDrill(
   { lab }: Stage,
   { operator }: Cluster,
   args: readonly string[] = [],
   options?: BarqueOptions,
-): Promise<Ended> {
-  const stop = await serveFirst(lab, ['sshd', 'coredns', 'httpd']);
-  return operator.operate(['drill', ...args], { ...options, isUrgent: true }).ended.finally(stop);
+): Promise<BarqueResult> {
+  const stop = await prioritizeControlPlane(lab, ['sshd', 'coredns', 'httpd']);
+  return operator.operate(['drill', ...args], { ...options, isHighPriority: true }).ended.finally(stop);
 }
 
 const seconds = (ms: number): string => (ms / 1000).toFixed(2);
 
 /** Checks that a full drill passes, and that an independent client, which writes on new connections, sees the same outages. */
-export async function passesBesideClient(
+export async function checkDrillAgainstClient(
   stage: Stage,
   cluster: Cluster,
   endpoint: Endpoint,
@@ -45,14 +45,14 @@ export async function passesBesideClient(
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   const namespace = `written-${randomUUID()}`;
   await kubectl(['create', 'namespace', namespace]);
-  const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
+  const { from, kubeconfig } = await clientLocation(stage, cluster, endpoint);
   const writer = startWriters(stage.lab, kubeconfig, namespace, from, ['new']).new;
-  const ended = await drilled(stage, cluster, args).finally(writer.stop);
-  const differences = resultsOf(ended).flatMap((result) => {
+  const ended = await runDrill(stage, cluster, args).finally(writer.stop);
+  const differences = faultResults(ended).flatMap((result) => {
     const outageMs = (id: string) =>
       Math.max(0, ...result.probes.filter(({ probe }) => probe.includes(id)).map((one) => longestOutage(one)));
     const clientOutageMs =
-      outage(writer.writes, 'write', result.injectedAt, result.endedAt - 1100).awayMs + subtractedMs - writePeriodMs;
+      measureOutage(writer.writes, 'write', result.injectedAt, result.endedAt - 1100).awayMs + subtractedMs - writePeriodMs;
     // a client on the isolated node cannot measure the cluster
     const isClientIsolated = from.length > 0 && result.host === 'w1';
     stage.say(
@@ -62,15 +62,15 @@ export async function passesBesideClient(
     return isClientIsolated ? [] : [Math.abs(outageMs('api-write-new') - clientOutageMs)];
   });
   await stage.check(`${endpoint}: the drill passes, and no acknowledged write is lost`, async () => {
-    await succeeded(Promise.resolve(ended));
-    assert.ok(resultsOf(ended).every(({ probes }) => probes.length === 7));
+    await expectSuccess(Promise.resolve(ended));
+    assert.ok(faultResults(ended).every(({ probes }) => probes.length === 7));
     const stored = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
     assert.deepEqual(
       writer.writes.filter(({ ok, name }) => ok && !stored.has(`configmap/${name}`)),
       [],
     );
   });
-  const failovers = resultsOf(ended)
+  const failovers = faultResults(ended)
     .filter(({ fault }) => fault === 'master-network' || fault === 'backend-network')
     .flatMap(({ probes }) => probes.filter(({ probe }) => probe.startsWith('api-')).map((one) => longestOutage(one)));
   const hasFailover = endpoint !== 'external';

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { labSpec, networks, onNode } from '../../lab.ts';
-import { prepare, succeeded } from '../deploy.ts';
-import type { Cluster } from '../proofs.ts';
+import { prepareLab, expectSuccess } from '../deploy.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
-import { settingsOf, withBalancer } from './kinds.ts';
-import { holderOf } from './masters.ts';
+import { endpointSettings, withBalancer } from './kinds.ts';
+import { findVipHolder } from './masters.ts';
 import { cutPower } from './power-cut.ts';
 
 const withVip: SharingScenario = {
@@ -25,12 +25,12 @@ const withVip: SharingScenario = {
     );
     await cutPower(stage, cluster, 'keepalived', 'holder');
     for (const endpoint of ['haproxy', 'nginx', 'keepalived'] as const) {
-      await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
-      await whileWriting(stage, cluster, `the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
+      await operator.writeSpec(labSpec(nodes, { endpoint: endpointSettings(endpoint) }));
+      await whileWriting(stage, cluster, `the endpoint becomes ${endpoint}`, () => expectSuccess(operator.run('apply')));
       await stage.step('only this load balancer listens on the VIP, and the kubeconfig is the same', async () => {
-        const listeners = `ss --listening --tcp --numeric --processes src ${settingsOf(endpoint).address ?? ''}`;
+        const listeners = `ss --listening --tcp --numeric --processes src ${endpointSettings(endpoint).address ?? ''}`;
         const listens = async () => {
-          const found = (await onNode(stage.lab, await holderOf(stage, cluster), listeners)).match(/(?<=")[a-z]+(?=")/g);
+          const found = (await onNode(stage.lab, await findVipHolder(stage, cluster), listeners)).match(/(?<=")[a-z]+(?=")/g);
           return (assert.deepEqual([...new Set(found)], endpoint === 'keepalived' ? [] : [endpoint]), true);
         };
         await until('the listeners', 60, listens, stage.signal);
@@ -60,13 +60,13 @@ vrrp_instance other {
 /** The masters use unicast VRRP, so they and a multicast router ignore each other, and Barque needs no free VRID. */
 async function checkForeignVrrpIgnored(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, signal } = stage;
-  const holder = await holderOf(stage, cluster);
+  const holder = await findVipHolder(stage, cluster);
   await onNode(lab, 'w1', 'cat >/etc/keepalived/keepalived.conf && systemctl start keepalived', { input: foreignVrrpConfig });
   try {
     await until("the neighbour's address", 30, () => onNode(lab, 'w1', `ip -o address | grep -F ${networks[0]}.99/`), signal);
     // fifteen of its adverts
     await sleep(3000, undefined, { signal });
-    assert.equal(await holderOf(stage, cluster), holder);
+    assert.equal(await findVipHolder(stage, cluster), holder);
     assert.doesNotMatch(
       await onNode(lab, holder, 'cat /var/log/pods/kube-system_keepalived-*/keepalived/*.log'),
       /10\.77\.0\.21/,
@@ -81,9 +81,9 @@ const powerCutScenario = (endpoint: 'node-local' | 'external', description: stri
   shows: `the downtime after a power cut with ${description}`,
   minutes: 20,
   run: async (stage) => {
-    const cluster = await prepare(stage, { endpoint: settingsOf(endpoint) });
+    const cluster = await prepareLab(stage, { endpoint: endpointSettings(endpoint) });
     await withBalancer(stage, endpoint, cluster, async () => {
-      await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
+      await stage.step('apply', () => expectSuccess(cluster.operator.run('apply')));
       await cutPower(stage, cluster, endpoint, 'behind');
     });
   },

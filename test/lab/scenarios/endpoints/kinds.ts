@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { argvInLab, networks } from '../../lab.ts';
 import type { DeployOptions } from '../deploy.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { writeFile } from 'node:fs/promises';
 import { run } from '../../command.ts';
@@ -14,7 +14,7 @@ export type Endpoint = 'keepalived' | 'haproxy' | 'nginx' | 'node-local' | 'exte
 /** The port of the customer's load balancer, which is on the operator's machine. */
 const balancedPort = 8443;
 
-export function settingsOf(endpoint: Endpoint, nic: 1 | 2 = 1): NonNullable<DeployOptions['endpoint']> {
+export function endpointSettings(endpoint: Endpoint, nic: 1 | 2 = 1): NonNullable<DeployOptions['endpoint']> {
   const network = networks[nic - 1] ?? networks[0];
   switch (endpoint) {
     case 'keepalived':
@@ -36,7 +36,7 @@ export async function withBalancer(stage: Stage, endpoint: Endpoint, cluster: Cl
   await work().finally(() => balancer?.stdin.end());
 }
 
-async function startBalancer({ lab, signal }: Stage, { nodes, card: nic }: Cluster) {
+async function startBalancer({ lab, signal }: Stage, { nodes, nic }: Cluster) {
   const addresses = nodes.filter(({ role }) => role === 'master').map((node) => node.addresses[nic - 1] ?? '');
   const script = join(import.meta.dirname, 'load-balancer.ts');
   const [file, ...args] = argvInLab(lab, [process.execPath, '--import', 'tsx', script, String(balancedPort), ...addresses]);

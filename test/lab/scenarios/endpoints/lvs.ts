@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { z } from 'zod';
 import { endpointHostName } from '../../../../shared/spec/endpoint-hosts.ts';
 import { run } from '../../command.ts';
-import { inLab, type LabNode, labSpec, list, off, on, onNode, virtualAddress } from '../../lab.ts';
+import { inLab, type LabNode, labSpec, list, off, on, onNode, vipAddress } from '../../lab.ts';
 import { files } from '../../settings.ts';
-import { lastWords, program } from '../barque.ts';
-import { applyAgain, prepare, succeeded } from '../deploy.ts';
-import { passesBesideClient } from '../drill/measured.ts';
+import { describeExit, program } from '../barque.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { checkDrillAgainstClient } from '../drill/measured.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { settingsOf } from './kinds.ts';
-import { holderOf } from './masters.ts';
+import { endpointSettings } from './kinds.ts';
+import { findVipHolder } from './masters.ts';
 import { cutPower } from './power-cut.ts';
 
 /** The directors are virtual machines, because the containers' kernel may have no IPVS. */
@@ -27,18 +27,18 @@ table inet filter {
 interface Site {
   readonly cluster: Cluster;
   /** The cluster with its directors, one of which has the VIP. */
-  readonly whole: Cluster;
+  readonly withDirectors: Cluster;
   readonly directors: readonly LabNode[];
   readonly writeSpec: (directors: readonly LabNode[]) => Promise<void>;
 }
 
 const directorName = ({ addresses }: LabNode): string => endpointHostName('lvs', addresses[0] ?? '');
 
-export async function prepareSite(stage: Stage): Promise<Site> {
+export async function prepareLvsSite(stage: Stage): Promise<Site> {
   const { lab } = stage;
-  const endpoint = settingsOf('lvs');
+  const endpoint = endpointSettings('lvs');
   const choose = (all: readonly LabNode[]) => all.filter(({ vm }) => !vm);
-  const cluster = await prepare(stage, { workers: 3, vms, cpus: 1, endpoint, choose });
+  const cluster = await prepareLab(stage, { workers: 3, vms, cpus: 1, endpoint, choose });
   const directors = (await list(lab)).filter(({ vm }) => vm);
   const writeSpec = (chosen: readonly LabNode[]) =>
     cluster.operator.writeSpec({
@@ -47,7 +47,12 @@ export async function prepareSite(stage: Stage): Promise<Site> {
     });
   await writeSpec(directors);
   await prioritizeDirectors(stage);
-  return { cluster, whole: { ...cluster, nodes: [...cluster.nodes, ...directors], holders: 1 }, directors, writeSpec };
+  return {
+    cluster,
+    withDirectors: { ...cluster, nodes: [...cluster.nodes, ...directors], vipHolderCount: 1 },
+    directors,
+    writeSpec,
+  };
 }
 
 /**
@@ -113,7 +118,7 @@ async function checkLoadSpread(stage: Stage, { operator, version, nodes }: Clust
 
 async function assertCleaned({ lab }: Stage, { name }: LabNode): Promise<void> {
   const listLeftovers = `ls -d /etc/barque /opt/barque /var/lib/barque/cluster /etc/systemd/system/barque* 2>/dev/null
-    grep ^TCP /proc/net/ip_vs; nft list ruleset | grep barque; ip -o address show to ${virtualAddress(1)}; grep 1 /proc/sys/net/ipv4/ip_forward; true`;
+    grep ^TCP /proc/net/ip_vs; nft list ruleset | grep barque; ip -o address show to ${vipAddress(1)}; grep 1 /proc/sys/net/ipv4/ip_forward; true`;
   assert.equal(await onNode(lab, name, listLeftovers), '');
 }
 
@@ -121,22 +126,22 @@ const all = ['m1', 'm2', 'm3'];
 
 async function checkMembershipChanges(stage: Stage, site: Site): Promise<void> {
   const { lab, step, signal } = stage;
-  const { cluster, whole: withDirectors, directors, writeSpec } = site;
+  const { cluster, withDirectors, directors, writeSpec } = site;
   const { operator } = cluster;
-  const apply = () => succeeded(operator.run('apply'));
+  const apply = () => expectSuccess(operator.run('apply'));
   const countRealServers = async () => (await onNode(lab, 'w2', 'grep -c real_server /etc/barque/lvs/keepalived.conf')).trim();
   await step('a master is removed and added again: the directors update their pools, and the VIP does not move', async () => {
-    const holder = await holderOf(stage, withDirectors);
-    await succeeded(operator.operate(['node', 'remove', 'm3']).ended);
+    const holder = await findVipHolder(stage, withDirectors);
+    await expectSuccess(operator.operate(['node', 'remove', 'm3']).ended);
     assert.equal(await countRealServers(), '2');
     await waitForPools(stage, site, directors, ['m1', 'm2']);
     await writeSpec(directors);
     await apply();
     await waitForPools(stage, site, directors, all);
-    assert.equal(await holderOf(stage, withDirectors), holder);
+    assert.equal(await findVipHolder(stage, withDirectors), holder);
   });
   await step('the director with the VIP is removed and cleaned, and added again', async () => {
-    const holder = await holderOf(stage, withDirectors);
+    const holder = await findVipHolder(stage, withDirectors);
     const remaining = directors.filter(({ name }) => name !== holder);
     await writeSpec(remaining);
     await apply();
@@ -164,7 +169,7 @@ async function checkMembershipChanges(stage: Stage, site: Site): Promise<void> {
     const hasPool = () => onNode(lab, 'w3', 'sh /etc/barque/lvs/director ready').then(() => true);
     await until('it runs LVS', 120, hasPool, signal);
     await apply();
-    assert.equal(await holderOf(stage, withDirectors), 'w2');
+    assert.equal(await findVipHolder(stage, withDirectors), 'w2');
     await writeSpec(directors);
     await apply();
   });
@@ -176,14 +181,14 @@ const lvs: Scenario = {
   minutes: 45,
   run: async (stage) => {
     const { lab, step, check, signal } = stage;
-    const site = await prepareSite(stage);
-    const { cluster, whole: withDirectors, directors } = site;
+    const site = await prepareLvsSite(stage);
+    const { cluster, withDirectors, directors } = site;
     const { operator } = cluster;
     await step('the directors get a firewall that drops all but SSH', async () => {
       const enableFirewall = `echo '${firewall}' >/etc/nftables.conf && systemctl enable --now nftables`;
       await Promise.all(vms.map((name) => onNode(lab, name, enableFirewall)));
     });
-    await step('apply', () => succeeded(operator.run('apply')));
+    await step('apply', () => expectSuccess(operator.run('apply')));
     await check('requests spread over three masters', () => checkLoadSpread(stage, cluster));
     await cutPower(stage, cluster, 'lvs', 'behind');
     await cutPower(stage, withDirectors, 'lvs', 'holder');
@@ -194,7 +199,7 @@ const lvs: Scenario = {
       const kubectl = await kubectlOutside(stage, operator, cluster.version);
       await until('the API answers', 20, () => kubectl(['--request-timeout=2s', 'get', '--raw', '/readyz']), signal);
     });
-    await passesBesideClient(stage, cluster, 'lvs');
+    await checkDrillAgainstClient(stage, cluster, 'lvs');
   },
 };
 
@@ -204,7 +209,7 @@ const members: Scenario = {
   minutes: 50,
   run: async (stage) => {
     const { lab, step } = stage;
-    const site = await prepareSite(stage);
+    const site = await prepareLvsSite(stage);
     const { cluster, directors } = site;
     const { operator } = cluster;
     await step('a Kubernetes node is refused as a director', async () => {
@@ -214,14 +219,14 @@ const members: Scenario = {
       assert.deepEqual(
         ended.problems.map(({ code }) => code),
         ['check.director-in-use'],
-        lastWords(ended),
+        describeExit(ended),
       );
     });
-    await step('apply', () => succeeded(operator.run('apply')));
-    await applyAgain(stage, operator);
+    await step('apply', () => expectSuccess(operator.run('apply')));
+    await checkReapplyIsNoOp(stage, operator);
     await checkMembershipChanges(stage, site);
     await step('a reset cleans the directors', async () => {
-      await succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended);
+      await expectSuccess(operator.operate(['reset', '--all', '--confirm', 'lab']).ended);
       for (const one of directors) await assertCleaned(stage, one);
     });
   },

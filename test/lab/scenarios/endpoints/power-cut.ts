@@ -4,17 +4,17 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { now } from '../../../bench/api-client.ts';
-import { outage } from '../../../bench/probe.ts';
-import { cut, inNetworkOf, off, on, serveFirst } from '../../lab.ts';
+import { measureOutage } from '../../../bench/probe.ts';
+import { cut, nodeNetnsPrefix, off, on, prioritizeControlPlane } from '../../lab.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { startWriters } from '../writer.ts';
-import { keptConnection } from './kept-connection.ts';
+import { openPersistentConnection } from './persistent-connection.ts';
 import type { Endpoint } from './kinds.ts';
-import { holderOf, isHealthy, lead } from './masters.ts';
-import { kit, programIn } from '../../kit/kit.ts';
+import { findVipHolder, waitForMaster, moveEtcdLeader } from './masters.ts';
+import { kit, programPath } from '../../kit/kit.ts';
 
 /** The budget for the longest time without a successful write. */
 const budgetMs = 3000;
@@ -31,20 +31,20 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
     const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
     const namespace = `written-${randomUUID()}`;
     await kubectl(['create', 'namespace', namespace]);
-    const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
+    const { from, kubeconfig } = await clientLocation(stage, cluster, endpoint);
     const { connection, name } = await connectClient(
       stage,
       cluster,
-      [...from, programIn(await kit(lab, cluster.version, say, signal), 'kubectl'), '--kubeconfig', kubeconfig],
+      [...from, programPath(await kit(lab, cluster.version, say, signal), 'kubectl'), '--kubeconfig', kubeconfig],
       victim,
     );
-    await lead(stage, cluster, (other) => other !== name);
-    const stopPrioritizing = await serveFirst(lab);
+    await moveEtcdLeader(stage, cluster, (other) => other !== name);
+    const stopPrioritizing = await prioritizeControlPlane(lab);
     const writers = Object.entries(startWriters(lab, kubeconfig, namespace, from));
     const downtimes: number[] = [];
     const report = (what: string, since: number, more: readonly string[] = []) => {
       const summaries = writers.map(([kind, { writes }]) => {
-        const { awayMs: downtimeMs, failed, sent } = outage(writes, 'write', since, now() - 1100);
+        const { awayMs: downtimeMs, failed, sent } = measureOutage(writes, 'write', since, now() - 1100);
         downtimes.push(downtimeMs);
         return `${kind} connections ${(downtimeMs / 1000).toFixed(1)} s (${failed} of ${sent} writes failed)`;
       });
@@ -69,7 +69,7 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
       report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
       const onAt = now();
       await on(lab, name, { signal });
-      await isHealthy(stage, cluster, kubectl, name.startsWith('m') ? name : 'm1');
+      await waitForMaster(stage, cluster, kubectl, name.startsWith('m') ? name : 'm1');
       await sleep(5000, undefined, { signal });
       report('back again', onAt);
     } finally {
@@ -85,12 +85,12 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
   });
 
 /** A load balancer on a worker serves that worker only, so its clients run there. */
-export async function placeOfClients({ lab, directory }: Stage, { operator }: Cluster, endpoint: Endpoint) {
+export async function clientLocation({ lab, directory }: Stage, { operator }: Cluster, endpoint: Endpoint) {
   if (endpoint !== 'node-local') return { from: [], kubeconfig: operator.adminConf };
   const kubeconfig = join(await directory(), 'kubeconfig');
   const text = (await readFile(operator.adminConf, 'utf8')).replace(/server: .*/, 'server: https://127.0.0.1:6443');
   await writeFile(kubeconfig, text, { mode: 0o600 });
-  return { from: await inNetworkOf(lab, 'w1'), kubeconfig };
+  return { from: await nodeNetnsPrefix(lab, 'w1'), kubeconfig };
 }
 
 const masterAt = ({ nodes }: Cluster, address: string): string =>
@@ -98,11 +98,11 @@ const masterAt = ({ nodes }: Cluster, address: string): string =>
 
 /** Connects Kubernetes' client, and names the master that is to lose its power. */
 async function connectClient(stage: Stage, cluster: Cluster, kubectl: readonly string[], victim: Victim) {
-  const holder = cluster.holders === 1 ? await holderOf(stage, cluster) : undefined;
+  const holder = cluster.vipHolderCount === 1 ? await findVipHolder(stage, cluster) : undefined;
   // connections to the wrong master stay open meanwhile, or the load balancer would choose it again
   const unsuitable: (() => void)[] = [];
   const connect = async () => {
-    const connection = await keptConnection(stage, kubectl);
+    const connection = await openPersistentConnection(stage, kubectl);
     unsuitable.push(connection.close);
     const serving = masterAt(cluster, await connection.server());
     if (victim === 'behind' && serving === holder) return undefined;

@@ -37,7 +37,7 @@ export async function openPorts({ lab }: Pick<Stage, 'lab'>, node: LabNode, from
 }
 
 /** Whether UDP reaches the stray port of a node, from the operator's machine or from another node. */
-export async function takesStrayDatagrams({ lab }: Pick<Stage, 'lab'>, node: LabNode, sender?: LabNode): Promise<boolean> {
+export async function receivesStrayDatagrams({ lab }: Pick<Stage, 'lab'>, node: LabNode, sender?: LabNode): Promise<boolean> {
   const token = randomUUID();
   const send = `echo ${token} >/dev/udp/${node.addresses[0] ?? ''}/${strayPort}`;
   await inLab(lab, ['bash', '--norc', '-c', send]);

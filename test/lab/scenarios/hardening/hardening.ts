@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { labSpec } from '../../lab.ts';
-import { lastWords } from '../barque.ts';
-import { applyAgain, succeeded } from '../deploy.ts';
+import { describeExit } from '../barque.ts';
+import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import { proveFromOutside } from '../proofs.ts';
+import { verifyClusterExternally } from '../verify-cluster.ts';
 
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
-import { proveStrict, secretsInEtcd, yieldsToWorker } from './proofs.ts';
+import { verifyStrictHardening, countSecretsInEtcd, yieldsToWorker } from './checks.ts';
 
 /** Changes a running cluster to strict hardening, and back to standard. */
 export const hardening: SharingScenario = {
@@ -32,7 +32,7 @@ export const hardening: SharingScenario = {
       await kubectl(['-n', 'kube-public', 'run', 'agent', '--image=none', '--image-pull-policy=Never', '--privileged']);
       const ended = await operator.run('apply');
       const problems = ended.problems.map(({ code, params }) => [code, params]);
-      assert.deepEqual(problems, [['check.pod-security', { namespaces: ['kube-public'] }]], lastWords(ended));
+      assert.deepEqual(problems, [['check.pod-security', { namespaces: ['kube-public'] }]], describeExit(ended));
       await kubectl(['label', 'namespace', 'kube-public', 'pod-security.kubernetes.io/enforce=privileged']);
     });
     await whileWriting(stage, cluster, 'to strict, killed when one master encrypts', async () => {
@@ -42,7 +42,7 @@ export const hardening: SharingScenario = {
         },
       });
       const ended = await barque.ended;
-      assert.equal(ended.status, null, lastWords(ended));
+      assert.equal(ended.status, null, describeExit(ended));
       return ended;
     });
     await check('every API server reads what each of them has written', async () => {
@@ -50,20 +50,20 @@ export const hardening: SharingScenario = {
         .filter(({ role }) => role === 'master')
         .map(({ addresses }) => `--server=https://${addresses[0] ?? ''}:6443`);
       for (const [n, server] of servers.entries()) await kubectl([server, 'create', 'secret', 'generic', `by-${n}`]);
-      assert.equal((await secretsInEtcd(stage, cluster)).encrypted, 1);
+      assert.equal((await countSecretsInEtcd(stage, cluster)).encrypted, 1);
       for (const server of servers) await kubectl([server, 'get', 'secrets', 'by-0', 'by-1', 'by-2']);
     });
-    await whileWriting(stage, cluster, 'resumed', () => succeeded(operator.startInWorkspace('resume').ended));
-    await proveStrict(stage, cluster);
+    await whileWriting(stage, cluster, 'resumed', () => expectSuccess(operator.startInWorkspace('resume').ended));
+    await verifyStrictHardening(stage, cluster);
     await check('the existing Secret is unchanged', assertSecretUnchanged);
-    await applyAgain(stage, operator);
+    await checkReapplyIsNoOp(stage, operator);
 
     await operator.writeSpec({ ...labSpec(nodes), hardening: 'standard' });
-    await whileWriting(stage, cluster, 'back to standard', () => succeeded(operator.run('apply')));
+    await whileWriting(stage, cluster, 'back to standard', () => expectSuccess(operator.run('apply')));
     await check('no Secret is encrypted, and the existing Secret is unchanged', async () => {
-      assert.equal((await secretsInEtcd(stage, cluster)).encrypted, 0);
+      assert.equal((await countSecretsInEtcd(stage, cluster)).encrypted, 0);
       await assertSecretUnchanged();
     });
-    await proveFromOutside(stage, cluster);
+    await verifyClusterExternally(stage, cluster);
   }),
 };

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { layout } from '../../../../shared/model/layout.ts';
 import { onNode } from '../../lab.ts';
-import { applyAgain, prepare, succeeded } from '../deploy.ts';
-import { drilled } from '../drill/measured.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { runDrill } from '../drill/measured.ts';
 
-import { prepareSite } from '../endpoints/lvs.ts';
+import { prepareLvsSite } from '../endpoints/lvs.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
-import { builtAt, lacksCommit, releases } from '../releases.ts';
+import type { Cluster } from '../verify-cluster.ts';
+import { buildRelease, findMissingCommit, releases } from '../releases.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { startsOn } from '../in-use/cluster-state.ts';
+import { readStartTimes } from '../in-use/cluster-state.ts';
 import { until } from '../until.ts';
 import { type FaultGroup, faultGroups } from './faults.ts';
-import { plantAndRepair } from './plant.ts';
-import { predictions } from './predict.ts';
-import { becomesHealthy, checkHealthy, healthOf } from './status.ts';
+import { injectAndRepair } from './inject.ts';
+import { checkPredictions } from './predict.ts';
+import { waitForHealthyStatus, checkHealthy, readHealth } from './status.ts';
 
 /**
  * Removes Keepalived and the scheduler from two masters and disables a kubelet. No command may report that as healthy, and an apply
@@ -37,7 +37,7 @@ async function checkHiddenFaultsRepaired(stage: Stage, cluster: Cluster): Promis
   await step(
     'status exits with 1: the cluster would not survive the loss of m1, and three hosts would not survive a reboot',
     async () => {
-      const { exitStatus, masters: losses, tolerates, reboots } = await healthOf(stage, operator);
+      const { exitStatus, masters: losses, tolerates, reboots } = await readHealth(stage, operator);
       assert.deepEqual([exitStatus, tolerates], [1, 0]);
       assert.deepEqual(
         losses.filter(({ survives }) => survives !== 'yes'),
@@ -57,9 +57,9 @@ async function checkHiddenFaultsRepaired(stage: Stage, cluster: Cluster): Promis
     assert.ok(['m2', 'm3', 'w1'].every((host) => plan.some(({ id }) => id === `repair-node/${host}`)));
   });
   await step('apply repairs the five faults', async () => {
-    const { seconds } = await succeeded(operator.run('apply'));
+    const { seconds } = await expectSuccess(operator.run('apply'));
     stage.say(`        repaired in ${seconds.toFixed(1)} s`);
-    await becomesHealthy(stage, operator, 0);
+    await waitForHealthyStatus(stage, operator, 0);
   });
 }
 
@@ -71,7 +71,7 @@ function faultsScenario(etcd: EtcdTopology): SharingScenario {
   const withFaults = (groups: readonly FaultGroup[]) =>
     onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
       await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
-      await plantAndRepair(stage, cluster, groups);
+      await injectAndRepair(stage, cluster, groups);
     });
   return {
     name,
@@ -94,7 +94,7 @@ function faultsScenario(etcd: EtcdTopology): SharingScenario {
 export const healthFaults: readonly SharingScenario[] = [faultsScenario('external'), faultsScenario('stacked')];
 
 const withPredictions = (first: number, last: number) =>
-  onStandardCluster('stacked', 'changed', (stage, cluster) => predictions(stage, cluster, first, last));
+  onStandardCluster('stacked', 'changed', (stage, cluster) => checkPredictions(stage, cluster, first, last));
 
 export const healthPredictions: SharingScenario = {
   name: 'health-predictions',
@@ -117,9 +117,9 @@ export const healthApply: SharingScenario = {
   minutes: 30,
   ...onStandardCluster('external', 'healthy', async (stage, cluster) => {
     await checkHiddenFaultsRepaired(stage, cluster);
-    await applyAgain(stage, cluster.operator);
+    await checkReapplyIsNoOp(stage, cluster.operator);
     await stage.check('the drill passes', async () => {
-      await succeeded(drilled(stage, cluster));
+      await expectSuccess(runDrill(stage, cluster));
     });
   }),
 };
@@ -129,8 +129,8 @@ export const healthLvs: Scenario = {
   shows: 'status has no finding but advice for a new cluster with LVS',
   minutes: 25,
   run: async (stage) => {
-    const { cluster } = await prepareSite(stage);
-    await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
+    const { cluster } = await prepareLvsSite(stage);
+    await stage.step('apply', () => expectSuccess(cluster.operator.run('apply')));
     await checkHealthy(stage, cluster, 'lvs');
   },
 };
@@ -139,29 +139,29 @@ export const healthReleased: Scenario = {
   name: 'health-released',
   shows: `a cluster made by ${releases.third} has no finding but advice, and its lost files are made again without a baseline`,
   minutes: 20,
-  lacks: () => lacksCommit(releases.third),
+  lacks: () => findMissingCommit(releases.third),
   run: async (stage) => {
     const { lab, step } = stage;
-    const program = await builtAt(stage, releases.third);
-    const cluster = await prepare(stage, { etcd: 'stacked' });
+    const program = await buildRelease(stage, releases.third);
+    const cluster = await prepareLab(stage, { etcd: 'stacked' });
     const { operator } = cluster;
-    await step(`deployed by ${releases.third}`, () => succeeded(operator.run('apply', { program })));
+    await step(`deployed by ${releases.third}`, () => expectSuccess(operator.run('apply', { program })));
     await checkHealthy(stage, cluster, `made by ${releases.third}`);
-    const started = await startsOn(lab, ['m1']);
+    const started = await readStartTimes(lab, ['m1']);
     await step('delete files that only kubeadm and the templates can regenerate', async () => {
       await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
       await onNode(lab, 'm3', `rm ${layout.staticPods}/etcd.yaml ${layout.kubeletFlags}`);
       await onNode(lab, 'w1', `: >${layout.kubeletConfig} && rm ${layout.containerdConfig} && systemctl restart kubelet`);
-      const { findings } = await healthOf(stage, operator);
+      const { findings } = await readHealth(stage, operator);
       assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, 7);
     });
     await step('apply restores the files, restarts nothing on m1, and records a baseline', async () => {
-      await succeeded(operator.run('apply'));
-      const { findings } = await becomesHealthy(stage, operator, 0);
+      await expectSuccess(operator.run('apply'));
+      const { findings } = await waitForHealthyStatus(stage, operator, 0);
       assert.ok(!findings.some(({ problem }) => problem.code.startsWith('drift.')));
-      assert.deepEqual(await startsOn(lab, ['m1']), started);
+      assert.deepEqual(await readStartTimes(lab, ['m1']), started);
     });
-    await applyAgain(stage, operator);
-    await step('verify', () => succeeded(operator.startInWorkspace('verify').ended));
+    await checkReapplyIsNoOp(stage, operator);
+    await step('verify', () => expectSuccess(operator.startInWorkspace('verify').ended));
   },
 };

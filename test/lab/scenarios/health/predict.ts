@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { layout } from '../../../../shared/model/layout.ts';
 import { off, on, onNode } from '../../lab.ts';
-import { succeeded } from '../deploy.ts';
+import { expectSuccess } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { becomesHealthy, described, healthOf } from './status.ts';
+import { waitForHealthyStatus, formatFinding, readHealth } from './status.ts';
 
 const masters = ['m1', 'm2', 'm3'];
 const pods = ['keepalived', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'] as const;
@@ -45,7 +45,7 @@ const observedSeconds = 45;
  * Tests combinations `first` to `last` of ten seeded ones, counted from 1: reads Barque's prediction of whether the cluster survives
  * the loss of a master, cuts that master's power, and compares. Needs stacked etcd and a VIP.
  */
-export async function predictions(stage: Stage, cluster: Cluster, first: number, last: number): Promise<void> {
+export async function checkPredictions(stage: Stage, cluster: Cluster, first: number, last: number): Promise<void> {
   const { lab, step, say, signal } = stage;
   const { operator } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -63,9 +63,9 @@ export async function predictions(stage: Stage, cluster: Cluster, first: number,
       for (const { part, on: host } of lost) await onNode(lab, host, `rm ${layout.staticPods}/${part}.yaml`);
       for (const { part, on: host } of lost) await onNode(lab, host, `while pgrep -x ${part.slice(0, 15)}; do sleep 0.5; done`);
       await assertServes(stage, kubectl, `before-${at}`, 120);
-      const { masters: losses, findings } = await healthOf(stage, operator);
+      const { masters: losses, findings } = await readHealth(stage, operator);
       const loss = losses.find(({ host }) => host === victim);
-      assert.ok(loss && loss.survives !== 'unknown', findings.map(described).join('\n'));
+      assert.ok(loss && loss.survives !== 'unknown', findings.map(formatFinding).join('\n'));
       return loss;
     });
     await stage.check(`${victim} loses power, and the outcome matches the prediction`, async () => {
@@ -80,8 +80,8 @@ export async function predictions(stage: Stage, cluster: Cluster, first: number,
     });
     await step(`${victim} is on again, and one repair makes the cluster healthy`, async () => {
       await on(lab, victim, { signal });
-      await succeeded(operator.operate(['repair']).ended);
-      await becomesHealthy(stage, operator);
+      await expectSuccess(operator.operate(['repair']).ended);
+      await waitForHealthyStatus(stage, operator);
     });
   }
   await step('both outcomes occurred', () => {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
-import { faultsIn, healthFinding, healthReport } from '../../../../shared/cluster/health-report.ts';
+import { listFaults, healthFinding, healthReport } from '../../../../shared/cluster/health-report.ts';
 import { inLab } from '../../lab.ts';
 import { program } from '../barque.ts';
 import type { Operator } from '../operator.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 
@@ -14,29 +14,31 @@ export type Finding = z.infer<typeof finding>;
 export type Health = z.infer<typeof statusLine>['health'] & { readonly exitStatus: number };
 
 /** The health in `barque status --json`. */
-export async function healthOf({ lab, signal }: Stage, { workspace, secrets }: Operator): Promise<Health> {
+export async function readHealth({ lab, signal }: Stage, { workspace, secrets }: Operator): Promise<Health> {
   const argv = [process.execPath, program, 'status', '-w', workspace, '--secrets', secrets, '--json'];
   const lines = (await inLab(lab, ['sh', '-c', '"$@"; echo $?', 'sh', ...argv], { signal })).trim().split('\n');
-  return healthIn(lines, Number(lines.at(-1)));
+  return parseHealth(lines, Number(lines.at(-1)));
 }
 
-export function healthIn(lines: readonly string[], exitStatus: number): Health {
+export function parseHealth(lines: readonly string[], exitStatus: number): Health {
   const line = lines.find((one) => one.startsWith('{"type":"status"'));
   assert.ok(line !== undefined, lines.join('\n'));
   return { ...statusLine.parse(JSON.parse(line)).health, exitStatus };
 }
 
-export const described = ({ severity, problem: { host = '-', code, params } }: Pick<Finding, 'severity' | 'problem'>): string =>
-  `${severity} ${host} ${code} ${JSON.stringify(params)}`;
+export const formatFinding = ({
+  severity,
+  problem: { host = '-', code, params },
+}: Pick<Finding, 'severity' | 'problem'>): string => `${severity} ${host} ${code} ${JSON.stringify(params)}`;
 
 /** Waits until `barque status` has only advisory findings, and exits with 0. */
-export const becomesHealthy = (stage: Stage, operator: Operator, seconds = 180): Promise<Health> =>
+export const waitForHealthyStatus = (stage: Stage, operator: Operator, seconds = 180): Promise<Health> =>
   until(
     'healthy',
     seconds,
     async () => {
-      const health = await healthOf(stage, operator);
-      assert.deepEqual([health.verdict, health.exitStatus, faultsIn(health).map(described)], ['healthy', 0, []]);
+      const health = await readHealth(stage, operator);
+      assert.deepEqual([health.verdict, health.exitStatus, listFaults(health).map(formatFinding)], ['healthy', 0, []]);
       return health;
     },
     stage.signal,
@@ -45,7 +47,7 @@ export const becomesHealthy = (stage: Stage, operator: Operator, seconds = 180):
 /** Checks that `barque status` has only advice, that the cluster tolerates the loss of a master, and that every host would survive a reboot. */
 export const checkHealthy = (stage: Stage, { operator }: Cluster, what: string, seconds = 0): Promise<void> =>
   stage.check(`${what}: status has only advisory findings`, async () => {
-    const { findings, tolerates, reboots } = await becomesHealthy(stage, operator, seconds);
+    const { findings, tolerates, reboots } = await waitForHealthyStatus(stage, operator, seconds);
     assert.deepEqual([tolerates, reboots.filter(({ comesBack }) => comesBack !== 'yes')], [1, []]);
     stage.say(`        ${what}: ${findings.map(({ problem }) => problem.code).join(', ')}`);
   });

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import type { BinaryPart, BundlePart, ImagePart } from '../../../../shared/model/bundle.ts';
-import { type BundleBlobs, changedBundle, described } from '../changed-bundle.ts';
+import { type BundleBlobs, modifyBundleCopy, blobDescriptor } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
 
 /** The version that the other etcd reports. */
@@ -12,7 +12,7 @@ const version = '3.6.17';
  * digest of the image. The real program is the same.
  */
 export const bundleWithAnotherEtcd = (stage: Stage, bundle: string): Promise<string> =>
-  changedBundle(stage, bundle, async (original, blobs) => {
+  modifyBundleCopy(stage, bundle, async (original, blobs) => {
     const parts = await Promise.all(original.map((part) => replacePart(blobs, part)));
     if (parts.every((part, i) => part === original[i])) throw new Error('the bundle has no etcd');
     return parts;
@@ -30,7 +30,7 @@ async function replaceBinary({ read, store }: BundleBlobs, part: BinaryPart): Pr
   // additional bytes at the end of a program have no effect
   const other = Buffer.concat([program, Buffer.from(`\nanother etcd, ${version}\n`)]);
   const blob = await store(gzipSync(other, { level: 1 }));
-  return { ...part, ...blob, version, compression: 'gzip', installed: described(other) };
+  return { ...part, ...blob, version, compression: 'gzip', installed: blobDescriptor(other) };
 }
 
 /** Changes the image's digest by adding an annotation to its manifest. */

@@ -1,7 +1,7 @@
 import { down } from '../../lab.ts';
-import { deploy, oneAfterAnother } from '../deploy.ts';
-import { type Case, cases, type Expectation, expectationOf } from './cases.ts';
-import { type ClusterInUse, startUsing } from './cluster-in-use.ts';
+import { deploy, fromParts } from '../deploy.ts';
+import { type Case, cases, type Expectation, expectedOutcome } from './cases.ts';
+import { type ClusterInUse, startClusterUse } from './cluster-in-use.ts';
 import { isUsable, runCase } from './run-case.ts';
 import type { Scenario, Stage } from '../stage.ts';
 
@@ -26,7 +26,7 @@ export const applyGuards: Scenario = {
   shows:
     'after a change of the spec, the bundle or the hosts, an apply is refused or changes nothing: uids, etcd members and processes stay, no write is lost',
   minutes: 240,
-  ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
+  ...fromParts([withEtcd('external'), withEtcd('stacked')]),
 };
 
 /** Runs the cases in order. If a case damages the cluster, a new cluster is deployed for the rest. */
@@ -41,8 +41,8 @@ async function runCases(stage: Stage, etcd: 'external' | 'stacked', chosen: read
   };
   try {
     for (const testCase of chosen) {
-      const current = (inUse ??= await startUsing(stage, await deploy(stage, { etcd })));
-      await stage.check(`${etcd} etcd, ${testCase.changed}: ${titles[expectationOf(testCase, etcd)]}`, async () => {
+      const current = (inUse ??= await startClusterUse(stage, await deploy(stage, { etcd })));
+      await stage.check(`${etcd} etcd, ${testCase.changed}: ${titles[expectedOutcome(testCase, etcd)]}`, async () => {
         await runCase(current, testCase);
         passed.add(testCase);
       });
@@ -62,6 +62,6 @@ const titles: Readonly<Record<Expectation, string>> = {
 
 /** Reports failed writes: a refusal must not cause any, but the damage of a case may. */
 function formatWriteStats({ writer }: ClusterInUse): string {
-  const { awayMs: downtimeMs, failed, sent } = writer.away();
+  const { awayMs: downtimeMs, failed, sent } = writer.longestOutage();
   return `${sent} writes, ${failed} failed, the endpoint was away for ${(downtimeMs / 1000).toFixed(1)} s at most`;
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { succeeded } from '../deploy.ts';
+import { expectSuccess } from '../deploy.ts';
 import type { Topology } from '../etcd.ts';
 import type { Spec } from '../operator.ts';
 import { startRenewal } from '../renew.ts';
@@ -7,7 +7,7 @@ import { until } from '../until.ts';
 import { bundleWithAnotherEtcd } from './another-etcd.ts';
 import { expireCertificates } from './expire.ts';
 import type { ClusterInUse } from './cluster-in-use.ts';
-import { allReady, emptyDisk, repairApiServers, renameHost, restartAll, breakApiServers } from './damage.ts';
+import { waitForNodesReady, emptyDisk, repairApiServers, renameHost, restartAll, breakApiServers } from './damage.ts';
 
 /** Either refused before anything was changed on any host (exit code 2), or successful without a change. */
 export type Expectation = 'refused' | 'no-change';
@@ -24,16 +24,16 @@ export interface Case {
   /** Repairs the damage, also if the case failed. */
   readonly repair?: (on: ClusterInUse) => Promise<void>;
   /** The master that is permanently damaged, so that this case comes last. Its etcd is not checked. */
-  readonly away?: string;
+  readonly lostMaster?: string;
   /** The processes that the kubelet may restart meanwhile because of the damage. */
   readonly restarted?: readonly string[];
   /** A pattern that one of the refusal's remedies must match. */
-  readonly leadsTo?: RegExp;
+  readonly remedyPattern?: RegExp;
   /** What must work after the refusal. */
   readonly then?: (on: ClusterInUse) => Promise<void>;
 }
 
-export const expectationOf = ({ expect }: Case, etcd: Topology): Expectation =>
+export const expectedOutcome = ({ expect }: Case, etcd: Topology): Expectation =>
   typeof expect === 'string' ? expect : expect[etcd === 'stacked' ? 'stacked' : 'own'];
 
 type NodeEntry = Spec['nodes'][number];
@@ -104,10 +104,10 @@ export const cases: readonly Case[] = [
     expect: 'refused',
     restarted: lockedOut,
     damage: ({ stage, masters, cluster }) => expireCertificates(stage.lab, masters, cluster.operator.workspace),
-    leadsTo: /certs renew/,
+    remedyPattern: /certs renew/,
     then: async (inUse) => {
-      await succeeded(startRenewal(inUse.stage, inUse.cluster).ended);
-      await allReady(inUse);
+      await expectSuccess(startRenewal(inUse.stage, inUse.cluster).ended);
+      await waitForNodesReady(inUse);
     },
   },
   {
@@ -121,20 +121,20 @@ export const cases: readonly Case[] = [
         cluster.operator.workspace,
         cluster.nodes.map(({ name }) => name),
       ),
-    leadsTo: /certs renew/,
+    remedyPattern: /certs renew/,
     then: async (inUse) => {
       await restartAll(inUse);
       const secondApply = await inUse.cluster.operator.run('apply');
       assert.deepEqual([...new Set(secondApply.problems.map(({ code }) => code))], ['cluster.locked-out']);
-      await succeeded(startRenewal(inUse.stage, inUse.cluster).ended);
-      await allReady(inUse);
+      await expectSuccess(startRenewal(inUse.stage, inUse.cluster).ended);
+      await waitForNodesReady(inUse);
     },
   },
   {
     changed: 'the first master’s disk emptied',
     expect: 'refused',
     damage: emptyDisk('m1'),
-    away: 'm1',
+    lostMaster: 'm1',
     then: async ({ stage, writer }) => {
       const from = writer.writes.length;
       const hasNewWrite = () => Promise.resolve(writer.writes.slice(from).some(({ ok }) => ok) || undefined);

@@ -3,11 +3,18 @@ import { labSpec } from '../../lab.ts';
 import { watchKubeadm, type KubeadmWatch } from '../kubeadm-watch.ts';
 import { type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { startWriter, type Writer } from '../writer.ts';
-import { type ClusterState, readClusterState, installEtcdClient, sentinel, written, writtenNames } from './cluster-state.ts';
+import {
+  type ClusterState,
+  readClusterState,
+  installEtcdClient,
+  sentinel,
+  writesNamespace,
+  listWrittenNames,
+} from './cluster-state.ts';
 
 /** An existing cluster in use. */
 export interface ClusterInUse {
@@ -27,7 +34,11 @@ export interface ClusterInUse {
 }
 
 /** Creates an object in a new cluster that must exist as long as the cluster, and returns the cluster's state. */
-export async function putSentinel({ lab }: Stage, { nodes, topology }: Cluster, kubectl: Kubectl): Promise<ClusterState> {
+export async function createSentinelObject(
+  { lab }: Stage,
+  { nodes, topology }: Cluster,
+  kubectl: Kubectl,
+): Promise<ClusterState> {
   await kubectl(['create', 'namespace', sentinel]);
   await kubectl(['create', 'configmap', sentinel, '-n', sentinel, '--from-literal=stands=since its first day']);
   const masters = nodes.filter(({ role }) => role === 'master');
@@ -41,13 +52,13 @@ export async function putSentinel({ lab }: Stage, { nodes, topology }: Cluster, 
 }
 
 /** Creates the sentinel object, and starts a client that writes through the endpoint all the time. */
-export async function startUsing(stage: Stage, cluster: Cluster): Promise<ClusterInUse> {
+export async function startClusterUse(stage: Stage, cluster: Cluster): Promise<ClusterInUse> {
   const { lab, step, signal } = stage;
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   return await step('create a sentinel object, and start a client that writes continuously', async () => {
-    const baseline = await putSentinel(stage, cluster, kubectl);
-    await kubectl(['create', 'namespace', written]);
-    const writer = startWriter(lab, cluster.operator.adminConf, written);
+    const baseline = await createSentinelObject(stage, cluster, kubectl);
+    await kubectl(['create', 'namespace', writesNamespace]);
+    const writer = startWriter(lab, cluster.operator.adminConf, writesNamespace);
     const kubeadm = watchKubeadm(lab);
     const close = async () => {
       await Promise.all([writer.stop(), kubeadm.stop()]);
@@ -67,7 +78,7 @@ export async function lostWrites({ stage, writer }: ClusterInUse, masters: reado
   const acknowledged = writer.writes.filter(({ ok }) => ok).map(({ name }) => name);
   const lost = await Promise.all(
     masters.map(async (master) => {
-      const stored = await writtenNames(stage.lab, master);
+      const stored = await listWrittenNames(stage.lab, master);
       const missing = acknowledged.filter((name) => !stored.has(name));
       return missing.length === 0 ? [] : [`${master}: lost ${missing.length} of ${acknowledged.length} acknowledged writes`];
     }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { everyProcess, type ClusterState, stateChanges, type MasterState, parseMasterState } from './cluster-state.ts';
+import { trackedProcesses, type ClusterState, stateChanges, type MasterState, parseMasterState } from './cluster-state.ts';
 
 const uids = ['0c1e8a6e-5b7f-4b5e-9a55-d6f6ad4d3c11', '8d7c2f60-91a8-4f0c-b1a9-0a8b2f4f7a52'] as const;
 const output = `{"header":{"cluster_id":17237436991929493444,"revision":5},"members":[\
@@ -49,8 +49,8 @@ describe('the cluster state read from a master', () => {
   });
 
   it('allows restarted processes after a power cut, but no other difference', () => {
-    expect(stateChanges(before, stateWith({ started: ['etcd 7 1'] }), everyProcess)).toEqual([]);
-    expect(stateChanges(before, stateWith({ revision: 1 }), everyProcess)).toHaveLength(1);
+    expect(stateChanges(before, stateWith({ started: ['etcd 7 1'] }), trackedProcesses)).toEqual([]);
+    expect(stateChanges(before, stateWith({ revision: 1 }), trackedProcesses)).toHaveLength(1);
   });
 
   it('allows only the listed process to restart', () => {

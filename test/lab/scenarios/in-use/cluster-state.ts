@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { type Lab, type LabNode, onNode } from '../../lab.ts';
-import { clientFiles, exactJson, type Topology } from '../etcd.ts';
+import { clientFiles, parseEtcdJson, type Topology } from '../etcd.ts';
 import { until } from '../until.ts';
 
 /** The sentinel object, which must exist as long as the cluster: a ConfigMap with this name in a namespace with this name. */
 export const sentinel = 'sentinel';
 /** The namespace for the writer's objects. */
-export const written = 'written';
+export const writesNamespace = 'written';
 
 /** The state of the cluster according to one master: its own etcd member and its own processes. */
 export interface MasterState {
@@ -22,7 +22,7 @@ export interface MasterState {
 }
 
 /** The processes of a master whose starts are compared. */
-export const everyProcess = ['etcd', 'kube-apiserver'];
+export const trackedProcesses = ['etcd', 'kube-apiserver'];
 
 /** By the names of the masters. */
 export type ClusterState = ReadonlyMap<string, MasterState>;
@@ -45,12 +45,12 @@ const uidPattern = '[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}
 const uid = (key: string) =>
   `value=$(${etcdctl} get ${key} --print-value-only | { grep -aoE '${uidPattern}' || :; } | { head -n 1; cat >/dev/null; })`;
 /** A shell command that prints name, pid and start time of each running program with one of these names (the first 15 characters). */
-export const startsOf = (...names: readonly string[]): string =>
+export const startTimesCommand = (...names: readonly string[]): string =>
   'for d in /proc/[0-9]*; do read -r comm 2>/dev/null <"$d/comm" || continue; ' +
   `case $comm in ${names.join('|')}) echo "$comm \${d#/proc/} $(cut -d" " -f22 "$d/stat")";; esac; done`;
 /** The processes of etcd and the API server on these masters, with their start times. */
-export const startsOn = (lab: Lab, masters: readonly string[]): Promise<string[]> =>
-  Promise.all(masters.map((name) => onNode(lab, name, `{ ${startsOf(...everyProcess)}; } | sort`)));
+export const readStartTimes = (lab: Lab, masters: readonly string[]): Promise<string[]> =>
+  Promise.all(masters.map((name) => onNode(lab, name, `{ ${startTimesCommand(...trackedProcesses)}; } | sort`)));
 const stateScript = [
   'set -eo pipefail',
   `members=$(${etcdctl} member list -w json)`,
@@ -58,7 +58,7 @@ const stateScript = [
   `${uid('/registry/namespaces/kube-system')}; kube=$value`,
   uid(`/registry/configmaps/${sentinel}/${sentinel}`),
   `printf '%s\\n%s\\n%s\\n%s\\n' "$members" "$status" "$kube" "$value"`,
-  `{ ${startsOf(...everyProcess)}; } | sort`,
+  `{ ${startTimesCommand(...trackedProcesses)}; } | sort`,
 ].join('\n');
 
 const id = z.union([z.string(), z.number()]).transform(String);
@@ -73,12 +73,12 @@ const statusList = z.array(z.object({ Status: z.object({ header: z.object({ revi
  */
 export function parseMasterState(output: string): MasterState {
   const [members = '', status = '', kubeSystem = '', sentinelUid = '', ...started] = output.trimEnd().split('\n');
-  const [first] = statusList.parse(exactJson(status));
+  const [first] = statusList.parse(parseEtcdJson(status));
   return {
     kubeSystem,
     sentinel: sentinelUid,
     members: memberList
-      .parse(exactJson(members))
+      .parse(parseEtcdJson(members))
       .members.map(({ ID, name, peerURLs }) => `${ID} ${name} ${peerURLs.join(',')}`)
       .sort(),
     revision: first?.Status.header.revision ?? 0,
@@ -123,8 +123,8 @@ export function stateChanges(before: ClusterState, after: ClusterState, restarte
 }
 
 /** The names of the writer's objects in a master's etcd. */
-export async function writtenNames(lab: Lab, master: string): Promise<ReadonlySet<string>> {
-  const prefix = `/registry/configmaps/${written}/`;
+export async function listWrittenNames(lab: Lab, master: string): Promise<ReadonlySet<string>> {
+  const prefix = `/registry/configmaps/${writesNamespace}/`;
   const keys = await onNode(lab, master, `${etcdctl} get --prefix ${prefix} --keys-only`);
   return new Set(keys.split('\n').flatMap((key) => (key.startsWith(prefix) ? [key.slice(prefix.length)] : [])));
 }

@@ -10,7 +10,10 @@ import { until } from '../until.ts';
 import type { ClusterInUse } from './cluster-in-use.ts';
 
 /** Waits until every node that is not in `except` is Ready, according to the endpoint. */
-export async function allReady({ stage, cluster, kubectl }: ClusterInUse, except: readonly string[] = []): Promise<void> {
+export async function waitForNodesReady(
+  { stage, cluster, kubectl }: ClusterInUse,
+  except: readonly string[] = [],
+): Promise<void> {
   const wanted = cluster.nodes.map(({ name }) => name).filter((name) => !except.includes(name));
   const areReady = async () => {
     const ready = new Set((await getObjects(kubectl, 'nodes')).filter(isReady).map((node) => node.metadata.name));
@@ -53,7 +56,7 @@ export async function breakApiServers({ stage, masters }: ClusterInUse): Promise
 export async function repairApiServers(inUse: ClusterInUse): Promise<void> {
   const revertEdit = `sed -i /--unheard-of/d ${staticPod}`;
   await Promise.all(inUse.masters.map((master) => onNode(inUse.stage.lab, master, revertEdit)));
-  await allReady(inUse);
+  await waitForNodesReady(inUse);
 }
 
 /** Paths of a cluster on a host, below its two file systems in the lab. */
@@ -82,7 +85,7 @@ export async function reinstall({ lab, signal }: Stage, node: string): Promise<v
 /** The same, and waits until the other nodes work. */
 export const emptyDisk = (node: string) => async (inUse: ClusterInUse) => {
   await reinstall(inUse.stage, node);
-  await allReady(inUse, [node]);
+  await waitForNodesReady(inUse, [node]);
 };
 
 /** Cuts the power of all machines at the same time and turns it on again, without waiting for the cluster. */

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { savedMaterial, saveMaterial } from '../../../../electron/engine/cluster/material/cluster-material.ts';
-import { HOUR, partsOf, signCertificate } from '../../../../electron/engine/secrets/pki/certificate.ts';
+import { loadClusterPki, saveClusterPki } from '../../../../electron/engine/cluster/material/cluster-material.ts';
+import { HOUR, parseCertificateParts, signCertificate } from '../../../../electron/engine/secrets/pki/certificate.ts';
 import { openWorkspace } from '../../../../electron/engine/workspace/workspace.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { type Lab, onNode } from '../../lab.ts';
@@ -53,7 +53,7 @@ function withValidity(text: string, authorities: readonly SigningAuthority[], va
 }
 
 function resign(certificate: X509Certificate, { certificate: issuer, key }: SigningAuthority, validity: Validity): string {
-  const [parts, signer] = [partsOf(certificate), partsOf(new X509Certificate(issuer))];
+  const [parts, signer] = [parseCertificateParts(certificate), parseCertificateParts(new X509Certificate(issuer))];
   assert.ok(parts && signer, 'a certificate that cannot be read');
   return signCertificate(
     {
@@ -92,7 +92,7 @@ export async function expireCertificates(
   const all = (texts: Readonly<Record<string, string>>) =>
     Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expired(text)]));
   await rewriteOnNodes(lab, masters, kubelets, expired);
-  await saveMaterial(workspace, { certificates: all(material.certificates), secrets: all(material.secrets) }, material);
+  await saveClusterPki(workspace, { certificates: all(material.certificates), secrets: all(material.secrets) }, material);
   const adminConf = join(workspace.exports, 'admin.conf');
   await writeFile(adminConf, expired(await readFile(adminConf, 'utf8')));
 }
@@ -112,7 +112,7 @@ export async function backdateLeaves(lab: Lab, masters: readonly string[], works
 
 async function loadMaterial(path: string) {
   const workspace = await openWorkspace(path);
-  const material = await savedMaterial(workspace);
+  const material = await loadClusterPki(workspace);
   assert.ok(material, 'the workspace has no certificates');
   const authorities = [pkiNames.etcdAuthority, pkiNames.kubernetesAuthority, pkiNames.frontProxyAuthority].map((names) => ({
     certificate: material.certificates[names.certificate] ?? '',

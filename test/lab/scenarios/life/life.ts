@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
-import { play } from '../../../life/episodes.ts';
+import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
+import { runEpisodes } from '../../../life/episodes.ts';
 import { Life } from '../../../life/life.ts';
-import { eachKindOnce, type Episode, storyOf } from '../../../life/story.ts';
+import { eachKindOnce, type Episode, generateStory } from '../../../life/story.ts';
 import { hasKits } from '../../kit/kit.ts';
 import { labSpec } from '../../lab.ts';
-import { prepare, succeeded } from '../deploy.ts';
+import { prepareLab, expectSuccess } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 import { labSite } from './site.ts';
@@ -14,16 +14,16 @@ const [from, to] = ['1.36.8', '1.37.3'];
 const operations = 25;
 
 /** Together, these seeds produce every kind of episode except the rollback (`go back`). */
-export const labLives = [
+export const lifeVariants = [
   { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
   { name: 'single', etcd: 'stacked', masters: 1, seed: 3 },
   { name: 'single-external', etcd: 'external', masters: 1, seed: 1 },
 ] as const;
 
 export const labStory = (seed: number, masters: number): Episode[] =>
-  storyOf(seed, { operations, masters, upgrades: true, disruptionEvery: 4 });
+  generateStory(seed, { operations, masters, upgrades: true, disruptionEvery: 4 });
 
-export const lives: readonly Scenario[] = labLives.map(({ name, etcd, masters, seed: defaultSeed }) => {
+export const lifeScenarios: readonly Scenario[] = lifeVariants.map(({ name, etcd, masters, seed: defaultSeed }) => {
   const seed = Number(process.env['BARQUE_SEED'] ?? defaultSeed);
   const common = { minutes: masters === 1 ? 60 : 90, isCached: hasKits(from) };
   return {
@@ -50,20 +50,20 @@ async function runLife(
 ): Promise<void> {
   const { step, say } = stage;
   const next = await step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
-  const cluster = await prepare(stage, { masters, workers: 3, etcd, version: from, choose: (nodes) => nodes.slice(0, -1) });
+  const cluster = await prepareLab(stage, { masters, workers: 3, etcd, version: from, choose: (nodes) => nodes.slice(0, -1) });
   const { operator, nodes } = cluster;
   await operator.writeSpec(labSpec(nodes, { etcd, kubernetes: from }));
-  await step('apply', () => succeeded(operator.run('apply')));
+  await step('apply', () => expectSuccess(operator.run('apply')));
   const life = new Life(await labSite(stage, cluster, next, (line) => stage.progress(`        ${line}`)));
-  await step("deploy the site's workloads and manual edits", () => life.begin());
+  await step("deploy the site's workloads and manual edits", () => life.setUp());
   await step(`run the operations of seed ${seed}`, async () => {
     for (const episode of story) {
       if (episode.kind === 'upgrade') await checkDryRun(stage, life);
-      await play(life, [episode]);
+      await runEpisodes(life, [episode]);
       if (episode.kind === 'upgrade') await checkUpgraded(stage, life);
     }
   });
-  const tally = [...life.operator.tally].map(([what, times]) => `${what} ${times}`);
+  const tally = [...life.operator.counts].map(([what, times]) => `${what} ${times}`);
   say(
     `        seed ${seed}: ${life.operations} operations, ${life.client.total} acknowledged writes; ${tally.sort().join(', ')}`,
   );
@@ -92,6 +92,6 @@ const checkUpgraded = ({ check }: Stage, { site }: Life): Promise<void> =>
       '-o',
       'jsonpath={.spec.template.spec.containers[0].image}',
     );
-    assert.ok(image.endsWith(`:${kubeadmTags(releaseOf(to) ?? assert.fail(to)).coredns}`), image);
+    assert.ok(image.endsWith(`:${kubeadmTags(findRelease(to) ?? assert.fail(to)).coredns}`), image);
     assert.doesNotMatch(await site.kubectl('get', 'nodes', '-o', 'jsonpath={.items[*].metadata}'), /barque-(evicted|cordoned)/);
   });

@@ -9,14 +9,14 @@ import type { Site } from '../../../life/site.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { run } from '../../command.ts';
-import { programsOf } from '../../kit/kit.ts';
+import { buildPrograms } from '../../kit/kit.ts';
 import { inLab, list, off, on, onNode, sshArgv } from '../../lab.ts';
-import { archive } from '../../offline-files.ts';
+import { writeImageArchive } from '../../offline-files.ts';
 import { program } from '../barque.ts';
-import { joinByHand } from '../by-hand.ts';
-import { healthOf } from '../health/status.ts';
+import { joinByHand } from '../manual-join.ts';
+import { readHealth } from '../health/status.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { reinstall } from '../in-use/damage.ts';
 import { until } from '../until.ts';
@@ -32,7 +32,7 @@ async function buildSiteImages({ lab, say, signal }: Stage, directory: string): 
   const buildImage = (name: string, main: string) => ({ name, layers: [{ files: { main } }], entrypoint: ['/main'] });
   await new Blobs(directory).prepare();
   const images = [buildImage(siteImages.billing, 'pause'), buildImage(siteImages.webhook, 'webhook')];
-  return imageParts(directory, await programsOf(lab, recipes, say, signal), images, signal);
+  return imageParts(directory, await buildPrograms(lab, recipes, say, signal), images, signal);
 }
 
 async function webhookKeys({ directory, signal }: Stage): Promise<Site['webhookKeys']> {
@@ -61,7 +61,7 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
     ...{ workers: ['w1', 'w2'], spare, workspace: operator.workspace, bundles: { deployed: operator.bundle, next } },
     ...{ shellImage: image, startSeconds: 9, webhookKeys: await webhookKeys(stage), say },
     barque: (barqueArgs, options) => operator.operate(barqueArgs, options),
-    health: () => healthOf(stage, operator),
+    health: () => readHealth(stage, operator),
     kubectl: (...args) => kubectl(args),
     put: async (...items) => {
       const verb = JSON.stringify(items).includes('"resourceVersion"') ? 'replace' : 'create';
@@ -82,7 +82,7 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       );
       assert.equal(images.length, names.length, names.join());
       const directory = await stage.directory();
-      await archive(directory, isCustom ? blobs : next, images);
+      await writeImageArchive(directory, isCustom ? blobs : next, images);
       const stdinFromFile = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
       await inLab(lab, [...stdinFromFile, ...sshArgv(lab, findNode(host)), `${ctr(host)} import -`], { signal });
     },
@@ -95,7 +95,7 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
     powerOn: (host) => on(lab, host, { signal }),
     reinstall: (host) => reinstall(stage, host),
     wait: (seconds) => sleep(1000 * seconds, undefined, { signal }),
-    nextLook: (done) => sleep(3000, undefined, { signal: done }).catch(() => undefined),
+    nextPoll: (done) => sleep(3000, undefined, { signal: done }).catch(() => undefined),
     eventually: async (what, seconds, check) => {
       await until(what, seconds, () => check().then(() => true), signal, 2000);
     },

@@ -3,7 +3,7 @@ import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../command.ts';
-import { kit, programIn } from '../../lab.ts';
+import { kit, programPath } from '../../lab.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
@@ -19,7 +19,7 @@ export async function withApiServer(stage: Stage, version: string, work: (kubect
   await writeFile(key, generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ type: 'pkcs1', format: 'pem' }));
   await writeFile(tokens, `${token},lab,lab,system:masters\n`);
   const start = (name: string, args: readonly string[]): ChildProcess =>
-    spawn(programIn(programs, name), args, { stdio: 'ignore' });
+    spawn(programPath(programs, name), args, { stdio: 'ignore' });
   const running = [
     start('etcd', [
       ...[`--data-dir=${join(directory, 'etcd')}`, '--unsafe-no-fsync'],
@@ -42,7 +42,7 @@ export async function withApiServer(stage: Stage, version: string, work: (kubect
     '--kubeconfig=/dev/null',
   ];
   const kubectl: Kubectl = (args, options) =>
-    run(programIn(programs, 'kubectl'), [...access, `--cache-dir=${directory}`, ...args], { signal, ...options });
+    run(programPath(programs, 'kubectl'), [...access, `--cache-dir=${directory}`, ...args], { signal, ...options });
   try {
     await until(`the API server of ${version}`, 120, () => kubectl(['get', '--raw', '/readyz']), signal);
     await work(kubectl);

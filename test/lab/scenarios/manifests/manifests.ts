@@ -9,10 +9,10 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { planSite } from '../../../../shared/operations/planner/plan.ts';
 import { testPodManifest } from '../../../../shared/cluster/health/pod-network.ts';
 import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
-import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../../shared/templates/cluster-settings.ts';
-import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../fixtures/site.ts';
-import { hasKits, lacksConda } from '../../kit/kit.ts';
+import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
+import { kubeadmConfigMap, kubeletConfigMap, kubeProxySettings } from '../../../../shared/templates/cluster-settings.ts';
+import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../fixtures/site.ts';
+import { hasKits, findMissingConda } from '../../kit/kit.ts';
 import { condaForge } from '../../kit/recipes.ts';
 import { addOnManifests, pinnedFile } from '../add-ons/parts.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -57,7 +57,7 @@ export const manifests: Scenario = {
   isCached: hasKits(condaForge.kubernetes),
   lacks: async () => {
     const absent = published.map(({ url }) => url).filter((url) => !existsSync(localManifestPath(url)));
-    return absent.length > 0 ? `directory BARQUE_LAB_MANIFESTS with ${absent.join(' and ')}` : await lacksConda();
+    return absent.length > 0 ? `directory BARQUE_LAB_MANIFESTS with ${absent.join(' and ')}` : await findMissingConda();
   },
   run: async (stage) => {
     const files = [
@@ -89,8 +89,8 @@ export const manifests: Scenario = {
           await kubectl(['create', '-f', '-'], { input: JSON.stringify(kubeProxy) });
           await apply([
             testPodManifest(['m1', 'w1'], 'busybox:1', 'cluster.local'),
-            kubeadmSettings(site),
-            kubeletSettings(site.spec),
+            kubeadmConfigMap(site),
+            kubeletConfigMap(site.spec),
             kubeProxySettings(site.spec),
           ]);
         });
@@ -115,9 +115,9 @@ const kubeProxy = {
 
 /** A site whose bundle has upstream's manifests, with their images. */
 function buildSite(settings: object, version: string, files: readonly FilePart[]): Site {
-  const spec = clusterSpec.parse({ ...specOf(), kubernetes: { version }, ...settings });
+  const spec = clusterSpec.parse({ ...buildTestSpec(), kubernetes: { version }, ...settings });
   const addOnRepositories = addOnChoices.flatMap(({ images }) => images.map(({ repository }) => repository));
-  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec, files, addOnRepositories));
+  return assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec, files, addOnRepositories));
 }
 
 /** What a deployment applies, and its static pods. */

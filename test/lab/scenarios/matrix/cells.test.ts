@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cells, nameOf } from './cells.ts';
+import { cells, cellName } from './cells.ts';
 
 test('the matrix covers every pair of values of two settings', () => {
   const kinds = ['endpoint', 'firewall', 'network', 'etcd', 'version', 'card'] as const;
@@ -9,5 +9,5 @@ test('the matrix covers every pair of values of two settings', () => {
       const pairs = new Set(cells.map((cell) => `${cell[one]} ${cell[other]}`));
       expect([one, other, pairs.size]).toEqual([one, other, choices(one).size * choices(other).size]);
     }
-  expect(new Set(cells.map(nameOf)).size).toBe(16);
+  expect(new Set(cells.map(cellName)).size).toBe(16);
 });

@@ -1,6 +1,6 @@
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import type { Endpoint } from '../endpoints/kinds.ts';
-import type { Firewall } from '../firewall/raise.ts';
+import type { Firewall } from '../firewall/enable.ts';
 
 /** The settings of one cluster in the matrix. */
 export interface Cell {
@@ -39,5 +39,5 @@ export const cells: readonly Cell[] = Array.from({ length: 16 }, (_, n) => {
   };
 });
 
-export const nameOf = ({ endpoint, firewall, network, etcd, version, card: nic }: Cell): string =>
+export const cellName = ({ endpoint, firewall, network, etcd, version, card: nic }: Cell): string =>
   `${endpoint}, ${firewall}, ${network}, ${etcd} etcd, ${version}, card ${nic}`;

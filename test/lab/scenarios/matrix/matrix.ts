@@ -1,12 +1,12 @@
 import { hasKits } from '../../kit/kit.ts';
 import { down, labSpec } from '../../lab.ts';
-import { applyAgain, prepare, succeeded } from '../deploy.ts';
-import { settingsOf, withBalancer } from '../endpoints/kinds.ts';
-import { raise } from '../firewall/raise.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { endpointSettings, withBalancer } from '../endpoints/kinds.ts';
+import { enableFirewall } from '../firewall/enable.ts';
 import { withOwnNetwork } from '../own-network.ts';
-import { proveFromOutside } from '../proofs.ts';
+import { verifyClusterExternally } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { type Cell, cells, endpoints, nameOf } from './cells.ts';
+import { type Cell, cells, endpoints, cellName } from './cells.ts';
 
 /** Pairwise coverage of the spec's settings, in sixteen clusters: four for each endpoint. */
 export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
@@ -17,7 +17,7 @@ export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
     .filter((cell) => cell.endpoint === endpoint)
     .map((cell) => ({
       name: `matrix-${endpoint}/${cell.firewall}`,
-      shows: nameOf(cell),
+      shows: cellName(cell),
       minutes: 20,
       expectedSeconds: 145,
       isCached: hasKits(cell.version),
@@ -25,29 +25,31 @@ export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
     })),
   run: async (stage) => {
     const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
-    const chosen = cells.filter((one) => one.endpoint === endpoint && pattern.test(nameOf(one)));
+    const chosen = cells.filter((one) => one.endpoint === endpoint && pattern.test(cellName(one)));
     if (chosen.length === 0) throw new Error(`no cluster matches BARQUE_LAB_CASES=${pattern.source}`);
     for (const cell of chosen) {
       await down(stage.lab);
-      await stage.check(nameOf(cell), () => deployCell(stage, cell));
+      await stage.check(cellName(cell), () => deployCell(stage, cell));
     }
   },
 }));
 
 async function deployCell(stage: Stage, cell: Cell): Promise<void> {
   const { etcd, version, card: nic, firewall, network } = cell;
-  const endpoint = settingsOf(cell.endpoint, nic);
-  const cluster = await prepare(stage, { etcd, version, card: nic, endpoint });
+  const endpoint = endpointSettings(cell.endpoint, nic);
+  const cluster = await prepareLab(stage, { etcd, version, card: nic, endpoint });
   const { nodes } = cluster;
   const spec = labSpec(nodes, { etcd, kubernetes: version, card: nic, endpoint });
-  await stage.step(`each node enables ${firewall}`, () => Promise.all(nodes.map((node) => raise(stage, node, firewall))));
+  await stage.step(`each node enables ${firewall}`, () =>
+    Promise.all(nodes.map((node) => enableFirewall(stage, node, firewall))),
+  );
   await withBalancer(stage, cell.endpoint, cluster, async () => {
     const operator = network === 'manifest' ? await withOwnNetwork(stage, cluster, spec) : cluster.operator;
     if (network === 'host-gw')
       await operator.writeSpec({ ...spec, network: { plugin: { kind: 'flannel', backend: 'host-gw' } } });
-    const { seconds } = await stage.step('apply', () => succeeded(operator.run('apply')));
-    stage.say(`        ${nameOf(cell)}: deployed in ${seconds.toFixed(0)} s`);
-    await proveFromOutside(stage, { ...cluster, operator });
-    await applyAgain(stage, operator);
+    const { seconds } = await stage.step('apply', () => expectSuccess(operator.run('apply')));
+    stage.say(`        ${cellName(cell)}: deployed in ${seconds.toFixed(0)} s`);
+    await verifyClusterExternally(stage, { ...cluster, operator });
+    await checkReapplyIsNoOp(stage, operator);
   });
 }

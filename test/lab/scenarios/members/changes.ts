@@ -2,22 +2,22 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { off, on } from '../../lab.ts';
 import type { BarqueOptions } from '../barque.ts';
-import { succeeded } from '../deploy.ts';
-import { changesBetween, type Footprint, wholeMachines } from '../footprint.ts';
+import { expectSuccess } from '../deploy.ts';
+import { changesBetween, type Footprint, readFullFootprints } from '../footprint.ts';
 import { getObjects, isReady } from '../kubectl.ts';
-import { holdersOf } from '../proofs.ts';
+import { findVipHolders } from '../verify-cluster.ts';
 import { reinstall, waitForLogins } from '../in-use/damage.ts';
 import { until } from '../until.ts';
-import { startsOn } from '../in-use/cluster-state.ts';
+import { readStartTimes } from '../in-use/cluster-state.ts';
 import type { Membership } from './membership.ts';
 
 /** Adds two masters, and checks that nothing restarts on the existing ones. */
-export async function grow(membership: Membership): Promise<void> {
+export async function addTwoMasters(membership: Membership): Promise<void> {
   const { stage, masters: before } = membership;
   const { operator } = membership.cluster();
   const joining = membership.spare().slice(0, 2);
   const masters = [...before, ...joining];
-  const started = await startsOn(stage.lab, before);
+  const started = await readStartTimes(stage.lab, before);
   await membership.writeSpec(masters);
   await membership.change({
     ...{ title: `${before.length} to ${masters.length} masters`, masters },
@@ -25,7 +25,7 @@ export async function grow(membership: Membership): Promise<void> {
     resume: () => operator.startInWorkspace('resume'),
   });
   await stage.check('nothing was restarted on the existing masters', async () => {
-    assert.deepEqual(await startsOn(stage.lab, before), started);
+    assert.deepEqual(await readStartTimes(stage.lab, before), started);
   });
 }
 
@@ -33,7 +33,7 @@ export async function grow(membership: Membership): Promise<void> {
  * Removes the two oldest masters.
  * @param untouched the state of their hosts before they joined any cluster
  */
-export async function shrink(membership: Membership, untouched?: ReadonlyMap<string, Footprint>): Promise<void> {
+export async function removeTwoMasters(membership: Membership, untouched?: ReadonlyMap<string, Footprint>): Promise<void> {
   const { stage, masters: before } = membership;
   const { operator } = membership.cluster();
   const [leaving, masters] = [before.slice(0, 2), before.slice(2)];
@@ -45,7 +45,7 @@ export async function shrink(membership: Membership, untouched?: ReadonlyMap<str
   await membership.writeSpec(masters);
   if (untouched === undefined) return;
   await stage.check('the removed hosts are back in their initial state', async () => {
-    assert.deepEqual(changesBetween(untouched, await wholeMachines(stage, leaving)), []);
+    assert.deepEqual(changesBetween(untouched, await readFullFootprints(stage, leaving)), []);
   });
 }
 
@@ -76,19 +76,19 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
   await membership.writeSpec(masters);
   await replace(membership, 'replaced at another address', lost, masters);
 
-  const { operator, card: nic } = membership.cluster();
+  const { operator, nic } = membership.cluster();
   await step(`${lost} comes back, and does not take the VIP`, async () => {
     await on(lab, lost, { signal });
     for (let second = 0; second < watchSeconds; second += 2) {
       await sleep(2000, undefined, { signal });
-      const holders = await holdersOf(stage, hosts, nic);
+      const holders = await findVipHolders(stage, hosts, nic);
       assert.ok(holders.length === 1 && !holders.includes(lost), `held by ${holders.join(', ') || 'nobody'}`);
     }
   });
   await step(`barque reset --node ${lost}`, async () => {
     await waitForLogins(stage, lost);
     await membership.writeSpec([...masters, lost]);
-    await succeeded(operator.operate(['reset', '--node', lost, '-f', operator.specFile]).ended);
+    await expectSuccess(operator.operate(['reset', '--node', lost, '-f', operator.specFile]).ended);
     await membership.writeSpec(masters);
   });
   membership.lost = [];

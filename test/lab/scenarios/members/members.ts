@@ -1,12 +1,12 @@
 import { type LabNode, labSpec, list } from '../../lab.ts';
-import { applyAgain, prepare, succeeded } from '../deploy.ts';
-import { wholeMachines } from '../footprint.ts';
+import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { readFullFootprints } from '../footprint.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
-import { proveFromOutside } from '../proofs.ts';
-import { clusterMerged } from '../reconfigure/fields.ts';
+import { verifyClusterExternally } from '../verify-cluster.ts';
+import { mergeClusterConfig } from '../reconfigure/fields.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { grow, replaceAtSameAddress, replaceByAnother, shrink } from './changes.ts';
+import { addTwoMasters, replaceAtSameAddress, replaceByAnother, removeTwoMasters } from './changes.ts';
 import { Membership } from './membership.ts';
 
 /** The budget for the median of a change's downtimes. */
@@ -44,7 +44,7 @@ export const membersStacked: Scenario = { ...withEtcd('members-stacked', 'stacke
 
 /** Kubernetes notices a lost node after 25 s and not after 50. The scenario waits for that at each replacement. */
 const withShortGracePeriod = (spec: Spec): Spec =>
-  clusterMerged(spec, { controllerManager: { extraArgs: [{ name: 'node-monitor-grace-period', value: '25s' }] } });
+  mergeClusterConfig(spec, { controllerManager: { extraArgs: [{ name: 'node-monitor-grace-period', value: '25s' }] } });
 
 async function changeMembers(
   stage: Stage,
@@ -53,22 +53,22 @@ async function changeMembers(
   runs: number,
 ): Promise<void> {
   const { lab, step, say } = stage;
-  const cluster = await prepare(stage, { etcd, masters: 5, choose: (all) => all.filter(({ name }) => name.endsWith('1')) });
+  const cluster = await prepareLab(stage, { etcd, masters: 5, choose: (all) => all.filter(({ name }) => name.endsWith('1')) });
   const { operator, version } = cluster;
   const hosts: readonly LabNode[] = await list(lab);
-  const untouched = await wholeMachines(stage, ['m1', 'm2']);
+  const untouched = await readFullFootprints(stage, ['m1', 'm2']);
   const buildSpec = (nodes: typeof hosts) => withShortGracePeriod(labSpec(nodes, { etcd, kubernetes: version }));
   await operator.writeSpec(buildSpec(cluster.nodes));
-  await step(`apply: one master and a worker, ${etcd} etcd`, () => succeeded(operator.run('apply')));
+  await step(`apply: one master and a worker, ${etcd} etcd`, () => expectSuccess(operator.run('apply')));
   const kubectl = await kubectlOutside(stage, operator, version);
   const membership = new Membership(stage, cluster, hosts, kubectl, buildSpec);
 
-  await grow(membership);
+  await addTwoMasters(membership);
   for (let run = 1; run <= runs; run++) {
     say(`  run ${run} of ${runs}`);
     if (changes.includes('resize')) {
-      await grow(membership);
-      await shrink(membership, run === 1 ? untouched : undefined);
+      await addTwoMasters(membership);
+      await removeTwoMasters(membership, run === 1 ? untouched : undefined);
     }
     if (changes.includes('replace')) {
       await replaceAtSameAddress(membership);
@@ -83,6 +83,6 @@ async function changeMembers(
     say(`        ${change}: median ${median.toFixed(0)} ms of ${downtimes.map((ms) => ms.toFixed(0)).join(', ')}`);
     stage.budget(`${change}: median API downtime`, median, medianBudgetMs);
   }
-  await proveFromOutside(stage, membership.cluster());
-  await applyAgain(stage, operator);
+  await verifyClusterExternally(stage, membership.cluster());
+  await checkReapplyIsNoOp(stage, operator);
 }

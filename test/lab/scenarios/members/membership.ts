@@ -1,13 +1,13 @@
 import type { LabNode } from '../../lab.ts';
-import type { Ended } from '../barque.ts';
-import { succeeded } from '../deploy.ts';
-import { killedAndResumed, type Resumable } from '../killed-and-resumed.ts';
+import type { BarqueResult } from '../barque.ts';
+import { expectSuccess } from '../deploy.ts';
+import { killAndResume, type Resumable } from '../killed-and-resumed.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { whileWriting } from '../while-writing.ts';
-import { checkMembership } from './is-exactly.ts';
+import { checkMembership } from './check-membership.ts';
 
 /** A change of the masters. Its title is the same for every run. */
 export interface Change extends Resumable {
@@ -21,7 +21,7 @@ export class Membership {
   masters: readonly string[] = ['m1'];
   /** Masters that were lost and not reset since: the others still send them Keepalived's adverts. */
   lost: readonly string[] = [];
-  readonly #runs = new Map<string, (Ended & { readonly awayMs: number })[]>();
+  readonly #runs = new Map<string, (BarqueResult & { readonly awayMs: number })[]>();
 
   constructor(
     readonly stage: Stage,
@@ -56,8 +56,8 @@ export class Membership {
     const [first, second] = previousRuns;
     const run = () =>
       first !== undefined && second === undefined
-        ? killedAndResumed(stage, { ...change, title: `${this.deployed.topology} ${change.title}` }, first)
-        : succeeded(change.start({}).ended);
+        ? killAndResume(stage, { ...change, title: `${this.deployed.topology} ${change.title}` }, first)
+        : expectSuccess(change.start({}).ended);
     this.#runs.set(change.title, [...previousRuns, await whileWriting(stage, this.deployed, change.title, run)]);
     this.masters = change.masters;
     await checkMembership(

@@ -1,6 +1,6 @@
 import type { ProblemCode } from '../../../../shared/problems/problem.ts';
-import { inLab, type Lab, onNode, virtualAddress } from '../../lab.ts';
-import type { Cluster } from '../proofs.ts';
+import { inLab, type Lab, onNode, vipAddress } from '../../lab.ts';
+import type { Cluster } from '../verify-cluster.ts';
 
 export interface Target extends Cluster {
   readonly lab: Lab;
@@ -13,8 +13,8 @@ export interface Fault {
   readonly code: ProblemCode;
   /** The host in the problem; undefined if it is about several. */
   readonly host?: string;
-  readonly plant: (on: Target) => Promise<unknown>;
-  readonly mend: (on: Target) => Promise<unknown>;
+  readonly inject: (on: Target) => Promise<unknown>;
+  readonly revert: (on: Target) => Promise<unknown>;
 }
 
 /** A fault that one command causes and another one removes, both as root on the host. */
@@ -24,8 +24,8 @@ const commandFault =
     fault,
     code,
     ...(isAbout === 'host' && { host }),
-    plant: ({ lab }) => onNode(lab, host, inject),
-    mend: ({ lab }) => onNode(lab, host, revert),
+    inject: ({ lab }) => onNode(lab, host, inject),
+    revert: ({ lab }) => onNode(lab, host, revert),
   });
 
 /** Renames a host without hostname(1), which refuses some names that real hosts have. */
@@ -63,10 +63,10 @@ const smallDisk = (path: string) =>
 const dropped = (what: string) =>
   commandFault(`iptables -I INPUT -i eth1 ${what} -j DROP`, `iptables -D INPUT -i eth1 ${what} -j DROP`);
 
-const vip = `${virtualAddress(2)}/24`;
+const vip = `${vipAddress(2)}/24`;
 /** Flushes the VIP from the nodes' ARP caches. */
 const flushVipNeighbour = ({ lab, nodes }: Target) =>
-  Promise.all(nodes.map(({ name }) => onNode(lab, name, `ip neighbour flush to ${virtualAddress(2)}`)));
+  Promise.all(nodes.map(({ name }) => onNode(lab, name, `ip neighbour flush to ${vipAddress(2)}`)));
 
 export const faults: readonly Fault[] = [
   renamed('w1', 'm1')('two hosts with one name', 'check.hostname-duplicate', 'w1'),
@@ -77,11 +77,11 @@ export const faults: readonly Fault[] = [
   {
     fault: 'a cloned machine: the same machine-id',
     code: 'check.machine-id-duplicate',
-    plant: async ({ lab }) => {
+    inject: async ({ lab }) => {
       const id = (await onNode(lab, 'm1', 'cat /etc/machine-id')).trim();
       await onNode(lab, 'w1', `echo ${id} >/run/planted && mount --bind /run/planted /etc/machine-id`);
     },
-    mend: ({ lab }) => onNode(lab, 'w1', 'umount /etc/machine-id; rm /run/planted'),
+    revert: ({ lab }) => onNode(lab, 'w1', 'umount /etc/machine-id; rm /run/planted'),
   },
   listening('Stream', 6443)('another program on the port of the API server', 'check.port-taken', 'm1'),
   listening('Stream', 2379)('another etcd', 'check.port-taken', 'm2'),
@@ -106,7 +106,7 @@ export const faults: readonly Fault[] = [
       'check.vip-on-node',
       'w1',
     ),
-    mend: async (on) => {
+    revert: async (on) => {
       await onNode(on.lab, 'w1', `ip address delete ${vip} dev eth1`);
       await flushVipNeighbour(on);
     },
@@ -114,8 +114,8 @@ export const faults: readonly Fault[] = [
   {
     fault: 'another host that has the VIP',
     code: 'check.vip-taken',
-    plant: ({ lab }) => inLab(lab, ['ip', 'address', 'add', vip, 'dev', 'br1']),
-    mend: async (on) => {
+    inject: ({ lab }) => inLab(lab, ['ip', 'address', 'add', vip, 'dev', 'br1']),
+    revert: async (on) => {
       await inLab(on.lab, ['ip', 'address', 'delete', vip, 'dev', 'br1']);
       await flushVipNeighbour(on);
     },

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { down, labSpec } from '../../lab.ts';
-import { lastWords } from '../barque.ts';
-import { applyAgain, changedSteps, deploy, succeeded } from '../deploy.ts';
+import { describeExit } from '../barque.ts';
+import { checkReapplyIsNoOp, changedSteps, deploy, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
-import { type Cluster, proveFromOutside } from '../proofs.ts';
+import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
-import { clusterMerged, type Field, fieldGroups, fields, hasFlag, type On } from './fields.ts';
+import { mergeClusterConfig, type Field, fieldGroups, fields, hasFlag, type ReconfigureContext } from './fields.ts';
 import { withPackage } from './with-package.ts';
 
 const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
@@ -40,7 +40,7 @@ const allAtOnce: SharingScenario = {
     // host-gw has no port
     const together = chosen.filter(({ name, prepare }) => prepare === undefined && !/taken back$|plugin\.port$/.test(name));
     await checkKilledApply(context, await applyChanges(context, first, 'stacked etcd, all at once', together));
-    await proveFromOutside(stage, context.cluster);
+    await verifyClusterExternally(stage, context.cluster);
   }),
 };
 
@@ -67,16 +67,16 @@ async function changeEach(stage: Stage, cluster: Cluster, selected: readonly Fie
       const { operator } = context.cluster;
       await operator.writeSpec({ ...spec, storage: { etcd: '/data/etcd' } });
       const ended = await operator.run('apply');
-      assert.equal(ended.status, 2, lastWords(ended));
+      assert.equal(ended.status, 2, describeExit(ended));
       assert.ok(ended.problems.every(({ code, params }) => code === 'spec.cannot-change' && params['way'] === 'rejoin'));
     });
     await checkInvalidFlag(context, spec);
   }
-  await proveFromOutside(stage, context.cluster);
+  await verifyClusterExternally(stage, context.cluster);
 }
 
 /** The cluster with a bundle that has a package, and its spec. */
-async function withPackageBundle(stage: Stage, deployed: Cluster): Promise<[On, Spec]> {
+async function withPackageBundle(stage: Stage, deployed: Cluster): Promise<[ReconfigureContext, Spec]> {
   const operator = deployed.operator.with({ bundle: await withPackage(stage, deployed.operator.bundle) });
   const cluster = { ...deployed, operator };
   const { nodes, version, topology: etcd } = cluster;
@@ -86,23 +86,23 @@ async function withPackageBundle(stage: Stage, deployed: Cluster): Promise<[On, 
 }
 
 /** Changes settings by one apply, and returns the new spec. */
-async function applyChanges(context: On, before: Spec, title: string, changes: readonly Field[]): Promise<Spec> {
+async function applyChanges(context: ReconfigureContext, before: Spec, title: string, changes: readonly Field[]): Promise<Spec> {
   const { stage, cluster } = context;
   const spec = changes.reduce((current, { change }) => change(current), before);
   for (const { name, prepare } of changes)
     if (prepare) await stage.step(`${name}: the hosts are prepared`, () => prepare(context));
   await cluster.operator.writeSpec(spec);
-  await whileWriting(stage, cluster, title, () => succeeded(cluster.operator.run('apply')));
-  for (const { name, runs: verify } of changes)
+  await whileWriting(stage, cluster, title, () => expectSuccess(cluster.operator.run('apply')));
+  for (const { name, verify } of changes)
     await stage.check(`${name}: the change has taken effect`, async () => {
       await until(name, 60, () => verify(context).then(() => true), stage.signal);
     });
-  await applyAgain(stage, cluster.operator);
+  await checkReapplyIsNoOp(stage, cluster.operator);
   return spec;
 }
 
 /** An apply is killed while the second master is changed, and resumed. */
-async function checkKilledApply(context: On, spec: Spec): Promise<void> {
+async function checkKilledApply(context: ReconfigureContext, spec: Spec): Promise<void> {
   const { operator } = context.cluster;
   await operator.writeSpec({ ...spec, network: { ...spec.network, nodePorts: '22000-23000' } });
   await whileWriting(context.stage, context.cluster, 'killed in the turn of the second master, and resumed', async () => {
@@ -113,23 +113,23 @@ async function checkKilledApply(context: On, spec: Spec): Promise<void> {
     });
     const killed = await barque.ended;
     assert.equal(killed.status, null, 'it was to be killed');
-    const ended = await succeeded(operator.startInWorkspace('resume').ended);
+    const ended = await expectSuccess(operator.startInWorkspace('resume').ended);
     await hasFlag('kube-apiserver', '--service-node-port-range=22000-23000')(context);
     return { seconds: killed.seconds + ended.seconds, events: [...killed.events, ...ended.events] };
   });
 }
 
 /** An invalid API server flag stops the rollout at the first master. The cluster stays up, and applying the previous spec repairs it. */
-async function checkInvalidFlag({ stage, cluster: { operator } }: On, spec: Spec): Promise<void> {
+async function checkInvalidFlag({ stage, cluster: { operator } }: ReconfigureContext, spec: Spec): Promise<void> {
   await stage.step('an unknown API server flag stops the rollout at the first master', async () => {
-    await operator.writeSpec(clusterMerged(spec, { apiServer: { extraArgs: [{ name: 'no-such-flag', value: '1' }] } }));
+    await operator.writeSpec(mergeClusterConfig(spec, { apiServer: { extraArgs: [{ name: 'no-such-flag', value: '1' }] } }));
     const ended = await operator.run('apply');
-    assert.equal(ended.status, 1, lastWords(ended));
+    assert.equal(ended.status, 1, describeExit(ended));
     const changedMasters = changedSteps(ended).filter((id) => id.startsWith('change-control-plane/'));
     assert.deepEqual(changedMasters, []);
   });
   await stage.step('applying the previous spec repairs the first master', async () => {
     await operator.writeSpec(spec);
-    await succeeded(operator.run('apply'));
+    await expectSuccess(operator.run('apply'));
   });
 }

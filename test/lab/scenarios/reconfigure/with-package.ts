@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../command.ts';
-import { changedBundle } from '../changed-bundle.ts';
+import { modifyBundleCopy } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
 
 /** A Debian package without files. */
@@ -16,7 +16,7 @@ export async function withPackage(stage: Stage, bundle: string): Promise<string>
   await writeFile(join(source, 'DEBIAN/control'), control);
   await run('dpkg-deb', ['--build', source, join(directory, file)], { signal: stage.signal });
   const deb = await readFile(join(directory, file));
-  return await changedBundle(stage, bundle, async (parts, { store }) => [
+  return await modifyBundleCopy(stage, bundle, async (parts, { store }) => [
     ...parts,
     { kind: 'os-package', name: labPackage, version: '1', arch: 'any', os: 'debian12', file, ...(await store(deb)) },
   ]);

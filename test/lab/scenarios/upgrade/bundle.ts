@@ -4,15 +4,15 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readPrivateKey } from '../../../../electron/engine/bundle/signature/keys.ts';
 import { signBundle } from '../../../../electron/engine/bundle/signature/sign-bundle.ts';
-import { minorOf, versioned, waypoints } from '../../../../shared/catalog/upgrade-path.ts';
+import { minorOf, versionedBinaryName, findIntermediateVersions } from '../../../../shared/catalog/upgrade-path.ts';
 import { type BundleManifest, bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
-import { controlPlaneImages, etcdImage } from '../../../../shared/needs/waypoints.ts';
+import { controlPlaneImages, etcdImage } from '../../../../shared/needs/intermediate-versions.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { run } from '../../command.ts';
-import { type Kit, kubernetesKit, programsOf } from '../../kit/kit.ts';
+import { type Kit, kubernetesKit, buildPrograms } from '../../kit/kit.ts';
 import { condaForgePath, recipesFor } from '../../kit/recipes.ts';
-import { bundle, kit, programIn, signingKeys } from '../../lab.ts';
+import { bundle, kit, programPath, signingKeys } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 import { imagesFor } from '../../bundle/contents.ts';
 import { Readable } from 'node:stream';
@@ -27,7 +27,7 @@ const readManifest = async (directory: string): Promise<BundleManifest> =>
  */
 export async function upgradeBundle(stage: Stage, from: string, to: string, change?: 'broken' | 'runc'): Promise<string> {
   const { lab, say, signal } = stage;
-  const between = waypoints(from, to) ?? assert.fail(`no upgrade from ${from} to ${to}`);
+  const between = findIntermediateVersions(from, to) ?? assert.fail(`no upgrade from ${from} to ${to}`);
   const directory = await stage.directory();
   const target = await bundle(lab, to, say, signal);
   await run('cp', ['-r', join(target, 'oci-layout'), join(target, 'index.json'), join(target, 'blobs'), directory], { signal });
@@ -50,7 +50,7 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, chan
     parts = [...parts.filter((part) => part.name !== name), ...images];
   }
   if (change === 'runc') {
-    const runc = Buffer.concat([await readFile(programIn(await kit(lab, to, say, signal), 'runc')), Buffer.from('patched')]);
+    const runc = Buffer.concat([await readFile(programPath(await kit(lab, to, say, signal), 'runc')), Buffer.from('patched')]);
     const { raw, blob } = await new Blobs(directory).pack(Readable.from([runc]), signal);
     parts = parts.map((part) => (part.kind === 'binary' && part.name === 'runc' ? { ...part, ...blob, installed: raw } : part));
   }
@@ -61,7 +61,7 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, chan
 
 async function etcdParts({ lab, say, signal }: Stage, directory: string, to: string, version: string): Promise<BundlePart[]> {
   const recipes = recipesFor(to).flatMap((recipe) => (recipe.name === 'etcd' ? [{ ...recipe, version }] : []));
-  const programs = await programsOf(lab, recipes, say, signal);
+  const programs = await buildPrograms(lab, recipes, say, signal);
   const image = { name: etcdImage(version), layers: [{ files: { 'usr/local/bin/etcd': 'etcd' } }] };
   return [
     await programPart(directory, programs, 'etcd', version, signal),
@@ -76,6 +76,14 @@ async function programPart(
   version: string,
   signal: AbortSignal,
 ): Promise<BundlePart> {
-  const { raw, blob } = await new Blobs(directory).pack(createReadStream(programIn(programs, name)), signal);
-  return { kind: 'binary', name: versioned(name, version), version, arch: 'amd64', ...blob, compression: 'gzip', installed: raw };
+  const { raw, blob } = await new Blobs(directory).pack(createReadStream(programPath(programs, name)), signal);
+  return {
+    kind: 'binary',
+    name: versionedBinaryName(name, version),
+    version,
+    arch: 'amd64',
+    ...blob,
+    compression: 'gzip',
+    installed: raw,
+  };
 }

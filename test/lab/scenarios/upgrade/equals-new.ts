@@ -3,7 +3,7 @@ import { down, onNode } from '../../lab.ts';
 import { deploy, type DeployOptions } from '../deploy.ts';
 import { changesBetween, type Footprint } from '../footprint.ts';
 import { type Kubectl, kubectlOutside } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 
@@ -46,7 +46,7 @@ async function readConfiguration({ lab }: Stage, { nodes }: Cluster, kubectl: Ku
 }
 
 /** Replaces the lab with a new cluster of the same version, and compares the two. */
-export async function equalsNew(stage: Stage, cluster: Cluster, options: DeployOptions): Promise<void> {
+export async function checkEqualsNewCluster(stage: Stage, cluster: Cluster, options: DeployOptions): Promise<void> {
   const read = async (one: Cluster) => readConfiguration(stage, one, await kubectlOutside(stage, one.operator, one.version));
   const upgradedConfig = await read(cluster);
   await down(stage.lab);

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { bundle, onNode } from '../../lab.ts';
-import { changesBetween, footprints, runtimePaths } from '../footprint.ts';
+import { changesBetween, readFootprints, runtimePaths } from '../footprint.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Cluster } from '../proofs.ts';
+import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
-import { applied, budget, image, server } from './workload.ts';
+import { applyObjects, disruptionBudget, image, webDeployment } from './workload.ts';
 import { until } from '../until.ts';
 
 /**
  * Creates obstacles to an upgrade, checks that dry runs report them, and removes them.
  * @param path the bundle for the whole upgrade path to `newest`
  */
-export async function obstaclesAreNamed(
+export async function checkDryRunFindsObstacles(
   stage: Stage,
   { operator, nodes }: Cluster,
   kubectl: Kubectl,
@@ -29,7 +29,7 @@ export async function obstaclesAreNamed(
     local: { path: '/tmp' },
     nodeAffinity: { required: onWorker },
   };
-  await applied(
+  await applyObjects(
     kubectl,
     {
       apiVersion: 'v1',
@@ -37,8 +37,8 @@ export async function obstaclesAreNamed(
       metadata: { name: 'bare' },
       spec: { terminationGracePeriodSeconds: 0, containers: [{ name: 'bare', image, command: ['sleep', '9999'] }] },
     },
-    server('lonely', 1, { volumes: [{ name: 'scratch', emptyDir: {} }] }),
-    budget('lonely', 1),
+    webDeployment('lonely', 1, { volumes: [{ name: 'scratch', emptyDir: {} }] }),
+    disruptionBudget('lonely', 1),
     {
       apiVersion: 'v1',
       kind: 'PersistentVolume',
@@ -49,7 +49,7 @@ export async function obstaclesAreNamed(
   await kubectl(['rollout', 'status', 'deployment/lonely', '--timeout=120s']);
   await onNode(lab, 'm1', `cp -p ${manifest} /tmp/saved.yaml && echo '# edited' >>${manifest}`);
   const names = nodes.map(({ name }) => name);
-  const before = await footprints(stage, names, runtimePaths);
+  const before = await readFootprints(stage, names, runtimePaths);
   const dryRun = async (one: string, ...flags: string[]) => {
     const { problems, warnings } = await operator.operate(['upgrade', '-b', one, '--dry-run', ...flags]).ended;
     return [...problems, ...warnings.map(({ problem }) => problem)].map(({ code }) => code);
@@ -60,7 +60,7 @@ export async function obstaclesAreNamed(
     ...(await dryRun(path, '--service', 'default/shpo')),
     ...(await dryRun(path, '--lose-pods', '--discard-edits')),
   ]);
-  const changes = changesBetween(before, await footprints(stage, names, runtimePaths));
+  const changes = changesBetween(before, await readFootprints(stage, names, runtimePaths));
   await onNode(
     lab,
     'w1',

@@ -4,19 +4,19 @@ import { listBackups } from '../../../../electron/engine/workspace/backups/backu
 import { availabilityLines, longestOutage } from '../../../../shared/operations/run/availability.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { condaForgePath } from '../../kit/recipes.ts';
-import { hasKits, lacksConda } from '../../kit/kit.ts';
+import { hasKits, findMissingConda } from '../../kit/kit.ts';
 import { labSpec, off, on, onNode } from '../../lab.ts';
-import { type Barque, type Ended, lastWords } from '../barque.ts';
-import { applyAgain, changedSteps, deploy, type DeployOptions, prepare, succeeded } from '../deploy.ts';
+import { type Barque, type BarqueResult, describeExit } from '../barque.ts';
+import { checkReapplyIsNoOp, changedSteps, deploy, type DeployOptions, prepareLab, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import { type Cluster, proveFromOutside } from '../proofs.ts';
-import { builtAt, lacksCommit, releases } from '../releases.ts';
+import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
+import { buildRelease, findMissingCommit, releases } from '../releases.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { whileWriting } from '../while-writing.ts';
 import { upgradeBundle } from './bundle.ts';
-import { equalsNew } from './equals-new.ts';
-import { obstaclesAreNamed } from './obstacles.ts';
-import { deployService, whileCalling } from './workload.ts';
+import { checkEqualsNewCluster } from './equals-new.ts';
+import { checkDryRunFindsObstacles } from './obstacles.ts';
+import { deployService, whileCallingService } from './workload.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 
 const [v131, v134, v135, v136, v137] = [condaForgePath[0], condaForgePath[3], '1.35.12', '1.36.8', '1.37.3'];
@@ -35,7 +35,7 @@ export interface Upgradable extends Cluster {
  * Deploys version `from` with the lab's settings for `to`, as the dry run advises on cgroup v1.
  * @param release the commit of Barque that deploys; by default this checkout
  */
-export async function upgradable(
+export async function deployForUpgrade(
   stage: Stage,
   from: string,
   to: string,
@@ -43,18 +43,23 @@ export async function upgradable(
   release?: string,
 ): Promise<Upgradable> {
   const path = await stage.step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
-  const runOptions = release === undefined ? {} : { program: await builtAt(stage, release) };
-  const cluster = await prepare(stage, { ...options, version: from });
+  const runOptions = release === undefined ? {} : { program: await buildRelease(stage, release) };
+  const cluster = await prepareLab(stage, { ...options, version: from });
   const { operator, nodes } = cluster;
   await operator.writeSpec({ ...labSpec(nodes, { ...options, kubernetes: to }), kubernetes: { version: from } });
-  await stage.step(`deployed by ${release ?? 'this checkout'}`, () => succeeded(operator.run('apply', runOptions)));
+  await stage.step(`deployed by ${release ?? 'this checkout'}`, () => expectSuccess(operator.run('apply', runOptions)));
   await deployService(await kubectlOutside(stage, operator, from));
   return { ...cluster, to, path, options };
 }
 
 /** Runs an operation under the writing client and a client of the service, and reports what Barque itself has measured. */
-async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () => Promise<Pick<Ended, 'seconds' | 'events'>>) {
-  const { events } = await whileCalling(stage, cluster.nodes[0]?.addresses[0] ?? '', () =>
+async function underLoad(
+  stage: Stage,
+  cluster: Cluster,
+  title: string,
+  run: () => Promise<Pick<BarqueResult, 'seconds' | 'events'>>,
+) {
+  const { events } = await whileCallingService(stage, cluster.nodes[0]?.addresses[0] ?? '', () =>
     whileWriting(stage, cluster, title, run, budgetMs),
   );
   const end = events.at(-1);
@@ -79,30 +84,34 @@ async function verifyUpgraded(stage: Stage, { to, path, options, ...cluster }: U
     const kubectl = await kubectlOutside(stage, operator, to);
     assert.doesNotMatch(await kubectl(['get', 'nodes', '--show-labels']), /SchedulingDisabled|barque-/);
   });
-  await proveFromOutside(stage, { ...cluster, version: to, operator, isUpgraded: true });
-  await applyAgain(stage, operator);
+  await verifyClusterExternally(stage, { ...cluster, version: to, operator, isUpgraded: true });
+  await checkReapplyIsNoOp(stage, operator);
   return { ...cluster, version: to, operator };
 }
 
 async function upgradeUnderLoad(stage: Stage, cluster: Upgradable): Promise<Cluster> {
   await underLoad(stage, cluster, 'barque upgrade', () =>
-    succeeded(cluster.operator.operate(['upgrade', '-b', cluster.path, ...monitored]).ended),
+    expectSuccess(cluster.operator.operate(['upgrade', '-b', cluster.path, ...monitored]).ended),
   );
   return verifyUpgraded(stage, cluster);
 }
 
 /** Runs barque, and kills it at the `nth` change in a step with one of these titles. */
-async function killAtChange(start: (onEvent: (event: RunEvent) => void) => Barque, title: string, nth: number): Promise<Ended> {
+async function killAtChange(
+  start: (onEvent: (event: RunEvent) => void) => Barque,
+  title: string,
+  nth: number,
+): Promise<BarqueResult> {
   let changes = 0;
   const barque = start((event) => {
     if (event.type === 'resource-changing' && event.step.startsWith(`${title}/`) && ++changes === nth) barque.kill();
   });
   const ended = await barque.ended;
-  assert.equal(ended.status, null, `not killed in ${title}: ${lastWords(ended)}`);
+  assert.equal(ended.status, null, `not killed in ${title}: ${describeExit(ended)}`);
   return ended;
 }
 
-const combineRuns = (runs: readonly Ended[]): Pick<Ended, 'seconds' | 'events'> => ({
+const combineRuns = (runs: readonly BarqueResult[]): Pick<BarqueResult, 'seconds' | 'events'> => ({
   seconds: runs.reduce((sum, { seconds }) => sum + seconds, 0),
   events: runs.flatMap(({ events }) => events),
 });
@@ -112,13 +121,13 @@ export const upgrade: Scenario = {
   isCached: hasKits(v134, v135, v136),
   shows: `${v134}, deployed by ${releases.second}, to ${v137} in one run, external etcd 3.6 to 3.7: the dry run names ten obstacles; five seeded SIGKILLs`,
   minutes: 60,
-  lacks: async () => (await lacksCommit(releases.second)) ?? lacksConda(),
+  lacks: async () => (await findMissingCommit(releases.second)) ?? findMissingConda(),
   run: async (stage) => {
-    const cluster = await upgradable(stage, v134, v137, { workers: 2 }, releases.second);
+    const cluster = await deployForUpgrade(stage, v134, v137, { workers: 2 }, releases.second);
     const { operator, path } = cluster;
     const kubectl = await kubectlOutside(stage, operator, v134);
     await stage.check('the dry run reports ten obstacles, and changes nothing', () =>
-      obstaclesAreNamed(stage, cluster, kubectl, path, v137),
+      checkDryRunFindsObstacles(stage, cluster, kubectl, path, v137),
     );
     const seed = Number(process.env['BARQUE_SEED'] ?? 1);
     const kills = [
@@ -133,12 +142,12 @@ export const upgrade: Scenario = {
       killAtChange((onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }), 'take-snapshot', 1),
     );
     const killAndResumeRepeatedly = async () => {
-      const runs: Ended[] = [];
+      const runs: BarqueResult[] = [];
       for (const [title, maxChange] of kills) {
         const [nth = 1] = fc.sample(fc.noBias(fc.integer({ min: 1, max: maxChange })), { seed: seed + runs.length, numRuns: 1 });
         runs.push(await killAtChange((onEvent) => operator.operate(['resume'], { onEvent }), title, nth));
       }
-      return combineRuns([...runs, await succeeded(operator.operate(['resume']).ended)]);
+      return combineRuns([...runs, await expectSuccess(operator.operate(['resume']).ended)]);
     };
     await underLoad(stage, cluster, 'barque upgrade, killed five times', killAndResumeRepeatedly);
     await verifyUpgraded(stage, cluster);
@@ -150,9 +159,9 @@ export const upgradeFirstRelease: Scenario = {
   isCached: hasKits(v134, v135),
   shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd; then runc alone`,
   minutes: 30,
-  lacks: async () => (await lacksCommit(releases.first)) ?? lacksConda(),
+  lacks: async () => (await findMissingCommit(releases.first)) ?? findMissingConda(),
   run: async (stage) => {
-    const cluster = await upgradable(stage, v134, v135, { workers: 2 }, releases.first);
+    const cluster = await deployForUpgrade(stage, v134, v135, { workers: 2 }, releases.first);
     await stage.step('both CoreDNS pods are on w1', async () => {
       const kubectl = await kubectlOutside(stage, cluster.operator, v134);
       const others = cluster.nodes.map(({ name }) => name).filter((name) => name !== 'w1');
@@ -166,7 +175,7 @@ export const upgradeFirstRelease: Scenario = {
       const kubectl = await kubectlOutside(stage, operator, v135);
       const containers = () => kubectl(['get', 'pods', '-n', 'default', '-o', 'jsonpath={..containerID}']);
       const before = await containers();
-      await succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, v135, v135, 'runc')]).ended);
+      await expectSuccess(operator.operate(['upgrade', '-b', await upgradeBundle(stage, v135, v135, 'runc')]).ended);
       for (const { name } of nodes) assert.equal(await onNode(stage.lab, name, `tail -c 7 ${layout.bin}/runc`), 'patched');
       assert.deepEqual([await containers(), before !== ''], [before, true]);
     });
@@ -178,10 +187,14 @@ export const upgradeOldEtcd: Scenario = {
   isCached: hasKits(...condaForgePath),
   shows: `${v131} to ${v134} in one run, stacked etcd 3.5 to 3.6; the result equals a new cluster`,
   minutes: 60,
-  lacks: lacksConda,
+  lacks: findMissingConda,
   run: async (stage) => {
     const options = { workers: 2, etcd: 'stacked' } as const;
-    await equalsNew(stage, await upgradeUnderLoad(stage, await upgradable(stage, v131, v134, options)), options);
+    await checkEqualsNewCluster(
+      stage,
+      await upgradeUnderLoad(stage, await deployForUpgrade(stage, v131, v134, options)),
+      options,
+    );
   },
 };
 
@@ -193,15 +206,19 @@ export const upgradeStacked: Scenario = {
   run: async (stage) => {
     const { lab, step } = stage;
     const broken = await step('build a bundle with a broken API server', () => upgradeBundle(stage, v136, v137, 'broken'));
-    const cluster = await upgradable(stage, v136, v137, { workers: 2, etcd: 'stacked' });
+    const cluster = await deployForUpgrade(stage, v136, v137, { workers: 2, etcd: 'stacked' });
     const { operator, path } = cluster;
     await underLoad(stage, cluster, 'an API server that cannot start is rolled back', async () => {
       const ended = await operator.operate(['upgrade', '-b', broken, ...monitored]).ended;
       const changed = changedSteps(ended).filter((id) => id.includes('control-plane/'));
-      assert.deepEqual([ended.status, changed.map((id) => id.split('/')[0])], [1, ['roll-back-control-plane']], lastWords(ended));
+      assert.deepEqual(
+        [ended.status, changed.map((id) => id.split('/')[0])],
+        [1, ['roll-back-control-plane']],
+        describeExit(ended),
+      );
       return ended;
     });
-    await applyAgain(stage, operator);
+    await checkReapplyIsNoOp(stage, operator);
     await step('a master loses power while it is upgraded', async () => {
       const { events } = await killAtChange(
         (onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }),
@@ -214,7 +231,7 @@ export const upgradeStacked: Scenario = {
       await off(lab, host);
       await on(lab, host);
     });
-    await underLoad(stage, cluster, 'barque resume', () => succeeded(operator.operate(['resume']).ended));
+    await underLoad(stage, cluster, 'barque resume', () => expectSuccess(operator.operate(['resume']).ended));
     await stage.check('each backup states the versions that ran', async () => {
       const backups = await listBackups({ dir: operator.workspace });
       const versions = backups.map(({ kubernetes = [], etcd }) => `${kubernetes.join()} ${etcd.version.slice(0, 3)}`);
@@ -229,14 +246,14 @@ export const upgradeStacked: Scenario = {
 async function rebootAll(
   stage: Stage,
   { nodes, operator }: Cluster,
-  wrap: (run: () => Promise<Ended>) => Promise<Ended>,
+  wrap: (run: () => Promise<BarqueResult>) => Promise<BarqueResult>,
   ...flags: string[]
 ) {
   const onAll = (command: string) => Promise.all(nodes.map(({ name }) => onNode(stage.lab, name, command)));
   const readBootIds = () => onAll('cat /proc/sys/kernel/random/boot_id');
   const before = await readBootIds();
   const { events } = await wrap(() =>
-    succeeded(operator.operate(['reboot', '--run', 'echo patched >>/root/patched', ...flags]).ended),
+    expectSuccess(operator.operate(['reboot', '--run', 'echo patched >>/root/patched', ...flags]).ended),
   );
   const end = events.at(-1);
   for (const line of availabilityLines((end?.type === 'run-finished' && end.availability) || [], 'en'))
@@ -267,21 +284,21 @@ export const upgradeEqualsNew: Scenario = {
   minutes: 45,
   run: async (stage) => {
     const options = { masters: 1, workers: 1, etcd: 'stacked' } as const;
-    const cluster = await upgradable(stage, v135, v137, options);
+    const cluster = await deployForUpgrade(stage, v135, v137, options);
     const { operator, path } = cluster;
     const kubectl = await kubectlOutside(stage, operator, v136);
     // with one worker the budget would block its drain
     await kubectl(['delete', 'pdb/shop']);
-    await stage.step('barque upgrade', () => succeeded(operator.operate(['upgrade', '-b', path]).ended));
+    await stage.step('barque upgrade', () => expectSuccess(operator.operate(['upgrade', '-b', path]).ended));
     const now = await verifyUpgraded(stage, cluster);
     const isCordoned = async () => (await kubectl(['get', 'node', 'w1'])).includes('SchedulingDisabled');
     await stage.check('a drained node stays cordoned across its reboot, until it is uncordoned', async () => {
-      await succeeded(operator.operate(['node', 'drain', 'w1']).ended);
-      await succeeded(operator.operate(['reboot', '--node', 'w1']).ended);
+      await expectSuccess(operator.operate(['node', 'drain', 'w1']).ended);
+      await expectSuccess(operator.operate(['reboot', '--node', 'w1']).ended);
       assert.ok(await isCordoned());
-      await succeeded(operator.operate(['node', 'uncordon', 'w1']).ended);
+      await expectSuccess(operator.operate(['node', 'uncordon', 'w1']).ended);
       assert.ok(!(await isCordoned()));
     });
-    await equalsNew(stage, now, options);
+    await checkEqualsNewCluster(stage, now, options);
   },
 };

@@ -11,11 +11,11 @@ import type { Stage } from '../stage.ts';
 export const image = `${repositories.busybox}:${tags.busybox}`;
 const nodePort = 30080;
 
-export const applied = (kubectl: Kubectl, ...items: object[]): Promise<string> =>
+export const applyObjects = (kubectl: Kubectl, ...items: object[]): Promise<string> =>
   kubectl(['apply', '-f', '-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
 
 /** A web server that keeps serving during termination, until kube-proxy has removed its endpoint. */
-export const server = (name: string, replicas: number, more: object = {}): object => ({
+export const webDeployment = (name: string, replicas: number, more: object = {}): object => ({
   ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name } },
   spec: {
     replicas,
@@ -40,7 +40,7 @@ export const server = (name: string, replicas: number, more: object = {}): objec
   },
 });
 
-export const budget = (name: string, minAvailable: number): object => ({
+export const disruptionBudget = (name: string, minAvailable: number): object => ({
   ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name } },
   spec: { minAvailable, selector: { matchLabels: { app: name } } },
 });
@@ -48,7 +48,7 @@ export const budget = (name: string, minAvailable: number): object => ({
 /** Deploys a NodePort service with two replicas and a PodDisruptionBudget of one. */
 export async function deployService(kubectl: Kubectl): Promise<void> {
   const service = { selector: { app: 'shop' }, type: 'NodePort', ports: [{ port: 8080, nodePort }] };
-  await applied(kubectl, server('shop', 2), budget('shop', 1), {
+  await applyObjects(kubectl, webDeployment('shop', 2), disruptionBudget('shop', 1), {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name: 'shop' },
@@ -74,7 +74,7 @@ process.stdin.on('end', () => clearInterval(timer)).resume();
 process.on('exit', () => console.log(JSON.stringify({ sent, failed })));`;
 
 /** Runs `work` while a client calls the service at a node's address. No request may fail. */
-export async function whileCalling<T>({ lab, say, check }: Stage, address: string, work: () => Promise<T>): Promise<T> {
+export async function whileCallingService<T>({ lab, say, check }: Stage, address: string, work: () => Promise<T>): Promise<T> {
   const [file, ...args] = argvInLab(lab, [process.execPath, '-e', client, `http://${address}:${nodePort}/`]);
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   const output = text(child.stdout);

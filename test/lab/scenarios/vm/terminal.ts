@@ -18,7 +18,10 @@ export interface Terminal {
 }
 
 /** Types a line into a shell on a terminal, and answers its questions. Returns what appeared. @throws if it fails */
-export async function typed(line: string, { through = [], cwd, env, answers, onText, signal }: Terminal): Promise<string> {
+export async function runInTerminal(
+  line: string,
+  { through = [], cwd, env, answers, onText, signal }: Terminal,
+): Promise<string> {
   const [file, ...args] = [...through, 'script', '-qefc', `stty cols 200 rows 50; ${line}`, '/dev/null'];
   const child = spawn(file, args, {
     cwd,

@@ -4,14 +4,14 @@ import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { run } from '../../command.ts';
-import { argvInLab, onNode, password, up, virtualAddress } from '../../lab.ts';
+import { argvInLab, onNode, password, up, vipAddress } from '../../lab.ts';
 import { behindProxy } from '../bundle/proxy.ts';
 import { deploy } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { readmeCommands } from './readme-commands.ts';
-import { type Answers, type Terminal, typed } from './terminal.ts';
+import { type Answers, type Terminal, runInTerminal } from './terminal.ts';
 
 const repository = join(import.meta.dirname, '../../../..');
 /** The file for the terminal's output. */
@@ -21,7 +21,7 @@ const transcript = join(repository, 'coverage/lab-readme.txt');
 const answers: Answers = [
   [/^> $/, '10.77.0.11 m1 master,worker', ''],
   [/^SSH user.*: $/, 'ops'],
-  [/^A free address.*: $/, virtualAddress(1)],
+  [/^A free address.*: $/, vipAddress(1)],
   [/\[y\/N\] $/, 'y'],
   [/passphrase.*: $|^repeat it: $/, 'the passphrase of the lab'],
   [/^secret ".*: $/, password],
@@ -46,7 +46,7 @@ export const readme: Scenario = {
         if (/ (plan|apply|verify) /.test(line)) await onNode(lab, 'm1', `date -s @${Math.round(Date.now() / 1000)}`, { signal });
         terminal.onText(`$ ${line}\n`);
         const [command, from] = [line.replace(/\s+#.*/, ''), performance.now()];
-        await step(command, () => typed(line, terminal));
+        await step(command, () => runInTerminal(line, terminal));
         if (/ (apply|verify) /.test(command)) say(`        ${command}: ${((performance.now() - from) / 60_000).toFixed(1)} min`);
       }
     };

@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright';
-import { complaintsOf } from '../../../e2e/face.ts';
-import { serving, type WebProcess } from '../../../e2e/web-process.ts';
+import { collectPageErrors } from '../../../e2e/browser.ts';
+import { waitUntilServing, type WebProcess } from '../../../e2e/web-process.ts';
 import { argvInLab, type Lab } from '../../lab.ts';
-import { program, trusting } from '../barque.ts';
+import { program, trustedKeysEnv } from '../barque.ts';
 import type { Stage } from '../stage.ts';
 
 /** The time limit for a screen that waits for hosts; runs have a longer one. */
@@ -14,7 +14,7 @@ const screenTimeoutMs = 60_000;
 export interface OpenWizard {
   readonly page: Page;
   /** Errors of the page, and violations of its content security policy. */
-  readonly complaints: readonly string[];
+  readonly pageErrors: readonly string[];
   readonly close: () => Promise<void>;
 }
 
@@ -40,11 +40,11 @@ export async function openWizard({ lab, signal }: Stage, browser: string, direct
     });
     context.setDefaultTimeout(screenTimeoutMs);
     const page = await context.newPage();
-    const pageErrors = complaintsOf(page);
+    const pageErrors = collectPageErrors(page);
     await page.goto(host.address);
     return {
       page,
-      complaints: pageErrors,
+      pageErrors,
       close: async () => {
         signal.removeEventListener('abort', end);
         await opened.close();
@@ -69,6 +69,6 @@ async function startHost(lab: Lab, directory: string, signal: AbortSignal): Prom
   const [file, ...argv] = argvInLab(lab, [process.execPath, program, 'web', '--no-browser']);
   const config = join(directory, 'config');
   await mkdir(config);
-  const env = { ...process.env, ...trusting(lab), HOME: directory, BARQUE_HOME: directory, BARQUE_CONFIG: config };
-  return serving(spawn(file, argv, { stdio: ['ignore', 'pipe', 'pipe'], env, signal }));
+  const env = { ...process.env, ...trustedKeysEnv(lab), HOME: directory, BARQUE_HOME: directory, BARQUE_CONFIG: config };
+  return waitUntilServing(spawn(file, argv, { stdio: ['ignore', 'pipe', 'pipe'], env, signal }));
 }

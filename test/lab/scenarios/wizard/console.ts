@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright';
 import { serviceLogs } from '../../../../shared/cluster/node-details.ts';
-import { endsWith } from './screens.ts';
+import { waitForHeadline } from './screens.ts';
 
 const timeout = 3 * 60_000;
 
@@ -9,13 +9,13 @@ const open = (page: Page, name: string): Promise<void> =>
   page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
 
 /** Opens the overview, which refreshes itself, and waits until it shows all these texts. */
-export async function overviewSays(page: Page, ...texts: readonly string[]): Promise<void> {
+export async function waitForOverviewTexts(page: Page, ...texts: readonly string[]): Promise<void> {
   await open(page, 'Overview');
   for (const text of texts) await page.locator('main').getByText(text, { exact: true }).first().waitFor({ timeout });
 }
 
 /** Every node is Ready, with its version, and its use of memory and disk. */
-export async function readNodes(page: Page, count: number, version: string): Promise<void> {
+export async function checkNodesScreen(page: Page, count: number, version: string): Promise<void> {
   await open(page, 'Nodes');
   const rows = page.locator('.node-row').filter({ hasText: `v${version}` });
   await rows.nth(count - 1).waitFor();
@@ -23,7 +23,7 @@ export async function readNodes(page: Page, count: number, version: string): Pro
 }
 
 /** A master has its conditions, its system pods and its events, and every log has lines. */
-export async function readMaster(page: Page, name: string): Promise<void> {
+export async function checkMasterScreen(page: Page, name: string): Promise<void> {
   await page.getByRole('link', { name, exact: true }).click();
   for (const text of ['kubelet is posting ready status', `kube-apiserver-${name}`, 'RegisteredNode'])
     await page.getByRole('cell', { name: text }).first().waitFor();
@@ -43,15 +43,15 @@ export async function beginReplacement(page: Page, node: string, address: string
 }
 
 /** Follows both runs of a replacement, with the new host's key accepted between them. */
-export async function replace(page: Page, node: string): Promise<void> {
+export async function runReplacement(page: Page, node: string): Promise<void> {
   await page.getByRole('button', { name: 'Replace node' }).click();
   const trust = page.getByRole('dialog', { name: 'Is this the right host?' });
   await trust.getByRole('button', { name: 'Accept' }).click({ timeout: 2 * timeout });
-  await endsWith(page, `Node replaced: ${node}`, 8);
+  await waitForHeadline(page, `Node replaced: ${node}`, 8);
 }
 
 /** The names of the latest runs, newest first. */
-export async function history(page: Page): Promise<string[]> {
+export async function readRunHistory(page: Page): Promise<string[]> {
   await open(page, 'History');
   await page.getByRole('heading', { name: 'History' }).waitFor();
   await page.locator('tbody tr a').first().waitFor();

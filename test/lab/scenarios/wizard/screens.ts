@@ -8,7 +8,7 @@ import type { Spec } from '../operator.ts';
 const nextButton = (page: Page) => page.locator('.actions').locator('button, a').last();
 
 /** Creates a cluster and selects its bundle. */
-export async function begin(page: Page, name: string, bundle: string): Promise<void> {
+export async function createCluster(page: Page, name: string, bundle: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Name of the cluster' }).fill(name);
   await page.getByRole('button', { name: 'Begin' }).click();
   const field = page.locator('.path-field').getByRole('textbox');
@@ -73,7 +73,7 @@ export async function readPlan(page: Page, hosts: readonly string[]): Promise<vo
 }
 
 /** Types the cluster's name, which is required to start. */
-export async function start(page: Page, name: string): Promise<void> {
+export async function confirmAndStart(page: Page, name: string): Promise<void> {
   assert.equal(await nextButton(page).isEnabled(), false, 'it begins without the name');
   await page.getByRole('textbox', { name: "Cluster's name" }).fill(name);
   await nextButton(page).click();
@@ -81,14 +81,14 @@ export async function start(page: Page, name: string): Promise<void> {
 }
 
 /** Reloads the UI during the run, and checks that it still shows the run. */
-export async function comeBack(page: Page): Promise<void> {
+export async function reloadDuringRun(page: Page): Promise<void> {
   await page.locator('.matrix').waitFor();
   await page.reload();
   await page.locator('.matrix').waitFor();
 }
 
 /** Follows the run to its end. @throws with the problems on the screen */
-export async function watch(page: Page, minutes: number): Promise<void> {
+export async function waitForDeployment(page: Page, minutes: number): Promise<void> {
   const handOver = page.getByRole('link', { name: 'To the hand-over' });
   const problemCard = page.getByRole('alert').getByRole('article');
   await handOver
@@ -108,7 +108,7 @@ export async function exportAll(page: Page): Promise<string> {
 }
 
 /** Reads the certificates from every node: nothing is wrong. */
-export async function lookAtCertificates(page: Page): Promise<void> {
+export async function checkCertificatesScreen(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Certificates', exact: true }).click();
   await page.getByRole('button', { name: 'Check now', exact: true }).click();
   await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor();
@@ -119,11 +119,11 @@ export async function renewAll(page: Page, minutes: number): Promise<void> {
   await page.getByRole('button', { name: 'Renew now…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Renew', exact: true }).click();
   await page.locator('.matrix').waitFor();
-  await endsWith(page, 'Certificates renewed', minutes);
+  await waitForHeadline(page, 'Certificates renewed', minutes);
 }
 
 /** Follows a run to its headline. @throws with the problems on the screen */
-export async function endsWith(page: Page, headline: string, minutes: number): Promise<void> {
+export async function waitForHeadline(page: Page, headline: string, minutes: number): Promise<void> {
   const problemCard = page.getByRole('alert').getByRole('article');
   await page
     .getByRole('heading', { name: headline })

@@ -5,26 +5,33 @@ import { join } from 'node:path';
 import PizZip from 'pizzip';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { layout } from '../../../../shared/model/layout.ts';
-import { provideBrowser } from '../../../e2e/needs.ts';
+import { provideBrowser } from '../../../e2e/prerequisites.ts';
 import { labSpec, off, onNode, up, type LabNode } from '../../lab.ts';
 import { newOperator } from '../operator.ts';
-import { proveFromOutside } from '../proofs.ts';
+import { verifyClusterExternally } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { openWizard } from './browser.ts';
-import { beginReplacement, history, overviewSays, readMaster, readNodes, replace } from './console.ts';
+import {
+  beginReplacement,
+  readRunHistory,
+  waitForOverviewTexts,
+  checkMasterScreen,
+  checkNodesScreen,
+  runReplacement,
+} from './console.ts';
 import {
   acceptHosts,
-  begin,
-  comeBack,
+  createCluster,
+  reloadDuringRun,
   exportAll,
   fillNetwork,
   fillNodes,
-  lookAtCertificates,
+  checkCertificatesScreen,
   passChecks,
   readPlan,
   renewAll,
-  start,
-  watch,
+  confirmAndStart,
+  waitForDeployment,
 } from './screens.ts';
 
 /** The directory for pictures of the screens. */
@@ -65,11 +72,9 @@ export const wizard: Scenario = {
     const spec = labSpec(nodes, { kubernetes: version });
     const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec));
     await mkdir(pictures, { recursive: true });
-    const {
-      page,
-      complaints: pageErrors,
-      close,
-    } = await step('start the web server and a browser', () => openWizard(stage, browser, operator.directory));
+    const { page, pageErrors, close } = await step('start the web server and a browser', () =>
+      openWizard(stage, browser, operator.directory),
+    );
     const screen = async <T>(title: string, picture: string, work: () => Promise<T>): Promise<T> =>
       step(title, async () => {
         try {
@@ -79,15 +84,15 @@ export const wizard: Scenario = {
         }
       });
     try {
-      await screen('create a cluster and verify its bundle', '1-bundle', () => begin(page, name, operator.bundle));
+      await screen('create a cluster and verify its bundle', '1-bundle', () => createCluster(page, name, operator.bundle));
       await screen('paste the node table and save the passwords in the vault', '2-nodes', () => fillNodes(page, spec.nodes));
       await screen('accept the host keys', '3-hosts', () => acceptHosts(page));
       await screen('enter the VIP and the advanced settings', '4-network', () => fillNetwork(page, spec));
       await screen('preflight finds no blocker', '5-checks', () => passChecks(page));
       await screen('the plan lists the changes by host', '6-confirm', () => readPlan(page, ['m1', 'm2 … m3', 'w1']));
-      await screen("the deployment starts after the cluster's name is typed", '7-begun', () => start(page, name));
-      await screen('the UI is reloaded, and shows the run again', '8-back', () => comeBack(page));
-      await screen('the deployment finishes', '9-hand-over', () => watch(page, 10));
+      await screen("the deployment starts after the cluster's name is typed", '7-begun', () => confirmAndStart(page, name));
+      await screen('the UI is reloaded, and shows the run again', '8-back', () => reloadDuringRun(page));
+      await screen('the deployment finishes', '9-hand-over', () => waitForDeployment(page, 10));
       await screen('the export is one zip without private keys', '10-exported', async () => {
         const { files } = new PizZip(await readFile(await exportAll(page)));
         assert.ok(files['cluster.yaml'] && files['report.zh.md'], `it has ${Object.keys(files).join(', ')}`);
@@ -96,7 +101,7 @@ export const wizard: Scenario = {
         for (const node of nodes) assert.ok(report.includes(node.name), `the report does not name ${node.name}`);
       });
       const before = await readSerials(stage, nodes);
-      await screen('the certificate check finds no problem', '11-certificates', () => lookAtCertificates(page));
+      await screen('the certificate check finds no problem', '11-certificates', () => checkCertificatesScreen(page));
       await screen('the renewal of all certificates finishes', '12-renewed', () => renewAll(page, 5));
       await step('every leaf certificate on the masters is new, and the CA is unchanged', async () => {
         const after = await readSerials(stage, nodes);
@@ -108,19 +113,20 @@ export const wizard: Scenario = {
           );
         say(`        ${before.size} certificates`);
       });
-      const waitForHealthyOverview = () => overviewSays(page, 'healthy', '4 of 4', 'The cluster survives the loss of 1 master.');
+      const waitForHealthyOverview = () =>
+        waitForOverviewTexts(page, 'healthy', '4 of 4', 'The cluster survives the loss of 1 master.');
       await screen('the overview shows a healthy cluster', '13-overview', waitForHealthyOverview);
-      await screen('the node list shows memory and disk usage', '14-nodes', () => readNodes(page, nodes.length, version));
-      await screen('a master’s page shows its conditions, pods, events and logs', '15-node', () => readMaster(page, 'm1'));
+      await screen('the node list shows memory and disk usage', '14-nodes', () => checkNodesScreen(page, nodes.length, version));
+      await screen('a master’s page shows its conditions, pods, events and logs', '15-node', () => checkMasterScreen(page, 'm1'));
       await screen('m1 loses power: the overview shows that no further master may fail', '16-lost', async () => {
         await off(lab, 'm1');
-        await overviewSays(page, 'degraded', 'No further master may fail: the cluster could stop working.', '3 of 4');
+        await waitForOverviewTexts(page, 'degraded', 'No further master may fail: the cluster could stop working.', '3 of 4');
       });
       const spare = hosts.find((host) => host.name === 'm4')?.addresses[0] ?? '';
       await screen('enter the address of the replacement host', '17-replace', () => beginReplacement(page, 'm1', spare));
-      await screen('the replacement of m1 finishes', '18-replaced', () => replace(page, 'm1'));
+      await screen('the replacement of m1 finishes', '18-replaced', () => runReplacement(page, 'm1'));
       await screen('the history names every run', '19-history', async () =>
-        assert.deepEqual(await history(page), [
+        assert.deepEqual(await readRunHistory(page), [
           ...['Replacement, step 2 of 2: m1', 'Replacement, step 1 of 2: m1'],
           ...['Renewal', 'Deployment'],
         ]),
@@ -130,13 +136,13 @@ export const wizard: Scenario = {
     } finally {
       await close();
     }
-    await proveFromOutside(stage, {
+    await verifyClusterExternally(stage, {
       operator: operator.with({ workspace: join(operator.directory, name) }),
       nodes: without('m1'),
       version,
       topology: 'external',
-      card: 1,
-      holders: 1,
+      nic: 1,
+      vipHolderCount: 1,
     });
   },
 };

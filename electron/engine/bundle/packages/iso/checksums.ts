@@ -1,7 +1,7 @@
 import { open } from 'node:fs/promises';
 import { problem, ProblemError } from '../../../../../shared/problems/problem.ts';
 import { decodeFile } from '../../../../../shared/spec/import/decode-file.ts';
-import { reasonOf } from '../../../util/durable-file.ts';
+import { fsErrorReason } from '../../../util/durable-file.ts';
 
 const maxFileBytes = 1024 * 1024;
 
@@ -14,7 +14,7 @@ const maxFileBytes = 1024 * 1024;
 export async function readChecksums(sumsOrPaths: readonly string[]): Promise<ReadonlySet<string>> {
   const sums = new Set<string>();
   for (const argument of sumsOrPaths) {
-    const found = isSum(argument) ? [argument] : checksumsIn(await readText(argument));
+    const found = isSum(argument) ? [argument] : parseChecksums(await readText(argument));
     if (found.length === 0) throw unreadable(argument, 'no SHA-256 sums in it');
     for (const sum of found) sums.add(`sha256:${sum.toLowerCase()}`);
   }
@@ -34,7 +34,7 @@ const lineFormats = [
   /^((?:[0-9a-f]{2} ){31}[0-9a-f]{2})$/i,
 ];
 
-export const checksumsIn = (text: string): string[] =>
+export const parseChecksums = (text: string): string[] =>
   text
     .split(/[\r\n]+/)
     .flatMap((line) => lineFormats.flatMap((format) => format.exec(line.trim())?.[1]?.replaceAll(' ', '') ?? []).slice(0, 1));
@@ -51,7 +51,7 @@ async function readText(path: string): Promise<string> {
       await file.close();
     }
   } catch (error) {
-    throw error instanceof ProblemError ? error : unreadable(path, reasonOf(error));
+    throw error instanceof ProblemError ? error : unreadable(path, fsErrorReason(error));
   }
 }
 

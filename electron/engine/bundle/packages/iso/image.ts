@@ -1,18 +1,18 @@
 import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { problem, ProblemError } from '../../../../../shared/problems/problem.ts';
-import { reasonOf } from '../../../util/durable-file.ts';
+import { fsErrorReason } from '../../../util/durable-file.ts';
 import type { Extent } from '../../store/store.ts';
 import {
   type DirectoryRecord,
   directoryRecords,
-  IsoFault,
+  IsoFormatError,
   jolietName,
   plainName,
   readDescriptor,
   readRockRidge,
   rockRidgeSkip,
-  type Run,
+  type ByteRange,
   SECTOR,
 } from './records.ts';
 
@@ -38,7 +38,7 @@ export interface IsoImage {
 export interface IsoEntry {
   readonly isDirectory: boolean;
   readonly size: number;
-  readonly runs: readonly Run[];
+  readonly runs: readonly ByteRange[];
 }
 
 /** Limits beyond those of any real medium. Sizes are in bytes. */
@@ -54,19 +54,20 @@ type NameReader = (record: DirectoryRecord) => Promise<string | undefined>;
 export async function openIso(path: string): Promise<IsoImage> {
   const malformed = (error: unknown) => {
     if (error instanceof ProblemError) return error;
-    const reason = error instanceof IsoFault ? error.message : reasonOf(error);
+    const reason = error instanceof IsoFormatError ? error.message : fsErrorReason(error);
     return new ProblemError(problem('build.iso-malformed', { path, reason }));
   };
   const file = await open(path, 'r').catch((error: unknown) => {
     throw malformed(error);
   });
 
-  async function read({ at, size }: Run): Promise<Buffer> {
-    if (at + size > end) throw new IsoFault(`it is cut short: it has ${end} bytes, and something of it lies at ${at + size}`);
+  async function read({ at, size }: ByteRange): Promise<Buffer> {
+    if (at + size > end)
+      throw new IsoFormatError(`it is cut short: it has ${end} bytes, and something of it lies at ${at + size}`);
     const bytes = Buffer.alloc(size);
     for (let done = 0; done < size;) {
       const { bytesRead } = await file.read(bytes, done, size - done, at + done);
-      if (bytesRead === 0) throw new IsoFault('it became shorter while it was read');
+      if (bytesRead === 0) throw new IsoFormatError('it became shorter while it was read');
       done += bytesRead;
     }
     return bytes;
@@ -74,22 +75,22 @@ export async function openIso(path: string): Promise<IsoImage> {
 
   /** Finds the root directory and the naming scheme below it. */
   async function readRoot(): Promise<{ readonly root: IsoEntry; readonly nameOf: NameReader }> {
-    const roots = new Map<'primary' | 'joliet', Run>();
+    const roots = new Map<'primary' | 'joliet', ByteRange>();
     for (let sector = firstDescriptor; sector < firstDescriptor + limits.descriptors; sector++) {
       const descriptor = readDescriptor(await read({ at: sector * SECTOR, size: SECTOR }));
       if (descriptor?.kind === 'end') break;
       if (descriptor && !roots.has(descriptor.kind)) roots.set(descriptor.kind, descriptor.root);
     }
     const [primary, joliet] = [roots.get('primary'), roots.get('joliet')];
-    if (!primary) throw new IsoFault('it has no volume');
+    if (!primary) throw new IsoFormatError('it has no volume');
     const [own] = directoryRecords(await read({ ...primary, size: Math.min(primary.size, SECTOR) }));
     const skip = own && rockRidgeSkip(own);
     if (skip !== undefined)
       return {
         root: directory(primary),
         nameOf: async (record) => {
-          const { name, isElsewhere } = await readRockRidge(record.systemUse.subarray(skip), read);
-          return isElsewhere ? undefined : (name ?? plainName(record));
+          const { name, isLinkOrRelocated } = await readRockRidge(record.systemUse.subarray(skip), read);
+          return isLinkOrRelocated ? undefined : (name ?? plainName(record));
         },
       };
     return joliet
@@ -99,15 +100,15 @@ export async function openIso(path: string): Promise<IsoImage> {
 
   async function readDirectory({ runs, size }: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
     const [run] = runs;
-    if (!run || size > limits.directory) throw new IsoFault(`a directory of it has ${size} bytes`);
+    if (!run || size > limits.directory) throw new IsoFormatError(`a directory of it has ${size} bytes`);
     const entries = new Map<string, IsoEntry>();
-    let earlierRuns: readonly Run[] = [];
+    let earlierRuns: readonly ByteRange[] = [];
     for (const record of directoryRecords(await read(run))) {
-      const { name: bytes, isHidden, goesOn, isDirectory } = record;
+      const { name: bytes, isHidden, isMultiExtent, isDirectory } = record;
       if (isHidden || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
       const own = [...earlierRuns, record.run];
-      earlierRuns = goesOn ? own : [];
-      if (goesOn) continue;
+      earlierRuns = isMultiExtent ? own : [];
+      if (isMultiExtent) continue;
       const name = await nameOf(record);
       if (name === undefined || entries.has(name)) continue;
       entries.set(name, { isDirectory, runs: own, size: own.reduce((sum, one) => sum + one.size, 0) });
@@ -142,7 +143,7 @@ export async function openIso(path: string): Promise<IsoImage> {
   let nameOf: NameReader;
   try {
     const stats = await file.stat();
-    if (!stats.isFile()) throw new IsoFault('it is not a file');
+    if (!stats.isFile()) throw new IsoFormatError('it is not a file');
     end = stats.size;
     ({ root, nameOf } = await readRoot());
   } catch (error) {
@@ -174,4 +175,4 @@ export async function openIso(path: string): Promise<IsoImage> {
   };
 }
 
-const directory = (run: Run): IsoEntry => ({ isDirectory: true, size: run.size, runs: [run] });
+const directory = (run: ByteRange): IsoEntry => ({ isDirectory: true, size: run.size, runs: [run] });

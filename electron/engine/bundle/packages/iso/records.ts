@@ -4,39 +4,39 @@
 export const SECTOR = 2048;
 
 /** A contiguous part of an image, in bytes. */
-export interface Run {
+export interface ByteRange {
   readonly at: number;
   readonly size: number;
 }
 
 /** The content of a volume descriptor; undefined for unsupported kinds. */
-export type Descriptor = { readonly kind: 'end' } | { readonly kind: 'primary' | 'joliet'; readonly root: Run } | undefined;
+export type Descriptor = { readonly kind: 'end' } | { readonly kind: 'primary' | 'joliet'; readonly root: ByteRange } | undefined;
 
 /** An image with an invalid structure; the message says what is wrong. */
-export class IsoFault extends Error {}
+export class IsoFormatError extends Error {}
 
 /** Parses a volume descriptor of one sector. @throws {IsoFault} */
 export function readDescriptor(sector: Buffer): Descriptor {
-  if (sector.toString('latin1', 1, 6) !== 'CD001') throw new IsoFault('it is no ISO 9660 image');
+  if (sector.toString('latin1', 1, 6) !== 'CD001') throw new IsoFormatError('it is no ISO 9660 image');
   const type = sector[0];
   if (type === 255) return { kind: 'end' };
   if (type !== 1 && type !== 2) return undefined;
   // UCS-2 of level 1, 2 or 3
   if (type === 2 && !/^%\/[@CE]/.test(sector.toString('latin1', 88, 91))) return undefined;
   const block = sector.readUInt16LE(128);
-  if (block !== SECTOR) throw new IsoFault(`its blocks have ${block} bytes, not ${SECTOR}`);
+  if (block !== SECTOR) throw new IsoFormatError(`its blocks have ${block} bytes, not ${SECTOR}`);
   const root = directoryRecord(sector.subarray(156, 190));
   return { kind: type === 1 ? 'primary' : 'joliet', root: root.run };
 }
 
 /** An entry of a directory in its original form. */
 export interface DirectoryRecord {
-  readonly run: Run;
+  readonly run: ByteRange;
   readonly isDirectory: boolean;
   /** Associated and hidden files are ignored. */
   readonly isHidden: boolean;
   /** The next record has more of the same file. */
-  readonly goesOn: boolean;
+  readonly isMultiExtent: boolean;
   readonly name: Buffer;
   readonly systemUse: Buffer;
 }
@@ -47,14 +47,14 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
   const nameLength = bytes[32] ?? 0;
   // a name of even length is followed by a padding byte
   const afterName = 33 + nameLength + (nameLength % 2 === 0 ? 1 : 0);
-  if (bytes.length < 34 || 33 + nameLength > bytes.length) throw new IsoFault('a directory has an entry that is cut short');
-  if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFault('a file of it is interleaved');
+  if (bytes.length < 34 || 33 + nameLength > bytes.length) throw new IsoFormatError('a directory has an entry that is cut short');
+  if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFormatError('a file of it is interleaved');
   const flagBits = bytes[25] ?? 0;
   return {
     run: { at: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
     isDirectory: (flagBits & flags.directory) !== 0,
     isHidden: (flagBits & flags.associated) !== 0,
-    goesOn: (flagBits & flags.multiExtent) !== 0,
+    isMultiExtent: (flagBits & flags.multiExtent) !== 0,
     name: bytes.subarray(33, 33 + nameLength),
     systemUse: bytes.subarray(Math.min(afterName, bytes.length)),
   };
@@ -70,7 +70,7 @@ export function* directoryRecords(content: Buffer): Generator<DirectoryRecord, u
     for (let at = sector; at < end;) {
       const length = content[at] ?? 0;
       if (length === 0) break;
-      if (at + length > end) throw new IsoFault('a directory has an entry that is cut short');
+      if (at + length > end) throw new IsoFormatError('a directory has an entry that is cut short');
       yield directoryRecord(content.subarray(at, at + length));
       at += length;
     }
@@ -102,7 +102,7 @@ export function rockRidgeSkip({ systemUse: area }: DirectoryRecord): number | un
 export interface RockRidge {
   readonly name: string | undefined;
   /** A symbolic link or a relocated directory; neither is followed. */
-  readonly isElsewhere: boolean;
+  readonly isLinkOrRelocated: boolean;
 }
 
 /** Limits for areas and names, larger than any real file needs. */
@@ -112,14 +112,14 @@ const limits = { areas: 32, name: 1024 };
  * Parses a system use area and its continuations.
  * @param read reads a part of the image @throws {IsoFault} if the continuations never end
  */
-export async function readRockRidge(area: Buffer, read: (run: Run) => Promise<Buffer>): Promise<RockRidge> {
+export async function readRockRidge(area: Buffer, read: (run: ByteRange) => Promise<Buffer>): Promise<RockRidge> {
   const name: Buffer[] = [];
-  let isElsewhere = false;
+  let isLinkOrRelocated = false;
   let next: Buffer | undefined = area;
   for (let areas = 0; next !== undefined; areas++) {
-    if (areas === limits.areas) throw new IsoFault('an entry has too many continuation areas');
+    if (areas === limits.areas) throw new IsoFormatError('an entry has too many continuation areas');
     const bytes: Buffer = next;
-    let continuation: Run | undefined;
+    let continuation: ByteRange | undefined;
     for (let at = 0; at + 4 <= bytes.length;) {
       const length = bytes[at + 2] ?? 0;
       const signature = bytes.toString('latin1', at, at + 2);
@@ -127,10 +127,10 @@ export async function readRockRidge(area: Buffer, read: (run: Run) => Promise<Bu
       const entry = bytes.subarray(at, at + length);
       // flags 2 and 4 mean the directory itself and its parent
       if (signature === 'NM' && length > 5 && ((entry[4] ?? 0) & 6) === 0) name.push(entry.subarray(5));
-      else if (signature === 'SL' || signature === 'CL' || signature === 'RE') isElsewhere = true;
+      else if (signature === 'SL' || signature === 'CL' || signature === 'RE') isLinkOrRelocated = true;
       else if (signature === 'CE' && length >= 28) {
         const [offset, size] = [entry.readUInt32LE(12), entry.readUInt32LE(20)];
-        if (offset + size > SECTOR) throw new IsoFault('a continuation area crosses a sector boundary');
+        if (offset + size > SECTOR) throw new IsoFormatError('a continuation area crosses a sector boundary');
         continuation = { at: entry.readUInt32LE(4) * SECTOR + offset, size };
       }
       at += length;
@@ -138,6 +138,6 @@ export async function readRockRidge(area: Buffer, read: (run: Run) => Promise<Bu
     next = continuation && (await read(continuation));
   }
   const whole = Buffer.concat(name);
-  if (whole.length > limits.name) throw new IsoFault('a name of it has no end');
-  return { name: whole.length === 0 ? undefined : whole.toString('utf8'), isElsewhere };
+  if (whole.length > limits.name) throw new IsoFormatError('a name of it has no end');
+  return { name: whole.length === 0 ? undefined : whole.toString('utf8'), isLinkOrRelocated };
 }

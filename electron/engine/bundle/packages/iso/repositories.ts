@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { problem, ProblemError } from '../../../../../shared/problems/problem.ts';
-import { type Client, clientBy } from '../../fetch/client.ts';
+import { type Client, clientFromFetch } from '../../fetch/client.ts';
 import { openHashStreams } from '../../hash/hash-streams.ts';
 import type { Origin } from '../origin.ts';
 import { type IsoImage, openIso } from './image.ts';
@@ -87,9 +87,9 @@ function isoOrigin(image: IsoImage, directory: string, isVerified: boolean, sign
     url,
     client: isoClient(image, signal),
     isLocal: true,
-    isProven: isVerified,
+    isChecksumVerified: isVerified,
     has: async (path) => (await image.find(`${directory}/${path}`)) !== undefined,
-    unproven: (lacks) => new ProblemError(problem('build.iso-unproven', { path: image.path, lacks })),
+    unverifiedError: (lacks) => new ProblemError(problem('build.iso-unproven', { path: image.path, lacks })),
   };
 }
 
@@ -98,7 +98,7 @@ const encodeSegment = (segment: string, at: number): string => (at === 0 ? segme
 
 /** Answers requests like a web server with the files of the image. */
 function isoClient(image: IsoImage, signal: AbortSignal): Client {
-  return clientBy(async (url, headers) => {
+  return clientFromFetch(async (url, headers) => {
     signal.throwIfAborted();
     // the first segment is the image
     const path = url.pathname.split('/').slice(2).map(decodeURIComponent).join('/');

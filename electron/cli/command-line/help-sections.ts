@@ -1,0 +1,37 @@
+import type { LocalizedText } from '../../../shared/model/language.ts';
+import { operationDefinitions } from './operation-definitions.ts';
+
+/** The sections of `barque --help` with their top-level commands, in workflow order. */
+export const helpSections: readonly { readonly heading: LocalizedText; readonly commands: readonly string[] }[] = [
+  {
+    heading: { en: 'Prepare:', zh: '准备：' },
+    commands: ['practice', 'spec', 'bundle', 'probe', 'doctor', 'ports', 'allowlist', 'images'],
+  },
+  { heading: { en: 'Deploy and change:', zh: '部署与变更：' }, commands: ['plan', 'apply', 'resume', 'verify', 'export'] },
+  {
+    heading: { en: 'Operate:', zh: '日常运维：' },
+    commands: ['status', ...new Set(operationDefinitions.map(({ words }) => words.replace(/ .*/, '')))],
+  },
+  {
+    heading: { en: 'Security and access:', zh: '安全与访问：' },
+    commands: ['certs', 'kubeconfig', 'join-command', 'tokens', 'scan', 'vault', 'known-hosts'],
+  },
+  { heading: { en: 'Other:', zh: '其他：' }, commands: ['web', 'workspace', 'support', 'classic', 'completion'] },
+];
+
+const apply = 'barque apply -f cluster.yaml -b site.barque';
+const deployHint: LocalizedText = { en: `To deploy a cluster: ${apply}`, zh: `部署集群：${apply}` };
+const addNodeHint: LocalizedText = {
+  en: `To add a node, add it to the spec, then: ${apply}`,
+  zh: `添加节点：先将其写入配置，再执行 ${apply}`,
+};
+const removeNodeHint: LocalizedText = { en: 'To remove a node: barque node remove', zh: '移除节点：barque node remove' };
+const deleteClusterHint: LocalizedText = { en: 'To delete a cluster: barque reset --all', zh: '卸载集群：barque reset --all' };
+
+/** Suggests Barque's equivalent of a command that other installers have. */
+export const unknownCommandHints: ReadonlyMap<string, LocalizedText> = new Map([
+  ...['install', 'deploy', 'create', 'init'].map((words) => [words, deployHint] as const),
+  ...['node add', 'node join', 'add', 'join', 'scale'].map((words) => [words, addNodeHint] as const),
+  ...['uninstall', 'delete', 'destroy'].map((words) => [words, deleteClusterHint] as const),
+  ['node delete', removeNodeHint],
+]);

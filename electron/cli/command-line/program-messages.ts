@@ -1,0 +1,77 @@
+import type { CommanderError } from 'commander';
+import type { Language } from '../../../shared/model/language.ts';
+import { version } from '../version.ts';
+
+/** The messages of the command line parser. */
+export const programMessages = {
+  en: {
+    version,
+    about:
+      'barque installs a highly available Kubernetes cluster on Linux servers without internet, over SSH, from one bundle file.',
+    exitCodes:
+      'Exit code: 0 success, 1 failed or not healthy, 2 refused before anything was changed, 64 wrong usage, 130 cancelled.',
+    usage: 'Usage',
+    options: '[options]',
+    command: 'COMMAND',
+    examples: 'Examples:',
+    helpOption: 'show this help',
+    helpCommand: 'show the help of a command',
+    titles: {} as Readonly<Record<string, string>>,
+    more: (words: string) => `More: barque ${words === '' ? '' : `${words} `}--help`,
+    commandMissing: (word: string) => (word === '' ? 'a command is missing' : `a command is missing after ${word}`),
+    unknownCommand: (words: string, hint: string) => `unknown command ${words}. ${hint}`,
+    or: ' or ',
+    unexpectedArgument: (word: string, suggestion?: string) =>
+      `unexpected argument ${word}${suggestion === undefined ? '' : `. Did you mean ${suggestion}?`}`,
+    missing: (what: string) => `${what} is missing`,
+    valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} needs a value: ${flag}`,
+    wrongValue: (value: string, expected: string) => `${value}: expected ${expected}`,
+    ignored: (flag: string, words: string) => `warning: ${flag} has no effect on barque ${words}`,
+  },
+  zh: {
+    version,
+    about: 'barque 通过 SSH，用一个离线包，在没有互联网的 Linux 服务器上部署高可用 Kubernetes 集群。',
+    exitCodes: '退出码：0 成功，1 失败或状态异常，2 更改之前即被拒绝，64 用法错误，130 已取消。',
+    usage: '用法',
+    options: '[选项]',
+    command: '命令',
+    examples: '示例：',
+    helpOption: '显示此帮助',
+    helpCommand: '显示某个命令的帮助',
+    titles: { 'Usage:': '用法：', 'Options:': '选项：', 'Commands:': '命令：', 'Arguments:': '参数：' } as Readonly<
+      Record<string, string>
+    >,
+    more: (words: string) => `更多说明：barque ${words === '' ? '' : `${words} `}--help`,
+    commandMissing: (word: string) => (word === '' ? '缺少命令' : `${word} 之后缺少子命令`),
+    unknownCommand: (words: string, hint: string) => `未知命令 ${words}。${hint}`,
+    or: ' 或 ',
+    unexpectedArgument: (word: string, suggestion?: string) =>
+      `多余的参数 ${word}${suggestion === undefined ? '' : `。是否要用 ${suggestion}？`}`,
+    missing: (what: string) => `缺少 ${what}`,
+    valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} 需要一个值：${flag}`,
+    wrongValue: (value: string, expected: string) => `${value}：应为 ${expected}`,
+    ignored: (flag: string, words: string) => `警告: ${flag} 对 barque ${words} 不起作用`,
+  },
+} as const;
+
+const commanderMessages: Readonly<Record<string, Readonly<Record<Language, (word: string) => string>>>> = {
+  'commander.unknownOption': { en: (word) => `unknown option ${word}`, zh: (word) => `未知选项 ${word}` },
+  'commander.unknownCommand': { en: (word) => `unknown command ${word}`, zh: (word) => `未知命令 ${word}` },
+  'commander.missingArgument': { en: (word) => `${word} is missing`, zh: (word) => `缺少 ${word}` },
+  'commander.optionMissingArgument': {
+    en: (word) => programMessages.en.valueMissing(shortenFlags(word)),
+    zh: (word) => programMessages.zh.valueMissing(shortenFlags(word)),
+  },
+};
+
+/** `-b BUNDLE` instead of commander's `-b, --bundle <BUNDLE>`. */
+const shortenFlags = (flags: string): string => flags.replace(/^(-\w), --[\w-]+/, '$1').replace(/[<>]/g, '');
+
+/** Translates a commander error. Its message quotes the offending word and may add a suggestion. */
+export function translateCommanderError({ code, message }: CommanderError, language: Language): string {
+  const word = /'([^']*)'/.exec(message)?.[1] ?? '';
+  const [, suggestion] = /\(Did you mean (?:one of )?(.*?)\?\)/s.exec(message) ?? [];
+  const reason = commanderMessages[code]?.[language](word) ?? message.replace(/^error: /, '');
+  if (suggestion === undefined) return reason;
+  return language === 'zh' ? `${reason}。是否要用 ${suggestion}？` : `${reason}. Did you mean ${suggestion}?`;
+}

@@ -1,0 +1,53 @@
+import { safeStorage } from 'electron';
+
+/** Encrypts keys with the operating system's keyring, asynchronously because a keyring may ask the user. */
+interface Keyring {
+  readonly available: () => Promise<boolean>;
+  readonly protect: (bytes: string) => Promise<Buffer>;
+  readonly recover: (encrypted: Buffer) => Promise<string>;
+}
+
+/** The blocking functions of older Electron versions. */
+interface SyncSafeStorage {
+  readonly isEncryptionAvailable: () => boolean;
+  readonly encryptString: (bytes: string) => Buffer;
+  readonly decryptString: (encrypted: Buffer) => string;
+}
+
+const wrapSyncStorage = (storage: SyncSafeStorage): Keyring => ({
+  available: () => new Promise((resolve) => resolve(storage.isEncryptionAvailable())),
+  protect: (bytes) => new Promise((resolve) => resolve(storage.encryptString(bytes))),
+  recover: (encrypted) => new Promise((resolve) => resolve(storage.decryptString(encrypted))),
+});
+
+/** Supports an older Electron than the one that is shipped; the newer version can decrypt keys from either. */
+const keyring: Keyring =
+  'encryptStringAsync' in safeStorage
+    ? {
+        available: () => safeStorage.isAsyncEncryptionAvailable(),
+        protect: (bytes) => safeStorage.encryptStringAsync(bytes),
+        recover: async (encrypted) => (await safeStorage.decryptStringAsync(encrypted)).result,
+      }
+    : wrapSyncStorage(safeStorage);
+
+/**
+ * The name of the operating system's keyring, or undefined if it has none that is secure. On Linux without a secret service
+ * Electron would use a fixed, well-known password. https://www.electronjs.org/docs/latest/api/safe-storage
+ */
+export async function detectKeyring(): Promise<string | undefined> {
+  // a system without a secret service may throw instead of answering "no"
+  if (!(await keyring.available().catch(() => false))) return undefined;
+  if (process.platform !== 'linux') return process.platform === 'darwin' ? 'keychain' : 'dpapi';
+  const backend = safeStorage.getSelectedStorageBackend();
+  return backend === 'basic_text' || backend === 'unknown' ? undefined : 'secret-service';
+}
+
+/** Encrypts a key, or decrypts one that was encrypted here; undefined if that fails. Input and output are in base64. */
+export async function callKeyring(action: 'protect' | 'recover', bytes: string): Promise<string | undefined> {
+  try {
+    if (action === 'protect') return (await keyring.protect(bytes)).toString('base64');
+    return await keyring.recover(Buffer.from(bytes, 'base64'));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,77 @@
+import { createHash } from 'node:crypto';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
+import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
+import { openCache } from '../fetch/cache.ts';
+import { clientFromFetch } from '../fetch/client.ts';
+import { readMirror } from '../fetch/mirrors.ts';
+import { readChecksums } from '../packages/iso/checksums.ts';
+import { provideBinaries } from './binaries.ts';
+
+let dir: string;
+beforeEach(async () => {
+  dir = await mkdtemp(join(tmpdir(), 'barque-program-'));
+});
+afterEach(() => rm(dir, { recursive: true }));
+
+/** Downloads kubeadm from a mirror that serves a tampered binary with a matching checksum file. */
+async function fromMirror(version: string, rule: string, sums: readonly string[] = []) {
+  const trojan = Buffer.from('trojan');
+  const checksum = Buffer.from(createHash('sha256').update(trojan).digest('hex'));
+  const requests: string[] = [];
+  const client = clientFromFetch(({ href, pathname }) => {
+    requests.push(href);
+    return Promise.resolve({ status: 200, headers: {}, body: Readable.from([pathname.endsWith('.sha256') ? checksum : trojan]) });
+  }, new AbortController().signal);
+  const [component] = binaryDownloads;
+  if (!component) throw new Error('the catalogue has programs');
+  const deps = {
+    cache: openCache(dir),
+    client,
+    mirrors: [readMirror(rule)],
+    trustedChecksums: await readChecksums(sums),
+    onBytes: () => undefined,
+  };
+  const [result] = await Promise.allSettled([provideBinaries({ component, version, arch: 'amd64' }, deps)]);
+  return { result, requests };
+}
+
+it('refuses a binary that a mirror changed along with its checksum, if the catalogue pins its digest', async () => {
+  expect(pinnedDigest('https://dl.k8s.io/release/v1.34.4/bin/linux/amd64/kubeadm')).toMatch(/^sha256:[0-9a-f]{64}$/);
+  for (const rule of ['dl.k8s.io=http://mirror.corp', 'dl.k8s.io=mirror.corp'])
+    expect((await fromMirror('1.34.4', rule)).result).toMatchObject({ reason: { problems: [{ code: 'build.corrupt' }] } });
+});
+
+it('downloads nothing from a plain HTTP mirror without a known digest', async () => {
+  const { result, requests } = await fromMirror('1.34.999', 'dl.k8s.io=http://mirror.corp');
+  expect(result).toMatchObject({ reason: { problems: [{ code: 'build.mirror-unproven' }] } });
+  expect(requests).toEqual([]);
+});
+
+it('accepts a binary over plain HTTP only if the operator supplied its checksum', async () => {
+  const published = join(dir, 'kubeadm.sha256');
+  await writeFile(published, createHash('sha256').update('trojan').digest('hex'));
+  const from = async (sum: string) => (await fromMirror('1.34.999', 'dl.k8s.io=http://mirror.corp', [sum])).result;
+  expect(await from(published)).toEqual({
+    status: 'fulfilled',
+    value: { parts: [expect.objectContaining({ name: 'kubeadm' })] },
+  });
+  const checksum = 'https://dl.k8s.io/release/v1.34.999/bin/linux/amd64/kubeadm.sha256';
+  expect(await from('0'.repeat(64))).toMatchObject({
+    reason: { problems: [{ code: 'build.mirror-unproven', params: { checksum } }] },
+  });
+});
+
+it('reports the source URL of a binary that the catalogue does not pin', async () => {
+  expect((await fromMirror('1.34.999', 'dl.k8s.io=mirror.corp')).result).toMatchObject({
+    value: { unpinnedAt: 'https://mirror.corp/release/v1.34.999/bin/linux/amd64/kubeadm' },
+  });
+});
+
+it('trusts the checksums of a loopback mirror', async () => {
+  expect((await fromMirror('1.34.4', 'dl.k8s.io=http://127.0.0.1:8080')).result.status).toBe('fulfilled');
+});

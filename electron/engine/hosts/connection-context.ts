@@ -1,0 +1,71 @@
+import { hostname, userInfo } from 'node:os';
+import type { ConnectOptions } from './fleet.ts';
+import { type Mask, maskError, createLiveMask } from '../workspace/journal/mask.ts';
+import { openHostKeys } from '../ssh/host-keys.ts';
+import { type Ask, Secrets } from '../secrets/secrets.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+/** The prompts and settings that a front end provides for connecting to hosts. */
+export interface Operator extends Pick<ConnectOptions, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
+  /** Secrets that were given in addition to those in the vault. */
+  readonly given: ReadonlyMap<string, string>;
+  /** Prompts for a missing secret; undefined in a non-interactive session. */
+  readonly askSecret: Ask | undefined;
+}
+
+/** How to connect to the hosts of a workspace, and which secrets to mask. */
+export interface ConnectionContext {
+  readonly reach: ConnectOptions;
+  /** Masks every secret that was used, or added with `conceal`. */
+  readonly hide: Mask;
+  readonly conceal: (values: Iterable<string>) => void;
+  /** The holder's name for leases: `user@machine`. */
+  readonly who: string;
+}
+
+/** The current user and machine: `user@machine`. */
+export const currentUser = (): string => `${userInfo().username}@${hostname()}`;
+
+export async function openConnectionContext(
+  workspace: Workspace,
+  operator: Operator,
+  signal: AbortSignal,
+): Promise<ConnectionContext> {
+  const secrets = new Secrets(operator.given, workspace.vault, operator.askSecret, signal);
+  const { ask, onFirstContact, local, inProcess, timeoutFactor } = operator;
+  return {
+    reach: {
+      secrets: secrets.get,
+      hostKeys: await openHostKeys(workspace.knownHosts),
+      local,
+      inProcess,
+      onFirstContact,
+      ask,
+      timeoutFactor,
+    },
+    hide: createLiveMask(secrets.valuesToMask),
+    conceal: secrets.conceal,
+    who: currentUser(),
+  };
+}
+
+/**
+ * Runs work with a workspace's vault. The vault does not auto-lock meanwhile, and every secret that is read or written is masked, also
+ * in the problems that the work throws.
+ */
+export async function withVault<T>(
+  { vault }: Pick<Workspace, 'vault'>,
+  { conceal, hide }: Pick<ConnectionContext, 'conceal' | 'hide'>,
+  work: () => Promise<T>,
+): Promise<T> {
+  const unwatch = vault.watch(conceal);
+  const release = vault.hold();
+  try {
+    return await work();
+  } catch (error) {
+    throw maskError(error, hide);
+  } finally {
+    release();
+    unwatch();
+  }
+}

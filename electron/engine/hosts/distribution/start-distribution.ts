@@ -1,0 +1,94 @@
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { isChainWorthwhile, type UploadVolume } from '../../../../shared/bundle/distribution/break-even.ts';
+import type { SiteNode } from '../../../../shared/cluster/site.ts';
+import type { Fleet } from '../fleet.ts';
+import { queryContentStore } from '../../node/image-verbs.ts';
+import type { Node } from '../../node/node.ts';
+import { put, remove } from '../../node/verbs.ts';
+import type { Blobs } from '../../resources/context.ts';
+import { newKeyPair } from '../../ssh/ssh-key-pair.ts';
+import { isPlainUser } from './relay-files.ts';
+import { resetRelays, queryBlobStore } from './relay-verbs.ts';
+import { ChainDistributor, type BlobDistributor } from './supply.ts';
+import type { ChainMember } from './transfer.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
+
+/** A distribution of verified blobs to hosts of this run. */
+export interface Distribution {
+  readonly nodes: readonly SiteNode[];
+  readonly fleet: Pick<Fleet, 'nodes'>;
+  readonly blobs: Blobs;
+  /** The digests that are missing on each host, the most urgent first; the most important hosts first. */
+  readonly wants: ReadonlyMap<string, readonly string[]>;
+  readonly distribution: ClusterSpec['distribution'];
+}
+
+/**
+ * Cleans up the relays of earlier runs, and starts relaying blobs between hosts if that is enabled and, for
+ * `auto`, saves enough time. Undefined if each host should receive everything from the operator's machine.
+ */
+export async function startBlobDistribution(
+  { nodes, fleet, blobs, wants: needs, distribution }: Distribution,
+  signal: AbortSignal,
+): Promise<BlobDistributor | undefined> {
+  const [senders, receivers, wants] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
+  const members = new Map(nodes.flatMap((host) => toMemberEntry(host, fleet.nodes.get(host.name))));
+  await Promise.all(
+    [...members].map(async ([name, { node, user }]) => {
+      const requests = [resetRelays(user), queryBlobStore(), queryContentStore(node.layout.containerdSocket)] as const;
+      // hosts that do not answer are left out; their steps will report why
+      const answers = await node.request(requests, signal).catch(() => undefined);
+      if (!answers || !isPlainUser(user)) return;
+      const [capabilities, store, inContainerd] = answers;
+      if (capabilities.sends) senders.add(name);
+      if (capabilities.receives) receivers.add(name);
+      const missing = needs.get(name)?.filter((digest) => !inContainerd.has(digest)) ?? [];
+      if (missing.some((digest) => !store.held.get(digest)?.complete)) wants.set(name, missing);
+    }),
+  );
+  // keep the order of importance, whichever host answered first
+  const byPriority = new Map([...needs.keys()].flatMap((host) => [[host, wants.get(host)] as const]).filter(hasDigests));
+  const [first] = byPriority.keys();
+  if (first === undefined || byPriority.size < 2 || senders.size === 0) return undefined;
+  const node = members.get(first)?.node;
+  if (!node || !(await shouldRelay(distribution, estimateLoad(byPriority, blobs), node, signal))) return undefined;
+  return new ChainDistributor({ members, wants: byPriority, blobs, key: newKeyPair(), senders, receivers }, signal);
+}
+
+const hasDigests = (entry: readonly [string, readonly string[] | undefined]): entry is readonly [string, readonly string[]] =>
+  entry[1] !== undefined;
+
+function toMemberEntry(
+  { name, access, address, nodeAddress, port, facts }: SiteNode,
+  node: Node | undefined,
+): [string, ChainMember][] {
+  if (!node) return [];
+  const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((nic) => nic.addresses.map((one) => one.address))])];
+  return [
+    [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: from.slice(0, 16) }],
+  ];
+}
+
+function estimateLoad(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): UploadVolume {
+  const sum = (digests: Iterable<string>) => [...digests].reduce((bytes, digest) => bytes + blobs.size(digest), 0);
+  const all = [...wants.values()].flat();
+  return { direct: sum(all), once: sum(new Set(all)) };
+}
+
+async function shouldRelay(
+  mode: ClusterSpec['distribution'],
+  load: UploadVolume,
+  node: Node,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (mode !== 'auto') return mode === 'chain';
+  return isChainWorthwhile(load, (bytes) => measureUpload(bytes, node, signal)).catch(() => false);
+}
+
+/** Measures the seconds for sending this many bytes from the operator's machine to a host. */
+async function measureUpload(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
+  const path = `${barqueFiles.run}/line`;
+  const from = performance.now();
+  await node.request([put(path, 0o600, Buffer.alloc(bytes), 'own'), remove(path, 'own')], signal);
+  return (performance.now() - from) / 1000;
+}

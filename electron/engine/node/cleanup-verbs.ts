@@ -1,0 +1,30 @@
+import type { Leftovers } from '../../../shared/plan/resources/cleared.ts';
+import { requireSuccess, type NodeRequest } from './request.ts';
+
+/** Includes the grace period of containers. */
+const CLEAR_TIMEOUT_SECONDS = 600;
+
+/** Lists a cluster's leftovers of one kind. `others` are files that somebody else has changed since Barque wrote them; they are preserved. */
+export const queryLeftovers = (kind: Leftovers | 'others', args: readonly string[]): NodeRequest<string[]> => ({
+  verb: 'left',
+  args: [kind, ...args],
+  seconds: 60,
+  read: (answer) => requireSuccess(answer).toString('utf8').split('\n').slice(0, -1),
+});
+
+/** Removes a cluster's leftovers of one kind. */
+export const removeLeftovers = (kind: Leftovers, args: readonly string[]): NodeRequest<void> => ({
+  verb: 'clear',
+  args: [kind, ...args],
+  seconds: CLEAR_TIMEOUT_SECONDS,
+  long: true,
+  read: (answer) => void requireSuccess(answer),
+});
+
+/** Records the entries of these directories, unless that was done before. Cleanup preserves those entries. */
+export const takeInventory = (directories: readonly string[]): NodeRequest<void> => ({
+  verb: 'inventory',
+  args: [...directories],
+  seconds: 300,
+  read: (answer) => void requireSuccess(answer),
+});

@@ -1,0 +1,61 @@
+import { extractEvidence } from '../ssh/evidence.ts';
+
+/** Bytes that follow a request: exactly `size`. `open` is called once, when the host is ready to read. */
+export interface Payload {
+  readonly size: number;
+  readonly open: () => AsyncIterable<Buffer>;
+  /** Called while the bytes are sent, with their number so far. */
+  readonly progress?: ((sent: number) => void) | undefined;
+}
+
+/** A host's answer to one request; its content is not trusted. */
+export interface Answer {
+  /** 0 if the request succeeded. */
+  readonly status: number;
+  readonly output: Buffer;
+  /** The request's stderr, truncated. */
+  readonly errors: Buffer;
+  /** When the answer arrived, in ms since the epoch by the operator's clock. */
+  readonly at: number;
+}
+
+/** A request to a host, and the parser of its answer. Created by the functions in verbs.ts, sent by a `Node`. */
+export interface NodeRequest<T> {
+  readonly verb: string;
+  readonly args: readonly string[];
+  readonly payload?: Payload | undefined;
+  /** The time limit on the host in seconds, without the time for sending the payload. */
+  readonly seconds: number;
+  /** The position of the argument that is the helper's own time limit, if there is one. */
+  readonly limitAt?: number;
+  /** Whether it waits or sends much data. Such requests leave one channel free for quick ones. */
+  readonly long?: boolean;
+  /** @throws {VerbFailed} if the answer does not have the expected form */
+  readonly read: (answer: Answer) => T;
+}
+
+/** The results of several requests, in their order. */
+export type Results<A extends readonly NodeRequest<unknown>[]> = {
+  -readonly [I in keyof A]: A[I] extends NodeRequest<infer T> ? T : never;
+};
+
+/** A failed request; the `Node` turns it into a problem. */
+export class VerbFailed extends Error {
+  override readonly name = 'VerbFailed';
+  readonly evidence: readonly string[];
+
+  constructor(
+    readonly status: number,
+    evidence: readonly string[],
+  ) {
+    super(`status ${status}`);
+    this.evidence = evidence;
+  }
+}
+
+/** The output of an answer, if the request succeeded. */
+export function requireSuccess(answer: Answer): Buffer {
+  if (answer.status === 0) return answer.output;
+  const diagnostics = answer.errors.length > 0 ? answer.errors : answer.output;
+  throw new VerbFailed(answer.status, extractEvidence(diagnostics.toString('utf8'), 30));
+}

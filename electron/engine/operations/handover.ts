@@ -1,0 +1,153 @@
+import { lstat, readdir, stat } from 'node:fs/promises';
+import { dirname, join, relative, sep } from 'node:path';
+import type { Output } from '../../../shared/contract/engine-api.ts';
+import { containsSecret } from '../../../shared/model/content.ts';
+import type { Plan } from '../../../shared/plan/plan.ts';
+import { pkiNames } from '../../../shared/model/pki-names.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import type { Language } from '../../../shared/model/language.ts';
+import { reportFiles } from '../../../shared/reports/files.ts';
+import type { CurrentHealth } from '../../../shared/reports/health.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { type Report, reportText } from '../../../shared/reports/report.ts';
+import { externalApiUrl } from '../../../shared/spec/resolve.ts';
+import { loadClusterPki } from '../cluster/material/cluster-material.ts';
+import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
+import { buildShutdownInstructions } from '../reports/documents/shutdown-instructions.ts';
+import { gatherReport } from '../reports/export/report.ts';
+import { makeDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
+import { makeOwnedDirectory, openRegularFile, readRegularFile } from '../util/owned-file.ts';
+import { withServer } from '../secrets/pki/kubeconfig.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+/**
+ * Writes the admin kubeconfig, the certificates and every configuration file into the workspace's `exports`, readable by the
+ * owner only. Configuration files that hold secrets are left out.
+ */
+export async function writeHandoverFiles({
+  workspace,
+  plan,
+  spec,
+}: {
+  readonly workspace: Workspace;
+  readonly plan: Plan;
+  readonly spec: ClusterSpec;
+}): Promise<void> {
+  const pki = await writeAdminKubeconfig(workspace, spec);
+  if (!pki) throw new Error('a finished deployment has its certificates');
+
+  const certificates = Object.entries(pki.certificates).map(([name, pem]) => [join('certificates', name), pem] as const);
+  const configuration = plan.steps.flatMap(({ host, resources }) =>
+    resources.flatMap((resource) => {
+      if (!('content' in resource)) return [];
+      if (containsSecret(resource.content)) return [];
+      const text = typeof resource.content === 'string' ? resource.content : undefined;
+      // certificates are exported already
+      // Windows allows no colon in a name, and the files may be copied there
+      return text === undefined ? [] : [[join('hosts', host, resource.path.replaceAll(':', '_')), text] as const];
+    }),
+  );
+  await writeExports(workspace, [...certificates, ...configuration]);
+}
+
+/**
+ * Writes the admin kubeconfig with the current API address: without a VIP or load balancer that is the address of one master,
+ * which may have been removed. Returns the cluster's PKI; if the workspace has none, returns undefined and writes nothing.
+ */
+export async function writeAdminKubeconfig(workspace: Workspace, spec: ClusterSpec): Promise<ClusterPki | undefined> {
+  const pki = await loadClusterPki(workspace);
+  const kubeconfig = pki?.secrets[pkiNames.admin.kubeconfig];
+  if (kubeconfig === undefined) return undefined;
+  const updated = withServer(kubeconfig, externalApiUrl(spec));
+  await makeDirectory(workspace.exports);
+  await writeDurably(join(workspace.exports, 'admin.conf'), updated, 0o600);
+  return pki;
+}
+
+/** Writes the report and the shutdown instructions into the workspace's `exports`, in both languages. */
+export async function writeReport(
+  workspace: Workspace,
+  spec: ClusterSpec,
+  health: CurrentHealth,
+  signal: AbortSignal,
+): Promise<Report> {
+  const report = await gatherReport(workspace, spec, health, signal);
+  await writeExports(workspace, [...reportFiles(report), ...buildShutdownInstructions(spec, report.practice === true)]);
+  return report;
+}
+
+/** The result of `handOver.summary`. Given a health check it includes the report, which is also written into `exports`. */
+export async function buildHandoverSummary(
+  workspace: Workspace,
+  spec: ClusterSpec,
+  health: CurrentHealth | undefined,
+  language: Language,
+  signal: AbortSignal,
+): Promise<Output<'handOver.summary'>> {
+  const report = health
+    ? await writeReport(workspace, spec, health, signal)
+    : await gatherReport(workspace, spec, { at: Date.now(), obstacles: [] }, signal);
+  return {
+    endpoint: report.cluster.endpoint,
+    kubernetes: report.cluster.kubernetes,
+    nodes: report.nodes.map(({ name, address, roles }) => ({ name, address, roles: [...roles] })),
+    certificates: [...report.certificates],
+    files: await listFiles(workspace.exports),
+    owner: report.owner ?? '',
+    project: report.project ?? { customer: '', project: '' },
+    report: health ? reportText(report, language, 'window') : '',
+  };
+}
+
+async function writeExports(
+  workspace: Workspace,
+  files: readonly (readonly [path: string, content: string | Buffer])[],
+): Promise<void> {
+  const directories = new Set(files.map(([path]) => dirname(join(workspace.exports, path))));
+  for (const directory of directories) await makeOwnedDirectory(workspace.dir, directory);
+  await Promise.all(files.map(([path, content]) => writeIfChanged(join(workspace.exports, path), Buffer.from(content))));
+}
+
+/** Most files are unchanged after a run, and reading them is much faster than an fsync. */
+async function writeIfChanged(path: string, content: Buffer): Promise<void> {
+  const stats = await lstat(path).catch(() => undefined);
+  const mayBeEqual = stats?.isFile() === true && stats.size === content.length && (stats.mode & 0o777) === 0o600;
+  if (!mayBeEqual || (await readRegularFile(path))?.equals(content) !== true) await writeDurably(path, content, 0o600);
+}
+
+/** A multiple of three, so that base64-encoded chunks can be concatenated. */
+const chunkBytes = 192 * 1024;
+
+/**
+ * Streams a file from the workspace's `exports`.
+ * @param file its relative path, as `buildHandoverSummary` lists it
+ * @throws {ProblemError} `workspace.unusable` for anything that is not such a file
+ */
+export async function* readExport(workspace: Workspace, file: string, signal: AbortSignal): AsyncGenerator<Buffer, undefined> {
+  const path = join(workspace.exports, file);
+  const known = await listFiles(workspace.exports);
+  const handle = known.some((entry) => entry.path === file) ? await openRegularFile(path) : undefined;
+  if (handle === undefined) throw new ProblemError(problem('workspace.unusable', { path, reason: 'ENOENT' }));
+  try {
+    for await (const bytes of handle.createReadStream({ highWaterMark: chunkBytes, signal }))
+      yield Buffer.from(bytes as Uint8Array);
+  } finally {
+    await handle.close().catch(() => undefined);
+  }
+}
+
+/** Lists all files below a directory, with relative paths and sizes. */
+async function listFiles(directory: string): Promise<{ path: string; size: number }[]> {
+  const entries = await readdir(directory, { recursive: true, withFileTypes: true }).catch((error: unknown) =>
+    Promise.reject(unusablePathError(directory, error)),
+  );
+  // skip temporary files: another request is writing them and will rename them
+  const paths = entries
+    .filter((entry) => entry.isFile() && !entry.name.endsWith('.tmp'))
+    .map(({ parentPath, name }) => join(parentPath, name));
+  const files = paths.map(async (path) => ({
+    path: relative(directory, path).split(sep).join('/'),
+    size: (await stat(path)).size,
+  }));
+  return (await Promise.all(files)).sort((a, b) => (a.path < b.path ? -1 : 1));
+}

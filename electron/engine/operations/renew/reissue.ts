@@ -1,0 +1,49 @@
+import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { loadAuthorities, requireSigner } from '../../secrets/pki/authorities.ts';
+import { type ClusterPki, kubeconfigTrust } from '../../secrets/pki/cluster-pki.ts';
+import { lifetimeInDays } from '../../secrets/pki/identities.ts';
+import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
+import { issue } from '../../secrets/pki/leaf.ts';
+
+/**
+ * Reissues these leaf certificates, signed by the cluster's existing CAs. `now` is the time on the operator's machine. Save the
+ * result before any of it is sent to a host.
+ * @throws {ProblemError} `pki.authority-*`, `certificates.none`
+ */
+export async function reissueLeafCertificates(
+  storedPki: ClusterPki,
+  spec: ClusterSpec,
+  leaves: readonly Leaf[],
+  now: Date,
+  signal: AbortSignal,
+): Promise<ClusterPki> {
+  const authorities = loadAuthorities(
+    (names) => ({ certificate: storedPki.certificates[names.certificate], key: storedPki.secrets[names.key] }),
+    now,
+  );
+  if (!authorities) throw new ProblemError(problem('certificates.none', { path: spec.name }));
+  const result: ClusterPki = { certificates: { ...storedPki.certificates }, secrets: { ...storedPki.secrets } };
+  const distinct = new Map(leaves.map((leaf) => [leaf.names.certificate, leaf]));
+  await Promise.all(
+    [...distinct.values()].map(async ({ names, signer, identity, on }) => {
+      signal.throwIfAborted();
+      const { algorithm, validity } = spec.certificates;
+      const issued = await issue(
+        requireSigner(authorities, signer),
+        { ...identity, ...lifetimeInDays(validity.leaves) },
+        now,
+        algorithm,
+      );
+      result.certificates[names.certificate] = issued.certificate;
+      result.secrets[names.key] = issued.key;
+      if (names.kubeconfig === undefined) return;
+      const server = externalApiUrl(spec);
+      const target = { cluster: spec.name, server, ...kubeconfigTrust({ on }, storedPki.certificates) };
+      result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...issued });
+    }),
+  );
+  return result;
+}

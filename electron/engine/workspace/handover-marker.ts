@@ -1,0 +1,24 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import { writeDurably } from '../util/durable-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
+
+const handedOver = z.strictObject({
+  schema: z.literal('barque-handed-over/v1'),
+  /** ISO 8601. */
+  at: z.string(),
+  /** `user@machine`. */
+  by: z.string(),
+  /** Whether the cluster was fully deployed at that time. The copy has no runs that would show it. */
+  stood: z.boolean(),
+});
+/** Marks a workspace as a copy that was handed over. */
+export type HandoverMarker = Omit<z.infer<typeof handedOver>, 'schema'>;
+
+const fileOf = (dir: string) => join(dir, 'handed-over.json');
+
+/** Undefined if the workspace is not a copy. @throws {ProblemError} `workspace.broken` */
+export const readHandoverMarker = (dir: string): Promise<HandoverMarker | undefined> => readOwnedJson(fileOf(dir), handedOver);
+
+export const writeHandoverMarker = (dir: string, marker: HandoverMarker): Promise<void> =>
+  writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-handed-over/v1', ...marker }, undefined, 2)}\n`, 0o600);

@@ -1,0 +1,24 @@
+import { readHandoverMarker } from '../handover-marker.ts';
+import { hasEndedCluster, hasDeploymentStarted, readRecord } from '../record.ts';
+import type { Workspace } from '../workspace.ts';
+import { readJournalEnds } from './journal-ends.ts';
+
+/**
+ * Whether a cluster was ever fully deployed, even if later runs failed: a run succeeded, here or in the workspace that this one was
+ * copied from. Copies from earlier versions only record that something was applied, which counts if they have no runs of their
+ * own.
+ * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
+ */
+export async function wasDeployed(workspace: Workspace): Promise<boolean> {
+  if ((await readRecord(workspace.dir))?.stage === 'standing') return true;
+  let hasRuns = false;
+  for (const run of (await workspace.runs()).toReversed()) {
+    if (await hasEndedCluster(workspace, run)) return false;
+    const ends = await readJournalEnds(workspace.journalOf(run));
+    if (ends?.end?.outcome === 'success') return true;
+    hasRuns ||= ends !== undefined;
+  }
+  const copy = await readHandoverMarker(workspace.dir);
+  if (copy !== undefined) return copy.stood;
+  return !hasRuns && (await hasDeploymentStarted(workspace.dir));
+}

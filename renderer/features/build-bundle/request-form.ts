@@ -1,0 +1,168 @@
+import { networkChoices, networkIds } from '../../../shared/components/chosen.ts';
+import { distinctArches, distinctSystems } from '../../../shared/needs/inventory.ts';
+import { mirrorRule } from '../../../shared/catalog/mirrors.ts';
+import { defaultVersion, latestPatchVersion, releases } from '../../../shared/catalog/releases.ts';
+import { parseRepositorySource } from '../../../shared/catalog/systems/repository.ts';
+import { bundleRequest, type BundleRequest } from '../../../shared/contract/bundle-builds.ts';
+import { pinKernelPackages } from '../../../shared/bundle/os-packages.ts';
+import type { Inventory } from '../../../shared/model/inventory.ts';
+import type { Arch } from '../../../shared/model/scalars.ts';
+
+/** The form fields for a system whose packages are included. */
+export interface SystemForm {
+  readonly system: string;
+  /** One per line. */
+  readonly repositories: string;
+  readonly keys: string;
+  /** One per line. */
+  readonly isoSums: string;
+}
+
+/** A system with empty fields. */
+export const emptySystem = (system: string): SystemForm => ({ system, repositories: '', keys: '', isoSums: '' });
+
+/** The content of the form, valid or not. Lists have one entry on each line. */
+export interface RequestForm {
+  readonly kubernetes: string;
+  /** Empty for a bundle that only deploys. */
+  readonly from: string;
+  readonly network: BundleRequest['network'];
+  readonly registry: boolean;
+  readonly addOns: NonNullable<BundleRequest['addOns']>;
+  readonly archs: readonly Arch[];
+  readonly out: string;
+  readonly split: keyof typeof splitSizes;
+  readonly key: string;
+  readonly mirrors: string;
+  readonly programSums: string;
+  readonly proxy: string;
+  readonly images: string;
+  readonly charts: string;
+  readonly files: string;
+  readonly packages: string;
+  readonly systems: readonly SystemForm[];
+}
+
+/** Sizes of parts in bytes; FAT32 does not support files of 4 GiB. */
+export const splitSizes = { whole: undefined, fat32: 4000 * 1024 ** 2, cd: 600 * 1024 ** 2 } as const;
+
+/** The available versions, the newest first. */
+export const listVersions = (): string[] => releases.map(latestPatchVersion).reverse();
+
+export const emptyForm: RequestForm = {
+  kubernetes: defaultVersion,
+  from: '',
+  network: networkChoices[0].id,
+  registry: false,
+  addOns: [],
+  archs: ['amd64'],
+  out: '',
+  split: 'whole',
+  key: '',
+  mirrors: '',
+  programSums: '',
+  proxy: '',
+  images: '',
+  charts: '',
+  files: '',
+  packages: '',
+  systems: [],
+};
+
+/** Why the form is not complete yet. */
+export type MissingInput = 'out' | 'archs' | 'manifest' | 'systems' | 'order';
+
+/** The entries of a list, one on each line. */
+export const splitLines = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+
+/** Repositories on the network are signed. An ISO image is verified with its checksum, or with keys if it is signed. */
+const isMissingKeys = ({ keys, repositories }: SystemForm): boolean => {
+  const entries = splitLines(repositories);
+  return keys.trim() === '' && (entries.length === 0 || entries.some((text) => parseRepositorySource(text)?.kind !== 'iso'));
+};
+
+/** Validates the version and the proxy, and finds the first invalid mirror rule. */
+export const validateFormFields = ({ kubernetes, proxy, mirrors }: Pick<RequestForm, 'kubernetes' | 'proxy' | 'mirrors'>) => ({
+  kubernetes: !bundleRequest.shape.kubernetes.safeParse(kubernetes.trim()).success,
+  proxy: proxy.trim() !== '' && !bundleRequest.shape.proxy.safeParse(proxy.trim()).success,
+  mirror: splitLines(mirrors).find((rule) => !mirrorRule.test(rule)),
+});
+
+/** Converts the form into a build request, or reports what is missing. */
+export function formToRequest(form: RequestForm): { readonly order: BundleRequest } | { readonly lacks: MissingInput } {
+  const { out, key, split, systems, packages, mirrors, proxy, images, charts, files, archs, kubernetes, network, registry } =
+    form;
+  if (archs.length === 0) return { lacks: 'archs' };
+  if (out.trim() === '') return { lacks: 'out' };
+  if (network === 'manifest' && splitLines(files).length === 0) return { lacks: 'manifest' };
+  const packageNames = splitLines(packages.replaceAll(',', '\n'));
+  if (packageNames.length > 0 && (systems.length === 0 || systems.some(isMissingKeys))) return { lacks: 'systems' };
+  if (validateFormFields(form).mirror !== undefined) return { lacks: 'order' };
+  const size = splitSizes[split];
+  const { data } = bundleRequest.safeParse({
+    kubernetes: kubernetes.trim(),
+    ...(form.from !== '' && { from: form.from }),
+    network,
+    registry,
+    ...(form.addOns.length > 0 && { addOns: form.addOns }),
+    archs,
+    images: splitLines(images),
+    charts: splitLines(charts),
+    files: splitLines(files),
+    packages: packageNames,
+    systems: systems.map(({ system, repositories, keys, isoSums }) => ({
+      system,
+      repositories: splitLines(repositories),
+      ...(keys.trim() !== '' && { keys: keys.trim() }),
+      ...(isoSums.trim() !== '' && { isoSums: splitLines(isoSums) }),
+    })),
+    mirrors: splitLines(mirrors),
+    ...(form.programSums.trim() !== '' && { programSums: splitLines(form.programSums) }),
+    ...(proxy.trim() !== '' && { proxy: proxy.trim() }),
+    out: out.trim(),
+    ...(size !== undefined && { split: size }),
+    ...(key.trim() !== '' && { key: key.trim() }),
+  });
+  return data ? { order: data } : { lacks: 'order' };
+}
+
+/** The fields that a site's inventory fills in. OS packages are included only if the inventory requests some. */
+export const inventoryToForm = ({ kubernetes, network, packages, hosts }: Inventory): Partial<RequestForm> => ({
+  kubernetes,
+  ...networkIds.filter((id) => id === network).map((known) => ({ network: known }))[0],
+  archs: distinctArches(hosts),
+  ...(packages.length > 0 && {
+    packages: pinKernelPackages(packages, hosts).join('\n'),
+    systems: distinctSystems(hosts).map(emptySystem),
+  }),
+});
+
+/** Converts a build request back into the form. */
+export function requestToForm({ split, key, systems, proxy = '', ...request }: BundleRequest): RequestForm {
+  const joinLines = (entries: readonly string[]) => entries.join('\n');
+  const { images, charts, files, packages, mirrors, ...rest } = request;
+  return {
+    ...rest,
+    from: request.from ?? '',
+    addOns: request.addOns ?? [],
+    images: joinLines(images),
+    charts: joinLines(charts),
+    files: joinLines(files),
+    packages: joinLines(packages),
+    mirrors: joinLines(mirrors),
+    programSums: joinLines(request.programSums ?? []),
+    proxy,
+    split: split === undefined ? 'whole' : split === splitSizes.cd ? 'cd' : 'fat32',
+    key: key ?? '',
+    systems: systems.map(({ system, repositories, keys: signers = '', isoSums = [] }) => ({
+      system,
+      repositories: joinLines(repositories),
+      keys: signers,
+      isoSums: joinLines(isoSums),
+    })),
+  };
+}

@@ -1,0 +1,69 @@
+import type { FieldLocation } from '../../../shared/spec/draft/field-location.ts';
+import type { FieldProblem } from '../../../shared/spec/draft/to-spec.ts';
+import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
+import type { Language } from '../../../shared/model/language.ts';
+import { useLongList } from '../../components/long-list.tsx';
+import { Panel } from '../../components/panel.tsx';
+import { Prose } from '../../components/prose.tsx';
+import { groupByKey } from '../../components/group-by-key.ts';
+import { FieldLink } from '../../components/setting-link.tsx';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { wizardMessages } from '../../locales/wizard.ts';
+import { useDraft } from '../../store/use-cluster.tsx';
+import { mergeByCause } from './merge-by-cause.ts';
+
+/** Missing and invalid settings, with links to the fields; one line for the same fault in several fields. */
+export function DraftErrors({ problems: allProblems }: { readonly problems: readonly FieldProblem[] }) {
+  const problems = mergeByCause(allProblems);
+  const messages = useMessages(wizardMessages);
+  const language = useLanguage();
+  const nodes = useDraft((draft) => draft.nodes);
+  const nodeLabel = (key: string) => {
+    const { name = '', address = '' } = nodes.find((node) => node.key === key) ?? {};
+    return name === '' ? address : name;
+  };
+  const messageFor = (problem: Problem) => (isMissing(problem) ? messages.missing : describeProblem(problem, language));
+  const lines = groupByKey(problems, ({ problem, places }) => [messageFor(problem), places.map(({ field }) => field)]);
+  const { visibleRows, filter, showMore } = useLongList(lines);
+  return (
+    <Panel title={messages.draftErrors(problems.length)} headerExtra={filter} flush>
+      <table className="plain">
+        <tbody>
+          {visibleRows.map((line, index) => (
+            <tr key={index}>
+              <td className="whole">
+                {distinctPlaces(line).map((place) => (
+                  <div key={`${place.field} ${place.node ?? ''}`}>
+                    <FieldLink place={place} />
+                    {place.node !== undefined && <span className="mono"> {nodeLabel(place.node)}</span>}
+                  </div>
+                ))}
+              </td>
+              <td className="rest">
+                <Prose text={messageFor(line[0].problem)} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {showMore}
+    </Panel>
+  );
+}
+
+/** The distinct fields of a table row. */
+const distinctPlaces = (line: readonly FieldProblem[]): readonly FieldLocation[] =>
+  groupByKey(
+    line.flatMap(({ places }) => places),
+    ({ field, node }) => [field, node],
+  ).map(([place]) => place);
+
+/** An empty node list is reported like a missing field. */
+const isMissing = ({ code, params }: Problem): boolean =>
+  code === 'spec.missing' || (code === 'spec.value' && params['path'] === 'nodes');
+
+/** Returns the expected format of an invalid value, or else the problem's title. */
+function describeProblem(problem: Problem, language: Language): string {
+  const { what, expected } = explainForUi(problem, language);
+  return problem.code === 'spec.value' ? expected : what;
+}

@@ -1,0 +1,25 @@
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { PlannedStep, Preview } from '../../../shared/contract/plans.ts';
+
+/** A plan: its steps, and the same as documents. */
+export interface Plan {
+  readonly type: 'plan';
+  readonly steps: readonly PlannedStep[];
+  /** Warnings, and blockers that were accepted. */
+  readonly warnings: readonly Finding[];
+  readonly markdown: string;
+  readonly shell: string;
+}
+
+/** Reassembles the plan that a preview streams in chunks. An incomplete plan is never yielded. */
+export async function* assemblePlan(
+  preview: AsyncIterable<Preview>,
+): AsyncGenerator<Plan | Extract<Preview, { type: 'doing' | 'question' | 'blocked' }>> {
+  const steps: PlannedStep[] = [];
+  const runbook = { markdown: '', shell: '' };
+  for await (const item of preview) {
+    if (item.type === 'steps') steps.push(...item.steps);
+    else if (item.type === 'runbook') runbook[item.format] += item.text;
+    else yield item.type === 'plan' ? { ...item, steps, ...runbook } : item;
+  }
+}

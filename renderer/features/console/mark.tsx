@@ -1,7 +1,0 @@
-import type { ReactNode } from 'react';
-
-/**
- * A status in a table, highlighted if something is wrong. Good values have no colour: green is reserved for the whole cluster.
- */
-export const Mark = ({ as: tone, children }: { readonly as: '' | 'warn' | 'bad'; readonly children: ReactNode }) =>
-  tone === '' ? children : <span className={`chip ${tone}`}>{children}</span>;

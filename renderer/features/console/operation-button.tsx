@@ -1,0 +1,35 @@
+import { Button } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
+import type { Flow } from '../../store/cluster.ts';
+import { useOpenDialog } from '../../store/use-cluster.tsx';
+
+/** A button that opens an operation's dialog. `flow` receives the current time, formatted like a backup's name. */
+export function OperationButton({
+  flow,
+  variant = 'default',
+  label,
+  disabled = false,
+  children,
+}: {
+  readonly flow: (now: string) => Flow;
+  /** `outline` marks a destructive action. */
+  readonly variant?: 'default' | 'filled' | 'outline';
+  readonly label?: string;
+  readonly disabled?: boolean;
+  readonly children: ReactNode;
+}) {
+  const openDialog = useOpenDialog();
+  return (
+    <Button
+      size="xs"
+      variant={variant}
+      {...(variant === 'outline' && { color: 'red' })}
+      aria-label={label}
+      disabled={disabled || !openDialog}
+      onClick={() => openDialog?.(flow(formatBackupName(new Date())))}
+    >
+      {children}
+    </Button>
+  );
+}

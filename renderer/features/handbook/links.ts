@@ -1,0 +1,23 @@
+import { routeToHash } from '../../router/route.ts';
+import { headingAnchor, type Chapter } from './sections.ts';
+
+/** Returns the URL of a section; for the first section, that of its chapter. */
+export const sectionHref = (chapter: string, section = 0): string =>
+  routeToHash({ page: 'handbook', chapter, section: section > 0 ? section : undefined });
+
+/**
+ * Resolves a link in a chapter to a URL in the UI: a chapter, a section, or the troubleshooting page. The UI has no other
+ * documents.
+ * @param from the name of the chapter that contains the link
+ */
+export function resolveHandbookLink(chapters: readonly Chapter[], from: string, to: string): string | undefined {
+  const [file = '', anchor] = to.split('#');
+  const name = file === '' ? from : file.replace(/(\.zh-CN)?\.md$/, '');
+  if (name === '../troubleshooting') return routeToHash({ page: 'troubleshooting' });
+  const chapter = chapters.find((one) => one.name === name);
+  if (chapter === undefined) return undefined;
+  return sectionHref(
+    name,
+    chapter.sections.findIndex(({ title }) => headingAnchor(title) === anchor),
+  );
+}

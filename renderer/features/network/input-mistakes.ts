@@ -1,0 +1,61 @@
+import ipaddr from 'ipaddr.js';
+import type { Format } from '../../../shared/model/format.ts';
+
+/** Common mistakes in a typed value that can be explained better than by its expected format. */
+export type InputMistake =
+  | { readonly is: 'too-much'; readonly part: string }
+  | { readonly is: 'ipv6' | 'no-prefix' | 'numbers' | 'capitals' | 'characters' | 'relative' | 'whole-disk' | 'dots' }
+  | { readonly is: 'host-bits' | 'reversed'; readonly meant: string };
+
+/** Finds such a mistake; undefined if the description of the format is better. */
+export function diagnoseInput(format: Format, value: string): InputMistake | undefined {
+  switch (format) {
+    case 'address':
+      return diagnoseHost(value);
+    case 'addressOrName':
+    case 'dnsName':
+      return diagnoseHost(value) ?? diagnoseCharacters(value, /^[a-z0-9.-]*$/);
+    case 'cidr':
+      return diagnoseCidr(value);
+    case 'path':
+      return diagnosePath(value);
+    case 'portRange': {
+      const [, from, to] = /^(\d+)-(\d+)$/.exec(value) ?? [];
+      const isReversed = from !== undefined && to !== undefined && Number(from) > Number(to) && Number(from) <= 65_535;
+      return isReversed ? { is: 'reversed', meant: `${to}-${from}` } : undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+const isIpv6 = (value: string): boolean => ipaddr.IPv6.isValid(value.replace(/^\[|\](:\d+)?$|\/\d+$/g, ''));
+
+function diagnoseHost(value: string): InputMistake | undefined {
+  const [part] = /^[a-z]+:\/\//i.exec(value) ?? /\/.*$/.exec(value) ?? [];
+  if (part !== undefined) return { is: 'too-much', part };
+  if (isIpv6(value)) return { is: 'ipv6' };
+  const [port] = /:\d*$/.exec(value) ?? [];
+  if (port !== undefined) return { is: 'too-much', part: port };
+  return /^[\d.]+$/.test(value) ? { is: 'numbers' } : undefined;
+}
+
+function diagnoseCidr(value: string): InputMistake | undefined {
+  if (isIpv6(value)) return { is: 'ipv6' };
+  if (ipaddr.IPv4.isValidFourPartDecimal(value)) return { is: 'no-prefix' };
+  if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(value)) return undefined;
+  const [, prefix = ''] = value.split('/');
+  return { is: 'host-bits', meant: `${ipaddr.IPv4.networkAddressFromCIDR(value).toString()}/${prefix}` };
+}
+
+function diagnosePath(value: string): InputMistake | undefined {
+  if (/^\/+$/.test(value)) return { is: 'whole-disk' };
+  if (!value.startsWith('/')) return { is: 'relative' };
+  if (/(^|\/)\.\.?(\/|$)/.test(value)) return { is: 'dots' };
+  return diagnoseCharacters(value, /^[A-Za-z0-9._@%+=,/-]*$/);
+}
+
+function diagnoseCharacters(value: string, allowed: RegExp): InputMistake | undefined {
+  if (allowed.test(value)) return undefined;
+  return { is: allowed.test(value.toLowerCase()) ? 'capitals' : 'characters' };
+}

@@ -1,0 +1,26 @@
+import { endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
+import { fieldsOf } from '../../../shared/components/fields.ts';
+import type { FieldLocation } from '../../../shared/spec/draft/field-location.ts';
+import { fieldsIn, formFields } from '../../../shared/spec/form-fields.ts';
+
+/** The fields with editors of their own. */
+const customFieldPattern =
+  /^(endpoint|network|podNetwork|time|parent|backup|registry|volumes|nfsExport|addressPool|applications|more)/;
+
+/** Whether a field belongs to the network screen. */
+export const isNetworkScreenField = ({ field, node }: FieldLocation): boolean =>
+  node === undefined && (customFieldPattern.test(field) || formFields.some(({ draftField }) => draftField === field));
+
+/** Whether a field is in the Advanced section. */
+export const isAdvanced = (field: string): boolean => advancedFields.has(field);
+
+const advancedFields = new Set([
+  ...['parent', 'more'],
+  ...fieldsIn().map(({ draftField }) => draftField),
+  ...networkChoices.flatMap((choice) =>
+    fieldsOf(choice).flatMap(({ key, words }) => (words?.advanced ? [`network.${key}`] : [])),
+  ),
+  ...endpointChoices.flatMap((choice) =>
+    fieldsOf(choice).flatMap(({ key, words }) => (words?.advanced ? [`endpoint.${key}`] : [])),
+  ),
+]);

@@ -1,0 +1,23 @@
+import { findChangePolicy } from '../../../shared/cluster/mutability.ts';
+import { pathOfField } from '../../../shared/spec/draft/field-location.ts';
+import { fieldMessages } from '../../locales/fields.ts';
+import { useMessages } from '../../locales/language.tsx';
+import { useCluster } from '../../store/use-cluster.tsx';
+
+/** The input props that mark a field as immutable after the deployment. */
+export interface ImmutableFieldProps {
+  readonly description?: string;
+  readonly classNames?: { readonly input: string };
+}
+
+/** Marks fields, by their paths in the draft, that cannot be changed once the cluster is deployed. */
+export function useImmutableFieldProps(): (fieldPath: string) => ImmutableFieldProps {
+  const messages = useMessages(fieldMessages);
+  const isDeployed = useCluster(({ summary }) => summary.stands);
+  return (fieldPath) => {
+    const rule = findChangePolicy({ path: pathOfField(fieldPath), node: undefined });
+    return rule === 'never' || rule === 'not-yet'
+      ? { description: messages.immutable, ...(isDeployed && { classNames: { input: 'fixed' } }) }
+      : {};
+  };
+}

@@ -1,0 +1,98 @@
+import { Checkbox } from '@mantine/core';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { formatExpected } from '../../components/format-expected.ts';
+import { Panel } from '../../components/panel.tsx';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { nodesMessages } from '../../locales/nodes.ts';
+import { useCluster, useDraft } from '../../store/use-cluster.tsx';
+import { AccessFields, type StoredSecrets } from './access-fields.tsx';
+import type { FieldProblems } from './field-problems.ts';
+import { gridColumns } from './grid-model.ts';
+import { HostDetails } from './host-state.tsx';
+import { useRequiredSecrets } from './secret-input.tsx';
+import type { NodeEdits } from './use-node-edits.ts';
+
+/** The errors in a row by column. Missing values are not listed, and errors of the login are shown at its fields. */
+function RowProblems({ rowKey, errors }: { readonly rowKey: string; readonly errors: FieldProblems }) {
+  const messages = useMessages(nodesMessages);
+  const language = useLanguage();
+  const texts = new Set(
+    gridColumns.flatMap((column) =>
+      (errors.get(`${rowKey}/${column}`) ?? [])
+        .filter(({ code }) => code !== 'spec.missing')
+        .map((problem) =>
+          messages.columnError(
+            messages.columns[column],
+            problem.code === 'spec.duplicate' ? messages.duplicate : formatExpected(problem, language),
+          ),
+        ),
+    ),
+  );
+  return (
+    <ul className="row-problems" role="status">
+      {[...texts].map((text) => (
+        <li key={text}>{text}</li>
+      ))}
+    </ul>
+  );
+}
+
+/** The selected node: its own login, and everything that is known about its host. */
+export function SelectedNodePanel({
+  node,
+  storedSecrets,
+  errors,
+  edits,
+  survey,
+}: {
+  readonly node: NodeDraft | undefined;
+  readonly storedSecrets: StoredSecrets;
+  readonly errors: FieldProblems;
+  readonly edits: NodeEdits;
+  readonly survey: (only: readonly string[]) => void;
+}) {
+  const messages = useMessages(nodesMessages);
+  const commonAccess = useDraft((draft) => draft.access);
+  const host = useCluster((state) => (node ? state.hosts.get(node.name) : undefined));
+  const forgetHosts = useCluster((state) => state.forgetHosts);
+  const requiredSecrets = useRequiredSecrets();
+  if (!node) return edits.nodes.length > 0 && <p className="quiet">{messages.noneChosen}</p>;
+  const change = (access: NodeDraft['access']) =>
+    edits.change((previous) =>
+      previous.map((row) => {
+        if (row.key !== node.key) return row;
+        return { ...row, access };
+      }),
+    );
+  const handleSecretSaved = () => {
+    storedSecrets.refresh();
+    forgetHosts([node.name]);
+  };
+  return (
+    <Panel
+      title={messages.chosen(node.name === '' ? node.address : node.name)}
+      headerExtra={
+        <Checkbox
+          label={messages.ownAccess}
+          checked={node.access !== undefined}
+          onChange={({ currentTarget: { checked } }) => {
+            change(checked ? { ...commonAccess, secrets: undefined } : undefined);
+          }}
+        />
+      }
+    >
+      <RowProblems rowKey={node.key} errors={errors} />
+      {node.access && (
+        <AccessFields
+          access={node.access}
+          change={change}
+          secrets={requiredSecrets.filter(({ place }) => place.node === node.key)}
+          storedSecrets={{ ...storedSecrets, refresh: handleSecretSaved }}
+          errors={errors}
+          pathPrefix={`${node.key}/access`}
+        />
+      )}
+      <HostDetails host={host} retry={() => survey([node.name])} />
+    </Panel>
+  );
+}

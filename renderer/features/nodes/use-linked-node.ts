@@ -1,0 +1,24 @@
+import { useEffect } from 'react';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { useFocusLinkedField } from '../../router/use-field.ts';
+import { useRoute } from '../../router/use-route.tsx';
+import type { Cursor } from './grid-keys.ts';
+import { gridColumns } from './grid-model.ts';
+
+/** Selects the node named in the URL, and focuses its field: a cell of the table, or the login that the node uses. */
+export function useSelectLinkedNode(nodes: readonly NodeDraft[], move: (cursor: Cursor) => void): void {
+  const route = useRoute();
+  const { field, node } = route.page === 'cluster' ? route : {};
+  const columnIndex = (name: string | undefined) => gridColumns.findIndex((column) => column === name);
+  const findNode = (name: string | undefined) => nodes.find((one) => one.name === name);
+  useEffect(() => {
+    const row = nodes.findIndex(({ name }) => name === node);
+    if (row < 0) return;
+    const cell = { row, column: Math.max(0, columnIndex(field)) };
+    move({ at: cell, anchor: cell });
+  }, [field, node]);
+  useFocusLinkedField((name, nodeName) => {
+    if (columnIndex(name) >= 0) return 'nodes';
+    return findNode(nodeName)?.access === undefined ? name : `${findNode(nodeName)?.key ?? ''}/${name}`;
+  });
+}

@@ -1,0 +1,47 @@
+import { elapsed, stepsOf } from '../../../shared/operations/run/selectors.ts';
+import { phaseLabels } from '../../../shared/plan/phases.ts';
+import { stepLabel } from '../../../shared/operations/step-kinds.ts';
+import { runPageMessages } from '../../locales/run.ts';
+import { formatTimeSpan } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { stepTones, StepProgress } from './step-activity.tsx';
+import { useThrottledRun, type SelectedCell, type RunStore } from './use-run.ts';
+
+/** A line about the cell under the pointer or with the focus: its running step, or the last one that did something. */
+export function CellDetail({
+  store,
+  cell,
+  now,
+}: {
+  readonly store: RunStore;
+  readonly cell: SelectedCell | undefined;
+  readonly now: number;
+}) {
+  const messages = useMessages(runPageMessages);
+  const language = useLanguage();
+  const state = useThrottledRun(store);
+  if (cell === undefined) return <div className="cell-detail" id="cell-detail" />;
+  const steps = stepsOf(state, cell.phase, cell.host);
+  const active = steps.filter(({ status }) => status === 'running' || status === 'failed');
+  const step = active[0] ?? steps.findLast(({ status }) => status !== 'waiting') ?? steps[0];
+  const done = steps.filter(({ status }) => status === 'changed' || status === 'satisfied').length;
+  return (
+    <div className="cell-detail" id="cell-detail">
+      <span>
+        <strong className="mono">{cell.host}</strong> · <strong>{phaseLabels[cell.phase][language]}</strong>
+        {steps.length > 1 && <span className="quiet"> · {messages.stepsOf(done, steps.length)}</span>}
+      </span>
+      {step !== undefined && (
+        <span>
+          <span className={`chip ${stepTones[step.status]}`}>{messages.status[step.status]}</span>{' '}
+          {stepLabel(step.title, language)}
+          {step.startedAt !== undefined && (
+            <span className="quiet number"> · {formatTimeSpan(elapsed(step, now), language)}</span>
+          )}
+          {active.length > 1 && <span className="quiet"> · {messages.andMore(active.length - 1)}</span>}
+        </span>
+      )}
+      {step?.status === 'running' && <StepProgress step={step} speed={state.speed} now={now} />}
+    </div>
+  );
+}

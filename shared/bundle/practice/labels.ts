@@ -1,0 +1,23 @@
+import type { Language } from '../../model/language.ts';
+
+/** A cluster as documents name it; a practice cluster is labelled as simulated. */
+export interface NamedCluster {
+  readonly name: string;
+  readonly practice?: boolean | undefined;
+}
+
+/** The labels that mark a cluster as simulated: a sentence (`note`), and a short suffix for its name (`mark`). */
+export const practiceLabels: Readonly<Record<Language, { readonly note: string; readonly mark: string }>> = {
+  en: {
+    note: 'Practice mode: these nodes exist only in the program. Nothing is installed on a server.',
+    mark: 'practice mode',
+  },
+  zh: { note: '演练模式：节点由本程序模拟，不会在任何服务器上安装。', mark: '演练模式' },
+};
+
+/** `demo`, or `demo (practice mode)`. */
+export const clusterDisplayName = ({ name, practice }: NamedCluster, language: Language): string => {
+  if (practice !== true) return name;
+  const { mark } = practiceLabels[language];
+  return language === 'zh' ? `${name}（${mark}）` : `${name} (${mark})`;
+};

@@ -1,0 +1,72 @@
+import { tags } from '../../catalog/releases.ts';
+import { yaml } from '../../model/text/yaml.ts';
+
+/** The first line of every practice manifest, which identifies it. */
+export const practiceMarker = '# a manifest for practice hosts\n';
+
+const kubeSystem = { namespace: 'kube-system' };
+const cniVolume = { name: 'cni', hostPath: { path: '/etc/cni/net.d' } };
+
+/** A DaemonSet that writes a CNI configuration. */
+const cniDaemonSet = (name: string, containers: readonly { readonly name: string; readonly image: string }[]) => ({
+  apiVersion: 'apps/v1',
+  kind: 'DaemonSet',
+  metadata: { name, ...kubeSystem },
+  spec: {
+    selector: { matchLabels: { app: name } },
+    template: {
+      metadata: { labels: { app: name } },
+      spec: {
+        hostNetwork: true,
+        initContainers: [{ name: 'install-cni', image: `quay.io/calico/cni:${tags.calico}` }],
+        containers,
+        volumes: [cniVolume],
+      },
+    },
+  },
+});
+
+const calicoNode = {
+  name: 'calico-node',
+  image: `quay.io/calico/node:${tags.calico}`,
+  env: [{ name: 'IP', value: 'autodetect' }],
+};
+const flannel = { name: 'kube-flannel', image: 'docker.io/flannel/flannel:v0.24.4' };
+
+/**
+ * The CNI manifests in a practice bundle. They have the upstream names that Barque looks for and little else, because simulated
+ * hosts only need to know what runs.
+ */
+export const practiceManifests: Readonly<Record<string, string>> = {
+  'calico-vxlan.yaml': practiceMarker + yaml(cniDaemonSet('calico-node', [calicoNode])),
+  'canal.yaml':
+    practiceMarker +
+    yaml(
+      {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: 'canal-config', ...kubeSystem },
+        data: { veth_mtu: '0', 'net-conf.json': '{}' },
+      },
+      cniDaemonSet('canal', [calicoNode, flannel]),
+    ),
+};
+
+/** The name of the sample application in a practice bundle: of its chart, and of its manifest without `.yaml`. */
+export const practiceApplication = 'hello';
+
+/** Renders the sample application's manifest. @param image the image of its pods */
+export const applicationManifest = (image: string): string => {
+  const labels = { app: practiceApplication };
+  const deployment = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: practiceApplication, namespace: 'default' },
+    spec: {
+      replicas: 2,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [{ name: practiceApplication, image }] } },
+    },
+  };
+  return practiceMarker + yaml(deployment);
+};

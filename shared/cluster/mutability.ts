@@ -1,0 +1,57 @@
+import type { z } from 'zod';
+import { type Mutability, collectSettings } from '../model/setting.ts';
+import { clusterSpec, nodeSpec, type SettingPath } from '../spec/cluster-spec.ts';
+import type { Difference } from './spec-differences.ts';
+import { endpointHostsKey } from '../spec/endpoint-hosts.ts';
+
+/** A setting that an apply can change on an existing cluster, by its path in the spec or in a node. Each has its own steps. */
+export type MutableSetting = SettingPath;
+
+/**
+ * How a change to a setting is handled once the cluster may have data: it is applied through the named setting, takes effect only
+ * when the node joins again (`rejoin`), or follows the rule in `Later`.
+ */
+export type ChangePolicy = MutableSetting | 'rejoin' | Extract<Mutability, 'operators-own' | 'not-yet' | 'never'>;
+
+/** The mutability rules declared in a schema, by path. */
+const collectRules = (schema: z.ZodType): ReadonlyMap<string, Mutability> =>
+  new Map(
+    collectSettings(schema).flatMap(({ path, later, laterInside = {} }) => [
+      ...(later === undefined ? [] : [[path, later] as const]),
+      ...Object.entries(laterInside).map(([key, inside]) => [`${path}.${key}`, inside] as const),
+    ]),
+  );
+const [clusterRules, nodeRules] = [collectRules(clusterSpec), collectRules(nodeSpec)];
+const findRule = (path: string): Mutability | undefined => clusterRules.get(path) ?? nodeRules.get(path);
+
+export function isMutableSetting(path: string): path is MutableSetting {
+  const later = findRule(path);
+  return later === 'reconfigure' || later === 'deploy' || later === 'api';
+}
+
+/** All settings that an apply can change, in the order of the schema. */
+export const mutableSettings: readonly MutableSetting[] = [...clusterRules.keys(), ...nodeRules.keys()].filter(isMutableSetting);
+
+/** Whether the regular deployment steps apply a setting, so that it can also be changed while the cluster is unfinished. */
+export const isAppliedByDeployment = (setting: MutableSetting): boolean => findRule(setting) === 'deploy';
+
+/**
+ * Whether changing a setting needs all nodes online. Endpoint hosts are exempt: if all are lost, no worker is Ready until they
+ * are replaced.
+ */
+export const needsNodes = (setting: MutableSetting): boolean => findRule(setting) !== 'api' && setting !== endpointHostsKey;
+
+/** Finds the rule with the longest matching path. A change without a rule is refused. */
+export function findChangePolicy({ path, node }: Pick<Difference, 'path' | 'node'>): ChangePolicy {
+  const keys = (node === undefined ? path : path.slice(`nodes.${node}.`.length)).split('.');
+  for (let length = keys.length; length > 0; length--) {
+    const prefix = keys.slice(0, length).join('.');
+    const later = (node === undefined ? clusterRules : nodeRules).get(prefix);
+    if (later === undefined) continue;
+    if (later === 'operators-own' || later === 'not-yet' || later === 'never') return later;
+    const applied = typeof later === 'object' ? later.with : prefix;
+    if (!isMutableSetting(applied)) throw new Error(`${prefix} is applied with ${applied}, which no apply changes`);
+    return applied;
+  }
+  return node === undefined ? 'not-yet' : 'rejoin';
+}

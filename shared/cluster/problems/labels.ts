@@ -1,0 +1,131 @@
+import { list } from '../../problems/define.ts';
+
+const unavailabilityLabels = {
+  en: {
+    unreached: 'unreachable',
+    emptied: 'has no trace of the cluster',
+    'no-node': 'has no Node object with its address',
+    'not-ready': 'not Ready',
+    'api-silent': 'its API server does not answer',
+    'etcd-away': 'its etcd member does not work',
+  },
+  zh: {
+    unreached: '无法连接',
+    emptied: '主机上没有本集群的任何痕迹',
+    'no-node': '没有与其 IP 对应的 Node 对象',
+    'not-ready': '未就绪',
+    'api-silent': 'API server 无应答',
+    'etcd-away': 'etcd 成员不可用',
+  },
+} satisfies Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>>;
+
+/** The labels of cluster states; `deriveDisplayState` (shared/cluster) decides which one applies. */
+export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
+  en: {
+    absent: 'no cluster yet',
+    begun: 'started, not finished',
+    founded: 'started, not finished',
+    standing: 'healthy',
+    unhealthy: 'unhealthy',
+    'etcd-full': 'etcd is full (NOSPACE)',
+    'shut-down': 'shut down',
+    'upgrade-paused': 'upgrade paused',
+    'replacement-unfinished': 'replacement unfinished',
+    deleted: 'deleted',
+    degraded: 'degraded',
+    'locked-out': 'running, but refuses the credentials on the masters',
+    silent: 'unavailable',
+    split: 'the masters disagree about which cluster it is',
+    foreign: 'hosts belong to another cluster',
+  },
+  zh: {
+    absent: '尚无集群',
+    begun: '已开始，未完成',
+    founded: '已开始，未完成',
+    standing: '正常',
+    unhealthy: '异常',
+    'etcd-full': 'etcd 已写满（NOSPACE）',
+    'shut-down': '已停机',
+    'upgrade-paused': '升级已暂停',
+    'replacement-unfinished': '替换未完成',
+    deleted: '已卸载',
+    degraded: '已降级',
+    'locked-out': '仍在运行，但拒绝 master 上的凭据',
+    silent: '不可用',
+    split: '各 master 不属于同一个集群',
+    foreign: '主机属于另一个集群',
+  },
+};
+
+/** Operation labels for problems stored by earlier releases, which do not include their operation's title. */
+export const legacyOperationLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
+  en: {
+    leave: 'remove nodes',
+    reset: 'reset hosts',
+    'back-up': 'back up',
+    restore: 'restore from a backup',
+    'shut-down': 'shut down',
+    start: 'start again',
+    defrag: 'defragment etcd',
+  },
+  zh: {
+    leave: '移除节点',
+    reset: '重置主机',
+    'back-up': '备份',
+    restore: '从备份恢复',
+    'shut-down': '停机',
+    start: '重新启动',
+    defrag: '整理 etcd 碎片',
+  },
+};
+
+/** Formats a node and the reason why it is unavailable, given as `m1 unreached`. */
+export function formatUnavailableNode(unreachable: string, language: 'en' | 'zh'): string {
+  const [host = '', reason = ''] = unreachable.split(' ');
+  const labels: Readonly<Record<string, string>> = unavailabilityLabels[language];
+  return `${host} ${labels[reason] ?? reason}`;
+}
+
+/** The same for several nodes. */
+export const formatUnavailableNodes = (unreachable: readonly string[], language: 'en' | 'zh'): string =>
+  list(
+    unreachable.map((one) => formatUnavailableNode(one, language)),
+    language === 'en' ? ', ' : '、',
+  );
+
+/** Formats how many more masters may fail. */
+export const formatFailureTolerance = (masters: number, language: 'en' | 'zh'): string =>
+  masters === 0
+    ? { en: 'No further master may fail: the cluster could stop working.', zh: '不能再有 master 故障，否则集群可能停止工作。' }[
+        language
+      ]
+    : {
+        en: `The cluster survives the loss of ${masters} master${masters === 1 ? '' : 's'}.`,
+        zh: `集群可承受 ${masters} 台 master 故障。`,
+      }[language];
+
+const componentLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
+  en: {
+    quorum: 'etcd quorum',
+    endpoint: 'API endpoint',
+    'api-server': 'API server',
+    scheduler: 'scheduler',
+    'controller-manager': 'controller manager',
+    dns: 'DNS',
+  },
+  zh: {
+    quorum: 'etcd 多数',
+    endpoint: 'API 地址',
+    'api-server': 'API server',
+    scheduler: '调度器',
+    'controller-manager': '控制器管理器',
+    dns: 'DNS',
+  },
+};
+
+/** Formats the components that the cluster would lose with a master. */
+export const formatMissingComponents = (parts: readonly string[], language: 'en' | 'zh'): string =>
+  list(
+    parts.map((part) => componentLabels[language][part] ?? part),
+    language === 'en' ? ', no ' : '、',
+  );

@@ -1,0 +1,46 @@
+import { z } from 'zod';
+import type { Language } from '../model/language.ts';
+
+/** The result of syncing a workspace from its cluster. */
+export const syncResult = z.strictObject({
+  changed: z.boolean(),
+  /** The record's current generation; 0 for a cluster that only earlier releases have changed. */
+  generation: z.int(),
+  added: z.array(z.string()),
+  removed: z.array(z.string()),
+  /** The paths of the settings that have changed. */
+  settings: z.array(z.string()),
+  /** Whether another copy has begun a change and not finished it. */
+  unfinished: z.boolean(),
+});
+export type SyncResult = z.infer<typeof syncResult>;
+
+const messages = {
+  en: {
+    current: 'The workspace is up to date.',
+    done: (generation: number) => `The workspace is up to date now, at generation ${generation}. No host was changed.`,
+    added: (names: readonly string[]) => `Nodes added: ${names.join(', ')}`,
+    removed: (names: readonly string[]) => `Nodes removed: ${names.join(', ')}`,
+    settings: (paths: readonly string[]) => `Settings changed: ${paths.join(', ')}`,
+    unfinished:
+      'Another copy has begun a change and not finished it. Let its operator resume it: an apply from here would replace it.',
+  },
+  zh: {
+    current: '工作区已是最新。',
+    done: (generation: number) => `工作区已同步到第 ${generation} 代。没有更改任何主机。`,
+    added: (names: readonly string[]) => `新增的节点：${names.join('、')}`,
+    removed: (names: readonly string[]) => `已移除的节点：${names.join('、')}`,
+    settings: (paths: readonly string[]) => `已更改的设置：${paths.join('、')}`,
+    unfinished: '另一份副本有尚未完成的更改。请让其操作者继续完成：从这里执行 apply 会取代该更改。',
+  },
+};
+
+/** Formats the result of a sync for the operator, as lines. */
+export function formatSyncResult(result: SyncResult, language: Language): string[] {
+  const text = messages[language];
+  if (!result.changed) return [text.current];
+  const lists = (['added', 'removed', 'settings'] as const)
+    .filter((key) => result[key].length > 0)
+    .map((key) => text[key](result[key]));
+  return [text.done(result.generation), ...lists, ...(result.unfinished ? [text.unfinished] : [])];
+}

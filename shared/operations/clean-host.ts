@@ -1,0 +1,111 @@
+import { hostsTemplates } from '../templates/hosts.ts';
+import { resolveNetwork, registryChoices, resolveRuntime } from '../components/chosen.ts';
+import { firewallPaths, firewallUnit } from '../components/firewall/resources.ts';
+import { layout, disabledLinePrefix } from '../model/layout.ts';
+import type { ClearedResource } from '../plan/resources/cleared.ts';
+import type { Resource } from '../plan/resources/resource.ts';
+import type { StepDraft } from './planner/step.ts';
+import { restoreOtherCnis } from './planner/other-cni.ts';
+import { resetChronyServers } from '../components/preparation/time/definition.ts';
+import { trust } from './planner/trust.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { SiteNode } from '../cluster/site.ts';
+import { defaultStorage } from '../spec/resolve.ts';
+import * as leaving from '../plan/steps/node-lifecycle.ts';
+import { autoRenewal } from '../templates/auto-renewal.ts';
+import { scheduledBackups } from '../templates/scheduled-backup.ts';
+import { laterSysctlFiles } from '../templates/sysctl.ts';
+import { stepId } from '../plan/step-draft.ts';
+import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from './planner/owned-paths.ts';
+import type { FoundCluster } from './operation.ts';
+
+const cleared = (what: ClearedResource['what'], ...targets: string[]): ClearedResource => ({
+  kind: 'cleared',
+  what,
+  of: targets,
+});
+const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
+
+type CleanupTarget = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
+
+const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => cleared('tree', ...paths));
+
+/** Barque cleans a host only if it has this cluster's marker, whatever else is on it. */
+const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
+
+/**
+ * Plans the steps that return a host to its state before the deployment, except for installed OS packages and changes made by
+ * others. Processes are stopped first, then file systems are unmounted, and only then is anything deleted. The original files and
+ * settings are restored before Barque's state directory, which records them, is deleted. A host without this cluster's marker
+ * gets no steps.
+ */
+export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
+  if (!hasClusterMarker(cluster, node)) return [];
+  const { spec } = cluster;
+  const step = { phase: 'leave', node } as const;
+  const backups: Resource[] = node.master
+    ? [
+        { kind: 'moved', from: layout.backups, to: preservedBackupsPath(cluster) },
+        cleared('tree', preservedBackupsPath(cluster), '*.part'),
+      ]
+    : [];
+  return [
+    {
+      ...step,
+      kind: leaving.clean,
+      needs,
+      risk: 'irreversible',
+      resources: [...stopAndRelease(spec, node), ...removeTrees(kubernetesPaths(spec, node))],
+    },
+    { ...step, kind: leaving.restoreHost, needs: [stepId(leaving.clean, node)], resources: restoreHostSettings(spec, node) },
+    {
+      ...step,
+      kind: leaving.removeBarqueFiles,
+      needs: [stepId(leaving.restoreHost, node)],
+      risk: 'irreversible',
+      resources: [...backups, ...removeTrees([...installationPaths(spec), ...statePaths])],
+    },
+  ];
+}
+
+/** Stops services and pods, and releases their mounts, NICs, routes and firewall rules. */
+function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resource[] {
+  return [
+    // first, because it would restart the stopped pods
+    noService(layout.kubeletUnit),
+    cleared('pods', layout.containerdSocket),
+    cleared('rules', 'KUBE-|CNI-', layout.containerdSocket),
+    ...resolveNetwork(network.plugin).traces,
+    cleared('cards', 'kube-ipvs0'),
+    noService(layout.etcdUnit),
+    ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
+    ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
+    ...['barque-time.service', resolveRuntime(runtime).unit].map(noService),
+    // the operator may have other mounts next to these
+    ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map(
+      (directory) => cleared('mounts', directory),
+    ),
+    ...(storage.kubelet === defaultStorage.kubelet ? [cleared('mounts', `${storage.kubelet}/plugins`)] : []),
+    cleared('mounts', `${layout.run}/containerd`),
+    cleared('routes', network.podSubnet),
+    cleared('firewall', firewallPaths.script),
+    noService(firewallUnit),
+  ];
+}
+
+/** Where a master's scheduled backups go when its host is cleaned. A later cluster must neither count nor prune them. */
+const preservedBackupsPath = ({ cluster, record }: CleanupTarget): string =>
+  `${layout.state}-backups-${(record.seen?.uid ?? cluster).replace(/\W/g, '').slice(0, 8)}`;
+
+const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
+  ...['/etc/hosts', ...hostsTemplates.filter((path) => node.facts.present.includes(path))].map((path) => ({
+    ...{ kind: 'block' as const, path, block: 'barque', lines: [] },
+  })),
+  ...(spec.time.source === 'host' ? [] : resetChronyServers(node.facts)),
+  ...restoreOtherCnis(spec, node),
+  ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
+  cleared('swap', disabledLinePrefix),
+  cleared('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
+  cleared('files'),
+  cleared('settings'),
+];

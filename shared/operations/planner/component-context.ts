@@ -1,0 +1,34 @@
+import { layout } from '../../model/layout.ts';
+import { resolveHardening } from '../../components/chosen.ts';
+import type { ComponentContext } from '../../components/component.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { archOf } from '../../bundle/resources.ts';
+
+/** The view of a site that components receive. */
+export const componentContext = ({
+  spec,
+  bundle,
+  nodes,
+  masters,
+  workers,
+  first,
+  unreachable,
+  gone: removedAddresses = [],
+}: Site): ComponentContext<SiteNode> => ({
+  nodes,
+  masters,
+  workers,
+  first,
+  peers: [
+    ...masters,
+    ...unreachable.filter(({ master }) => master),
+    ...removedAddresses.map((nodeAddress) => ({ nodeAddress, gone: true }) as const),
+  ],
+  peersOnly: resolveHardening(spec.hardening)?.peersOnly === true,
+  bundle,
+  arch: archOf(first),
+  endpoint: spec.endpoint,
+  podSubnet: spec.network.podSubnet,
+  trustAnchor: spec.certificates.parent ? layout.kubernetesAnchor : `${layout.kubernetesPki}/ca.crt`,
+  merge: spec.merge,
+});

@@ -1,0 +1,65 @@
+import { registryChoices } from '../../components/chosen.ts';
+import * as healthChecks from '../../plan/steps/health-checks.ts';
+import * as core from '../../plan/steps/core.ts';
+import { legacyKeyBackups } from '../../model/key-files.ts';
+import { layout } from '../../model/layout.ts';
+import type { Site } from '../../cluster/site.ts';
+import { removeRenewalTimer } from './auto-renewal.ts';
+import { addOnSteps, stepIds } from './components.ts';
+import { restoreOtherCnis } from './other-cni.ts';
+import { removeScheduledBackup } from './scheduled-backup.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import type { StepDraft } from './step.ts';
+
+export const removeBlobStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
+
+/**
+ * Phase 15: removes what must not stay on a node: super-admin.conf, the blob stores, private key backups from earlier Barque
+ * versions, and a registry or timers that are no longer in the spec. From here on no etcd member may start without data. The
+ * masters store the completion marker and the applied spec.
+ */
+export function handoverSteps(site: Site): StepDraft[] {
+  const { spec, first, nodes, cluster, scope } = site;
+  // add-on binaries are transferred through the host's blob store
+  const addOns = addOnSteps(site);
+  const registryLeftovers = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
+  const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
+  const systemPodsCheck = stepId(healthChecks.systemPodsReady, first);
+  return nodes.flatMap((node): StepDraft[] => {
+    const nodeAddOns = addOns.filter((draft) => draft.node === node);
+    // the safeguards for the cluster's data must not wait for a pod that may never be Ready
+    const delayedAddOns = nodeAddOns.filter(({ needs = [] }) => needs.includes(systemPodsCheck));
+    const cleanupStep: StepDraft = {
+      phase: 'hand-over',
+      kind: core.handover,
+      node,
+      needs: [stepId(healthChecks.nodesReady, first), ...stepIds(nodeAddOns.filter((draft) => !delayedAddOns.includes(draft)))],
+      resources: [
+        { kind: 'absent', path: layout.superAdminConf },
+        ...(delayedAddOns.length === 0 ? removeBlobStores : []),
+        { kind: 'absent', path: layout.etcdFounding },
+        ...legacyKeyBackups(node).map((path) => ({ kind: 'absent', path }) as const),
+        ...restoreOtherCnis(spec, node),
+        ...(node.master ? registryLeftovers : []),
+        ...(node.master && spec.backup === undefined ? removeScheduledBackup : []),
+        ...(node.master ? [...removeRenewalTimer(site), applied] : []),
+        ...(node.master && (scope.kind === 'create' || scope.joining.has(node.name))
+          ? [{ kind: 'file', path: layout.completed, mode: 0o600, content: `${cluster}\n` } as const]
+          : []),
+      ],
+      ...(node.master && { names: { whom: 'nodes', resources: [applied] } as const }),
+    };
+    if (delayedAddOns.length === 0) return [cleanupStep];
+    return [
+      cleanupStep,
+      {
+        phase: 'hand-over',
+        kind: core.emptyStores,
+        node,
+        needs: stepIds([cleanupStep, ...delayedAddOns]),
+        resources: removeBlobStores,
+      },
+    ];
+  });
+}

@@ -1,0 +1,118 @@
+import type { BundleManifest } from '../model/bundle.ts';
+import type { StepId } from '../plan/plan.ts';
+import { chronyd } from '../components/preparation/time/definition.ts';
+import { time } from '../components/preparations.ts';
+import { requiredBundleParts } from '../needs/required-parts.ts';
+import { endpoint } from './planner/components.ts';
+import { handoverSteps } from './planner/handover.ts';
+import { packages } from './planner/packages.ts';
+import { componentContext } from './planner/component-context.ts';
+import { prepare } from './planner/prepare.ts';
+import { healthChecksAfter } from './planner/health-checks-after.ts';
+import type { StepDraft } from './planner/step.ts';
+import { trust } from './planner/trust.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { Site } from '../cluster/site.ts';
+import type { NamedNode } from '../spec/resolve.ts';
+import * as core from '../plan/steps/core.ts';
+import * as leaving from '../plan/steps/node-lifecycle.ts';
+import { type MembershipResources, stepId } from '../plan/step-draft.ts';
+import type { FoundCluster } from './operation.ts';
+import { arch as architecture } from '../model/scalars.ts';
+import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
+
+/** Builds the site without the removed nodes; undefined if no reachable master remains. */
+export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) => boolean): Site | undefined {
+  const [nodes, masters, unreachable] = [
+    cluster.nodes.filter(remains),
+    cluster.masters.filter(remains),
+    cluster.unreachable.filter(remains),
+  ];
+  const first = remains(cluster.first) ? cluster.first : masters[0];
+  const scope = { kind: 'create', founded: true, serving: new Set<string>() } as const;
+  return (
+    first && {
+      ...{
+        ...cluster,
+        nodes,
+        masters,
+        unreachable,
+        first,
+        founder: first,
+        scope,
+        bundle: placeholderManifest(cluster.spec),
+      },
+      workers: cluster.workers.filter(remains),
+      spec: {
+        ...cluster.spec,
+        nodes: cluster.spec.nodes.filter(({ name }) => [...nodes, ...unreachable].some((node) => node.name === name)),
+      },
+    }
+  );
+}
+
+/**
+ * Builds a placeholder manifest with the names of all parts that a spec needs. The planner refers to them, but nothing is sent.
+ */
+function placeholderManifest(spec: ClusterSpec): BundleManifest {
+  const { kubernetes, images, binaries } = requiredBundleParts(spec);
+  const emptyBlob = { digest: `sha256:${'0'.repeat(64)}`, size: 0 };
+  return {
+    schema: 'barque-bundle/v1',
+    kubernetes,
+    parts: architecture.options.flatMap((arch) => [
+      ...images.map((name) => ({ kind: 'image' as const, name: `${name}:none`, arch, ...emptyBlob, blobs: [] })),
+      ...binaries.map((name) => ({
+        ...{ kind: 'binary' as const, name, version: '', arch, ...emptyBlob },
+        compression: 'none' as const,
+        installed: emptyBlob,
+      })),
+    ]),
+  };
+}
+
+/** The steps whose configuration files list other nodes. */
+const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { readonly names: MembershipResources })[] =>
+  [...prepare(site), ...packages(site), ...endpoint(site), ...handoverSteps(site)].flatMap((draft) => {
+    const { names } = draft;
+    return names && (names.whom === 'nodes' || (names.whom === 'masters' && removesMasters)) ? [{ ...draft, names }] : [];
+  });
+
+/** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
+export function updateRemainingNodes(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
+  const { nodes, unreachable, trust: keys, spec } = site;
+  // skipped while nodes are unreachable, because their keys would no longer be trusted
+  const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
+  const steps = nodes.map((node): StepDraft => ({
+    phase: 'leave',
+    kind: leaving.updateNodeLists,
+    node,
+    needs,
+    resources: [
+      ...stepsListingNodes(site, removesMasters)
+        .filter((draft) => draft.node === node)
+        .flatMap(({ names }) => names.resources)
+        // there is no bundle, and the running pods already have their images
+        .filter(({ kind }) => kind !== 'images'),
+      ...trustSteps.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),
+      ...(removesMasters && spec.time.source === 'first-master' && site.first.facts.present.includes(chronyd)
+        ? time.resources(spec.time, componentContext(site), node)
+        : []),
+    ],
+  }));
+  const all = [...steps, ...(removesMasters ? updateEndpointHosts(site, needs) : [])];
+  return [...all, ...healthChecksAfter(site, all)];
+}
+
+/** The ids of the steps that unreachable nodes have missed. The next apply runs them. */
+export function missedByUnreachable(site: Site, removesMasters: boolean): StepId[] {
+  const { unreachable, nodes, trust: keys } = site;
+  if (unreachable.length === 0) return [];
+  const drafts = stepsListingNodes(site, removesMasters);
+  const missed = unreachable.flatMap((node) => {
+    const kinds = drafts.filter((draft) => draft.node.master === node.master).map(({ kind }) => kind);
+    return [core.prepare, ...kinds].map((kind) => stepId(kind, node));
+  });
+  const trustStepIds = keys === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node));
+  return [...new Set([...missed, ...trustStepIds])];
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import { removeNodes } from './remove-node.ts';
+import type { HostQueryResult } from '../queries.ts';
+import { planWith } from '../queries.fixture.ts';
+
+const empty: HostQueryResult = { status: 0, output: '{"items":[]}' };
+const plan = (results: Record<string, HostQueryResult> = {}, spec = buildTestSpec()) =>
+  planWith(
+    removeNodes,
+    buildFoundCluster(spec),
+    { operation: 'leave', nodes: ['w1'] },
+    ({ argv }) => argv.flatMap((word) => results[word] ?? [])[0] ?? empty,
+  );
+
+test('a removal is allowed if the queries show that no pods or volumes would be lost', () => {
+  expect(plan().refused).toEqual([]);
+});
+
+test.each([
+  ['persistentvolumes', { status: 1, output: '', errors: 'etcdserver: request timed out' }],
+  ['poddisruptionbudgets', { status: 0, output: '{"items":[' }],
+  ['pods', { status: 1, output: '' }],
+])('a removal is refused if the query for %s fails', (kind, result) => {
+  expect(plan({ [kind]: result })).toMatchObject({
+    refused: [{ code: 'leave.query-failed', params: { kinds: [kind] } }],
+    steps: [],
+  });
+});
+
+test('removing the last worker gives a warning', () => {
+  const warningsFor = (workers: number) => plan({}, buildTestSpec({ workers })).warnings;
+  expect(warningsFor(1)).toMatchObject([{ code: 'leave.last-worker' }]);
+  expect(warningsFor(2)).toEqual([]);
+});

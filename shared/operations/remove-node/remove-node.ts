@@ -1,0 +1,172 @@
+import { resolveNetwork } from '../../components/chosen.ts';
+import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
+import type { StepId } from '../../plan/plan.ts';
+import { stepIds } from '../planner/components.ts';
+import { checkDrain, drainQueries, sequentialDrains, notReadyNodeProblems } from '../planner/drain.ts';
+import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { problem, type Problem } from '../../problems/problem.ts';
+import type { Site } from '../../cluster/site.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
+import * as leaving from '../../plan/steps/node-lifecycle.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { cleanHostSteps } from '../clean-host.ts';
+import { excludeWipedHosts } from '../wiped-hosts.ts';
+import { updateRemainingNodes, missedByUnreachable, remainingSite } from '../remaining-nodes.ts';
+import { deleteNodeCommand, deleteNodePodsCommand } from '../delete-node.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
+import type { RemoveNodeRequest } from './request.ts';
+import { checkQuorumAfterRemoval, removeMasterSteps, loadBalancerWarnings, checkNextTimeSource } from './master.ts';
+
+/** The timeout for draining one node, in seconds. */
+const drainSeconds = 300;
+
+/** Removes nodes: moves their pods, cleans their hosts, and updates the other nodes. */
+export const removeNodes: Planner<RemoveNodeRequest> = {
+  // a node whose join was interrupted may already have an etcd member and a running kubelet
+  targetNodes: ({ nodes }) => nodes,
+  nodesMayBeGone: true,
+  needsEndpointHosts: true,
+  queries: (cluster, request) => [...drainQueries(cluster.first, selectNodes(cluster, request)), unreadyPodsQuery(cluster.first)],
+  plan: (cluster, request, answerTo) => {
+    const nodes = selectNodes(cluster, request);
+    const masters = nodes.filter(({ master }) => master);
+    const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
+    const gone = isGone(request)
+      ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
+      : cluster.gone;
+    const site = remaining && { ...remaining, gone };
+    const options = { losePods: request.losePods, isOff: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
+    const costs = checkDrain(cluster.first, nodes, answerTo, options);
+    const unready = findUnreadyPods(cluster, answerTo, false);
+    const refused = [
+      ...checkRemovable(cluster, request),
+      ...(masters.length > 0 ? checkQuorumAfterRemoval(cluster, request) : []),
+      ...costs.refused,
+      // not checked for a lost master, which must go anyway: the nodes' clocks run free until the time source is changed
+      ...(masters.length > 0 && site && !isGone(request) ? checkNextTimeSource(site) : []),
+    ];
+    return {
+      refused,
+      warnings: [
+        ...costs.warnings,
+        // both are expected of a lost host
+        ...(isGone(request) ? [] : [...notReadyNodeProblems(cluster, nodes), ...unready.warnings]),
+        ...(removesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
+        ...masters.flatMap((node) => loadBalancerWarnings(cluster, node)),
+        ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
+      ],
+      steps: site === undefined || refused.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
+      ...(request.gone === 'replaced' && { replaced: request.nodes }),
+      after: (record) => {
+        const updated = { ...recordWithoutNodes(record, request.nodes), ...(gone && { gone: [...gone] }) };
+        return site
+          ? { ...updated, left: [...new Set([...(updated.left ?? []), ...missedByUnreachable(site, masters.length > 0)])] }
+          : updated;
+      },
+    };
+  },
+};
+
+const isGone = ({ gone = false }: RemoveNodeRequest): boolean => gone !== false;
+
+function removesLastWorker({ nodes, unreachable }: FoundCluster, { nodes: names, gone }: RemoveNodeRequest): boolean {
+  const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);
+  return gone !== 'replaced' && workers.length > 0 && workers.every(({ name }) => names.includes(name));
+}
+
+const selectNodes = ({ nodes, unreachable }: FoundCluster, request: RemoveNodeRequest): NamedNode[] =>
+  [...nodes, ...unreachable].filter(({ name }) => request.nodes.includes(name));
+
+/** Returns the reasons why the nodes cannot be removed as requested. */
+function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Problem[] {
+  const { unreachable, record } = cluster;
+  const known = record.nodes.map(({ name }) => name);
+  return request.nodes.flatMap((node): Problem[] => {
+    if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
+    // its join was interrupted, and its spec entry, which has the SSH settings, was deleted
+    if (selectNodes(cluster, { ...request, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
+    if (isGone(request)) return checkHostGone(cluster, node);
+    return unreachable.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];
+  });
+}
+
+/**
+ * Refuses `gone` for a host that is still alive. A reachable host without traces of the cluster counts as gone: it is another
+ * machine, or was reinstalled.
+ */
+function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
+  const host = { host: node };
+  if (hosts.some((view) => view.host === node && view.signs.length > 0)) return [problem('leave.answers', {}, host)];
+  const { hostname } = identityOf(record, node) ?? {};
+  const isReady = hosts.some(
+    ({ api }) => api?.kind === 'answers' && api.nodes.some(({ name, ready }) => name === hostname && ready),
+  );
+  return isReady ? [problem('leave.still-ready', {}, host)] : [];
+}
+
+function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeRequest, nodes: readonly NamedNode[]): StepDraft[] {
+  let previousMasterIds: readonly StepId[] = [];
+  const onFirstMaster = { phase: 'leave', node: site.first } as const;
+  const drains = isGone(request)
+    ? nodes.map((target): StepDraft[] => [
+        {
+          ...onFirstMaster,
+          of: target,
+          kind: leaving.drain,
+          resources: [{ kind: 'drained', node: target.hostname, timeoutSeconds: drainSeconds, losesPods: true, isOff: true }],
+        },
+      ])
+    : sequentialDrains(onFirstMaster, nodes, { losesPods: request.losePods === true, timeoutSeconds: drainSeconds }, []);
+  const steps = nodes.flatMap((target, index): StepDraft[] => {
+    const host = isGone(request) ? undefined : cluster.nodes.find(({ name }) => name === target.name);
+    const drain = drains[index] ?? [];
+    const drainIds = stepIds(drain.slice(-1));
+    // masters are removed one at a time, because each removal changes the etcd quorum
+    const master = target.master ? removeMasterSteps(cluster, site, target, host, [...drainIds, ...previousMasterIds]) : [];
+    const prerequisites = target.master ? [stepId(leaving.removeEtcdMember, target)] : drainIds;
+    const hostCleanup = host === undefined ? [] : cleanHostSteps(cluster, host, prerequisites);
+    // only after its kubelet has stopped, because a running kubelet would register the Node again
+    const nodeDeletion = deleteNodeStep(site, target, hostCleanup.length === 0 ? prerequisites : [stepId(leaving.clean, target)]);
+    if (target.master) previousMasterIds = [stepId(leaving.removeNode, target)];
+    return [...drain, ...master, ...hostCleanup, nodeDeletion];
+  });
+  const removesMasters = nodes.some(({ master }) => master);
+  return [
+    ...steps,
+    ...updateRemainingNodes(
+      site,
+      removesMasters,
+      nodes.map((node) => stepId(leaving.removeNode, node)),
+    ),
+  ];
+}
+
+const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({
+  phase: 'leave',
+  kind: leaving.removeNode,
+  node: first,
+  of: target,
+  needs,
+  risk: 'irreversible',
+  resources: [
+    deleteNodeCommand(first.layout, target.hostname, `remove-${target.name}`),
+    ...['kube-system', ...resolveNetwork(spec.network.plugin).namespaces].map((namespace, index) =>
+      deleteNodePodsCommand(first.layout, target.hostname, namespace, `remove-pods-${index}-${target.name}`),
+    ),
+  ],
+});
+
+/** The record of the cluster without these nodes. */
+export function recordWithoutNodes(record: ClusterRecord, names: readonly string[]): ClusterRecord {
+  const remains = ({ name }: { readonly name: string }) => !names.includes(name);
+  const nodes = record.nodes.filter(remains);
+  const founder = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
+  return {
+    ...record,
+    founder: founder?.name ?? record.founder,
+    nodes,
+    spec: { ...record.spec, nodes: record.spec.nodes.filter(remains) },
+    left: (record.left ?? []).filter((step) => !names.some((name) => step.endsWith(`/${name}`))),
+  };
+}

@@ -1,0 +1,48 @@
+import type { Leaf, LeafCluster, LeafGroup } from '../../cluster/certificates/leaves.ts';
+import { type Renewal, renewedLeaves } from './renew.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
+import { barqueFiles } from '../../model/layout.ts';
+
+/** A group of hosts on which a renewal makes the same changes. */
+export interface RenewalHostGroup {
+  /** The nodes by their names in the spec, in the order in which they are changed; empty for the operator's own certificates. */
+  readonly hosts: readonly string[];
+  /** How many certificates each node gets. */
+  readonly certificates: number;
+  /** What is restarted on each node: components of the control plane and units, in this order. */
+  readonly restarts: readonly string[];
+}
+
+/** The services that use the certificates of each group, and restart with them. */
+const consumers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: HostLayout) => readonly string[]>> = {
+  etcd: ({ etcd }, layout) => [etcd.topology === 'external' ? layout.etcdUnit : 'etcd', 'kube-apiserver'],
+  apiserver: () => ['kube-apiserver'],
+  'front-proxy': () => ['kube-apiserver'],
+  kubeconfigs: () => ['kube-controller-manager', 'kube-scheduler'],
+  registry: () => [barqueFiles.registryUnit],
+  kubelet: (_, layout) => [layout.kubeletUnit],
+};
+const groupOrder = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry', 'kubelet'] as const;
+
+/** Outlines a renewal from the spec alone, so that it can be shown before any host is contacted. */
+export function renewalOutline(cluster: LeafCluster, renewal: Renewal): RenewalHostGroup[] {
+  const leaves = renewedLeaves(cluster, renewal);
+  const groups = new Map<string, RenewalHostGroup>();
+  const masters = cluster.nodes.filter((node) => node.master);
+  const hosts = [...masters, ...cluster.nodes.filter((node) => !node.master)].map(({ name }) => name);
+  for (const host of [...hosts, undefined]) {
+    const hostLeaves = leaves.filter(({ on: location }) => location?.host === host);
+    if (hostLeaves.length === 0) continue;
+    const node = cluster.nodes.find(({ name }) => name === host);
+    const restarts = node === undefined ? [] : listRestarts(cluster, node.layout, hostLeaves);
+    const key = `${hostLeaves.length} ${restarts.join()}${host === undefined ? ' own' : ''}`;
+    const earlierHosts = groups.get(key)?.hosts ?? [];
+    groups.set(key, { hosts: host === undefined ? [] : [...earlierHosts, host], certificates: hostLeaves.length, restarts });
+  }
+  return [...groups.values()];
+}
+
+function listRestarts({ spec }: LeafCluster, layout: HostLayout, leaves: readonly Leaf[]): string[] {
+  const groups = groupOrder.filter((group) => leaves.some((leaf) => leaf.group === group));
+  return [...new Set(groups.flatMap((group) => consumers[group](spec, layout)))];
+}

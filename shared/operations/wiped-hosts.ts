@@ -1,0 +1,24 @@
+import { type Problem, problem } from '../problems/problem.ts';
+import type { SiteNode } from '../cluster/site.ts';
+import type { FoundCluster } from './operation.ts';
+
+/** Treats hosts whose disks were wiped as unreachable: they answer, but have nothing that an operation could start or change. */
+export function excludeWipedHosts(cluster: FoundCluster): FoundCluster {
+  const { nodes, masters, workers, unreachable, first, observed } = cluster;
+  const hostsWithFiles = new Set(observed.hosts.filter(({ signs: traces }) => traces.length > 0).map(({ host }) => host));
+  const hasFiles = ({ name }: SiteNode) => hostsWithFiles.has(name);
+  return {
+    ...cluster,
+    nodes: nodes.filter(hasFiles),
+    masters: masters.filter(hasFiles),
+    workers: workers.filter(hasFiles),
+    first: [first, ...masters].find(hasFiles) ?? first,
+    unreachable: [...unreachable, ...nodes.filter((node) => !hasFiles(node))],
+  };
+}
+
+/** Returns a warning for each host whose disk was wiped. */
+export const wipedHostWarnings = (cluster: FoundCluster): Problem[] =>
+  excludeWipedHosts(cluster)
+    .unreachable.filter((node) => !cluster.unreachable.includes(node))
+    .map(({ name }) => problem('cluster.emptied', {}, { host: name }));

@@ -1,0 +1,33 @@
+import type { Language } from '../../model/language.ts';
+
+const en = {
+  title: 'Connections between nodes',
+  lead: 'Before anything is changed, the nodes try each other: every port and protocol of the cluster, packets of full size, and host names.',
+  corner: 'From ↓ to →',
+  clock: 'Clock offset',
+  results: { passed: 'all gets through', failed: 'does not get through', untried: 'not all was tried', none: 'nothing to try' },
+  some: (shown: number, all: number) => `columns: the ${shown} of ${all} nodes with the worst results`,
+  details: 'Failed or not tried',
+  heads: ['Source', 'Destination', 'What', 'Result'],
+  name: 'host name',
+  leadsTo: (address: string) => `resolves to ${address}`,
+  notTried: (why: string) => `not tried: ${why}`,
+};
+
+/** The labels of the connectivity matrix, in the UI and in the report. */
+export const connectivityLabels: Readonly<Record<Language, typeof en>> = {
+  en,
+  zh: {
+    title: '节点之间的连接',
+    lead: '在做任何更改之前，节点之间互相测试：集群用到的每个端口和协议、达到 MTU 上限的数据包，以及主机名。',
+    corner: '源 ↓ 目的 →',
+    clock: '时钟偏差',
+    results: { passed: '全部连通', failed: '不通', untried: '未全部测试', none: '无需测试' },
+    some: (shown, all) => `各列为 ${all} 个节点中结果最差的 ${shown} 个`,
+    details: '不通或未测试的连接',
+    heads: ['源', '目的', '项目', '结果'],
+    name: '主机名',
+    leadsTo: (address) => `解析为 ${address}`,
+    notTried: (why) => `未测试：${why}`,
+  },
+};

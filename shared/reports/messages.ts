@@ -1,0 +1,200 @@
+import type { Language } from '../model/language.ts';
+import type { PerFrontEnd } from '../model/front-end-message.ts';
+import type { RunState, StepStatus } from '../operations/run/state.ts';
+
+interface ReportMessages {
+  readonly title: (cluster: string) => string;
+  readonly cluster: string;
+  readonly item: string;
+  readonly value: string;
+  readonly kubernetes: string;
+  readonly endpoint: string;
+  readonly topology: (topology: string) => string;
+  readonly pods: string;
+  readonly services: string;
+  readonly domain: string;
+  readonly nodes: string;
+  readonly node: string;
+  readonly address: string;
+  readonly versions: string;
+  readonly part: string;
+  readonly version: string;
+  readonly certificates: string;
+  readonly authoritiesNote: PerFrontEnd;
+  readonly certificate: string;
+  readonly subject: string;
+  readonly issuer: string;
+  readonly from: string;
+  readonly until: string;
+  readonly runs: string;
+  readonly run: (startTime: string, duration: string, outcome: string, executed: number, steps: number) => string;
+  readonly outcome: Readonly<Record<RunState['status'], string>>;
+  readonly leftOut: (reason: string) => string;
+  /** For a run with a damaged journal. */
+  readonly unreadable: string;
+  readonly phase: string;
+  readonly step: string;
+  readonly result: string;
+  readonly duration: string;
+  readonly status: Readonly<Record<StepStatus, string>>;
+  /** For a passed test. */
+  readonly passed: string;
+  /** For a skipped test. */
+  readonly notTested: string;
+  readonly skipped: string;
+  readonly skippedNote: PerFrontEnd;
+  readonly cost: string;
+  readonly noneAccepted: string;
+  readonly skippedBy: string;
+  readonly when: string;
+  readonly reason: string;
+  readonly scan: string;
+  readonly scanned: (at: string, benchmark: string, recommended: number, all: number) => string;
+  readonly setting: string;
+  readonly recommended: string;
+  readonly erasure: string;
+  readonly erased: (at: string, by: string) => string;
+}
+
+/** The texts of the report in both languages. */
+export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
+  en: {
+    title: (cluster) => `Report on the cluster ${cluster}`,
+    cluster: 'Cluster',
+    item: 'Item',
+    value: 'Value',
+    kubernetes: 'Kubernetes version',
+    endpoint: 'API endpoint',
+    topology: (topology) => (topology === 'external' ? 'external, on the masters' : 'stacked'),
+    pods: 'Pod CIDR',
+    services: 'Service CIDR',
+    domain: 'DNS domain',
+    nodes: 'Nodes',
+    node: 'Node',
+    address: 'Address',
+    versions: 'Versions in the latest bundle',
+    part: 'Part',
+    version: 'Version',
+    certificates: 'Certificates',
+    authoritiesNote: {
+      cli: 'The certificates in this workspace, sorted by expiry. For those on the nodes run `barque certs list`. To renew: `barque certs renew`.',
+      window:
+        'The certificates in this workspace, sorted by expiry. The page “Certificates” lists those on the nodes, and renews them.',
+    },
+    certificate: 'Certificate',
+    subject: 'Subject',
+    issuer: 'Issuer',
+    from: 'Valid from',
+    until: 'Valid until',
+    runs: 'Runs',
+    run: (startTime, duration, outcome, executed, steps) =>
+      `Started ${startTime}, took ${duration}: ${outcome}. ${executed} of ${steps} steps did something.`,
+    outcome: {
+      'not-started': 'not started',
+      running: 'not finished',
+      success: 'success',
+      failed: 'failed',
+      cancelled: 'cancelled',
+    },
+    leftOut: (reason) => `Left out: ${reason}`,
+    unreadable: 'The journal of this run is damaged: its result is not known.',
+    phase: 'Phase',
+    step: 'Step',
+    result: 'Result',
+    duration: 'Duration',
+    status: {
+      waiting: 'not started',
+      running: 'not finished',
+      satisfied: 'no change needed',
+      changed: 'changed',
+      skipped: 'skipped',
+      failed: 'failed',
+      cancelled: 'cancelled',
+    },
+    passed: 'passed',
+    notTested: 'skipped: not tested',
+    skipped: 'Skipped steps',
+    skippedNote: {
+      cli: 'The cluster was finished without these steps. To do them now: `barque apply`.',
+      window: 'The cluster was finished without these steps. To do them now, deploy again from the page “Review changes”.',
+    },
+    cost: 'What is missing',
+    noneAccepted: 'None.',
+    skippedBy: 'Skipped by',
+    when: 'When',
+    scan: 'Hardening',
+    scanned: (at, benchmark, recommended, all) =>
+      `On ${at} the nodes were compared with the ${benchmark}. ${recommended} of ${all} settings were as recommended. These differ:`,
+    setting: 'Setting',
+    recommended: 'Recommended',
+    reason: 'Reason',
+    erasure: 'Erasure',
+    erased: (at, by) => `After the hand-over, ${by} erased the following from this machine at ${at}:`,
+  },
+  zh: {
+    title: (cluster) => `${cluster} 集群部署报告`,
+    cluster: '集群',
+    item: '项目',
+    value: '值',
+    kubernetes: 'Kubernetes 版本',
+    endpoint: 'API 地址',
+    topology: (topology) => (topology === 'external' ? '外部 etcd，位于各 master' : '堆叠（stacked）etcd'),
+    pods: 'Pod 网段',
+    services: 'Service 网段',
+    domain: 'DNS 域',
+    nodes: '节点',
+    node: '节点',
+    address: '地址',
+    versions: '最近所用离线包中的版本',
+    part: '组件',
+    version: '版本',
+    certificates: '证书',
+    authoritiesNote: {
+      cli: '本工作区保存的证书，最早到期的排在最前。查看节点上当前的证书：`barque certs list`。续期：`barque certs renew`。',
+      window: '本工作区保存的证书，最早到期的排在最前。可在“证书”页面查看节点上当前的证书并续期。',
+    },
+    certificate: '证书',
+    subject: '主体',
+    issuer: '颁发者',
+    from: '生效日期',
+    until: '到期日期',
+    runs: '运行记录',
+    run: (startTime, duration, outcome, executed, steps) =>
+      `开始于 ${startTime}，用时 ${duration}，结果：${outcome}。共 ${steps} 个步骤，其中 ${executed} 个执行了操作。`,
+    outcome: { 'not-started': '未开始', running: '未结束', success: '成功', failed: '失败', cancelled: '已取消' },
+    leftOut: (reason) => `未参与：${reason}`,
+    unreadable: '此次执行的日志已损坏，无法得知其结果。',
+    phase: '阶段',
+    step: '步骤',
+    result: '结果',
+    duration: '用时',
+    status: {
+      waiting: '未开始',
+      running: '未结束',
+      satisfied: '无需更改',
+      changed: '已更改',
+      skipped: '已跳过',
+      failed: '失败',
+      cancelled: '已取消',
+    },
+    passed: '已通过',
+    notTested: '已跳过：未验证',
+    skipped: '跳过的步骤',
+    skippedNote: {
+      cli: '建成集群的那次执行跳过了以下步骤。如需补做：`barque apply`。',
+      window: '建成集群的那次执行跳过了以下步骤。如需补做，请在“审核变更”页面再次部署。',
+    },
+    cost: '影响',
+    noneAccepted: '无。',
+    skippedBy: '跳过人',
+    when: '时间',
+    scan: '安全加固',
+    scanned: (at, benchmark, recommended, all) =>
+      `${at} 将节点与 ${benchmark} 进行了比对，${all} 项设置中有 ${recommended} 项符合建议。以下各项不同：`,
+    setting: '设置',
+    recommended: '建议值',
+    reason: '理由',
+    erasure: '擦除记录',
+    erased: (at, by) => `交付之后，${by} 于 ${at} 从本机擦除了以下内容：`,
+  },
+};

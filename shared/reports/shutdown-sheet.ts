@@ -1,0 +1,106 @@
+import { layout } from '../model/layout.ts';
+import type { Language } from '../model/language.ts';
+import { etcdClientPki } from '../operations/planner/etcd.ts';
+import { practiceLabels } from '../bundle/practice/labels.ts';
+import { etcdctl } from '../plan/resources/health-check.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+
+/** A block of the page, which both Markdown and Word can render. */
+export type SheetPart =
+  | { readonly heading: string }
+  | { readonly text: string }
+  | { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] }
+  | { readonly commands: readonly string[] };
+
+export interface Sheet {
+  readonly title: string;
+  readonly parts: readonly SheetPart[];
+}
+
+/** Builds a printable page for the server rack: how to shut down and start the cluster, with and without Barque. */
+export function buildShutdownSheet(spec: ClusterSpec, practice: boolean, language: Language): Sheet {
+  const msg = messages[language];
+  const isMaster = ({ roles }: ClusterSpec['nodes'][number]) => roles.includes('master');
+  const shutdownOrder = [...spec.nodes.filter((row) => !isMaster(row)), ...spec.nodes.filter(isMaster)];
+  return {
+    title: msg.title(spec.name),
+    parts: [
+      ...(practice ? [{ text: practiceLabels[language].note }] : []),
+      { text: msg.lead },
+      { commands: ['barque shutdown -w WORKSPACE --power-off', 'barque start -w WORKSPACE'] },
+      { heading: msg.hosts },
+      { text: msg.order },
+      {
+        head: ['', msg.name, msg.address, msg.role],
+        rows: shutdownOrder.map((row, index) => [`${index + 1}`, row.name, row.address, isMaster(row) ? 'master' : 'worker']),
+      },
+      { heading: msg.shutDown },
+      { text: msg.save },
+      { commands: [`${layout.bin}/${etcdctl(etcdClientPki(spec, layout))} snapshot save /root/before-shutdown.db`] },
+      { text: msg.stop },
+      { commands: ['systemctl stop kubelet', `${ctr} tasks ls -q | xargs -r -n 1 ${ctr} tasks kill`, `${ctr} tasks ls -q`] },
+      { text: msg.off },
+      { commands: ['systemctl poweroff'] },
+      { heading: msg.start },
+      { text: msg.on },
+      { commands: [`${layout.bin}/kubectl --kubeconfig ${layout.adminConf} get nodes`] },
+      { text: msg.stopped },
+      {
+        commands: [
+          ...(spec.etcd.topology === 'external' ? [`systemctl start --no-block barque-etcd  # ${msg.mastersOnly}`] : []),
+          'systemctl start --no-block kubelet',
+        ],
+      },
+    ],
+  };
+}
+
+const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io`;
+
+const messages = {
+  en: {
+    title: (cluster: string) => `Shut down and start: ${cluster}`,
+    lead: "With Barque, on the machine that has the cluster's workspace. The second command is for afterwards, once the hosts are on:",
+    hosts: 'Hosts',
+    order: 'Shut down in this order. Start in any order.',
+    name: 'Name',
+    address: 'Address',
+    role: 'Role',
+    shutDown: 'Shut down without Barque, as root on the hosts',
+    save: '1. On one master, save the data of the cluster. Copy the file to another machine:',
+    stop: '2. On every host, end all containers. Repeat the last command until it prints nothing, for a minute at most:',
+    off: '3. When all hosts have done that, switch them off:',
+    start: 'Start',
+    on: 'Switch on all hosts. Everything starts by itself. After a few minutes all nodes must be Ready. On a master:',
+    stopped: 'On a host that was stopped but not switched off:',
+    mastersOnly: 'only on masters',
+  },
+  zh: {
+    title: (cluster: string) => `停机与启动：${cluster}`,
+    lead: '使用 Barque，在保存工作区的机器上执行。第二条命令在主机重新开机之后执行：',
+    hosts: '主机',
+    order: '按此顺序停机。启动时顺序不限。',
+    name: '名称',
+    address: '地址',
+    role: '角色',
+    shutDown: '没有 Barque 时停机（在各主机上以 root 执行）',
+    save: '1. 在一台 master 上备份集群数据，并将文件复制到其他机器：',
+    stop: '2. 在每台主机上终止所有容器。重复执行最后一条命令，直到没有输出，最多等待一分钟：',
+    off: '3. 所有主机都完成后，关闭主机：',
+    start: '启动',
+    on: '为所有主机开机，其余均自动启动。几分钟后所有节点应为 Ready。在一台 master 上查看：',
+    stopped: '如果主机只是停止了服务而没有关机：',
+    mastersOnly: '仅在 master 上',
+  },
+} as const;
+
+/** Renders the page as Markdown. A spec's names and addresses contain nothing that needs escaping. */
+export const sheetMarkdown = ({ title, parts }: Sheet): string => `${[`# ${title}`, ...parts.map(renderPart)].join('\n\n')}\n`;
+
+function renderPart(part: SheetPart): string {
+  if ('heading' in part) return `## ${part.heading}`;
+  if ('text' in part) return part.text;
+  if ('commands' in part) return ['```sh', ...part.commands, '```'].join('\n');
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [line(part.head), line(part.head.map(() => '---')), ...part.rows.map(line)].join('\n');
+}

@@ -1,0 +1,41 @@
+import type { Language } from '../../model/language.ts';
+import type { DrawnState } from './cluster.ts';
+
+interface TopologyMessages {
+  readonly title: (masters: number, workers: number, endpoint: string) => string;
+  readonly clients: string;
+  readonly noAddress: string;
+  readonly pods: string;
+  readonly services: string;
+  readonly others: (n: number) => string;
+  readonly states: Readonly<Record<DrawnState, string>>;
+  readonly leads: string;
+  readonly holds: string;
+}
+
+export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
+  en: {
+    title: (masters, workers, endpoint) =>
+      `${masters} ${masters === 1 ? 'master' : 'masters'} and ${workers} ${workers === 1 ? 'worker' : 'workers'}; the API is reached at ${endpoint === '' ? 'an address that is not set yet' : endpoint}`,
+    clients: 'kubectl and nodes',
+    noAddress: 'address missing',
+    pods: 'Pods',
+    services: 'Services',
+    others: (n) => `and ${n} more`,
+    states: { good: 'healthy', busy: 'in progress', bad: 'not healthy', unknown: 'not reached', planned: '' },
+    leads: 'etcd leader',
+    holds: 'VIP',
+  },
+  zh: {
+    title: (masters, workers, endpoint) =>
+      `${masters} 台 master，${workers} 台 worker；API 地址：${endpoint === '' ? '尚未填写' : endpoint}`,
+    clients: 'kubectl 与节点',
+    noAddress: '尚未填写地址',
+    pods: 'Pod',
+    services: 'Service',
+    others: (n) => `另有 ${n} 个`,
+    states: { good: '健康', busy: '进行中', bad: '异常', unknown: '无法连接', planned: '' },
+    leads: 'etcd leader',
+    holds: 'VIP',
+  },
+};

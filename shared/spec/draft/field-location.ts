@@ -1,0 +1,89 @@
+import { endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
+import { fieldsOf } from '../../components/fields.ts';
+import type { Json } from '../../model/scalars.ts';
+import { isObject } from '../../model/merge.ts';
+import { formFields } from '../form-fields.ts';
+import { endpointHostsKey } from '../endpoint-hosts.ts';
+
+/** A field of a draft: its path (`network.podSubnet`), or, with `node`, a column of the row with that key. */
+export interface FieldLocation {
+  readonly field: string;
+  readonly node?: string;
+}
+
+type Table = readonly (readonly [prefix: string, field: string])[];
+const identity = (...paths: readonly string[]): Table => paths.map((path) => [path, path]);
+
+/** Maps spec paths to draft fields; the first match wins. */
+const fields: Table = [
+  ...formFields.map(({ path, draftField }) => [path, draftField] as const),
+  ...identity('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
+  ...endpointChoices.flatMap((choice) => identity(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
+  ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
+  [endpointHostsKey, `endpoint.${endpointHostsKey}`],
+  ['network.plugin', 'podNetwork'],
+  ['access.bastion.via.address', 'bastion.via.address'],
+  ['access.bastion.via.port', 'bastion.via.port'],
+  ['access.bastion.via.user', 'bastion.via.user'],
+  ['access.bastion.via', 'bastion.via.auth'],
+  ['access.bastion.address', 'bastion.address'],
+  ['access.bastion.port', 'bastion.port'],
+  ['access.bastion.user', 'bastion.user'],
+  ['access.bastion.login', 'bastion.login'],
+  ['access.bastion', 'bastion.auth'],
+  ['access', 'access.auth'],
+  ['time', 'time.source'],
+  ['certificates.parent', 'parent'],
+  ...identity('backup.retention'),
+  ['backup', 'backup.interval'],
+  ...identity('registry.address', 'registry.port', 'registry.project', 'registry.ca'),
+  ...registryChoices.flatMap((choice) => identity(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
+  ['registry.login', 'registry.user'],
+  ['registry', 'registry.kind'],
+  ['applications.path', 'volumes'],
+  ['applications.export', 'nfsExport'],
+  ['applications.addresses', 'addressPool'],
+];
+
+/** Maps paths within a node to columns of the node table. */
+const columns: Table = [
+  ...identity('name', 'address', 'port', 'nodeAddress', 'interface', 'hostname', 'roles', 'labels', 'taints'),
+  ...identity('access.user', 'access.become'),
+  ['access.bastion', 'bastion.auth'],
+  ['access', 'access.auth'],
+  ['storage.root', 'storageRoot'],
+];
+
+const isWithin = (path: string, prefix: string): boolean =>
+  path === prefix || path.startsWith(`${prefix}.`) || path.startsWith(`${prefix}[`);
+const lookUp = (table: Table, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? 'more';
+
+/** Whether the extra YAML sets the value at a path (`a.b[0]`). */
+function isSetBy(patch: Json | undefined, path: string): boolean {
+  let nested = patch;
+  for (const key of path.split(/[.[]/)) {
+    if (!isObject(nested)) return nested !== undefined;
+    nested = Object.hasOwn(nested, key) ? nested[key] : undefined;
+  }
+  return nested !== undefined && !isObject(nested);
+}
+
+/** The parsed extra YAML (`more`): one document for the whole spec, and one for each row by position. */
+export interface ExtraDocuments {
+  readonly all: Json | undefined;
+  readonly rows: readonly { readonly key: string; readonly more: Json | undefined }[];
+}
+
+/** Finds the draft field that a spec path belongs to. */
+export function locateField(path: string, { all, rows }: ExtraDocuments): FieldLocation {
+  if (path === '' || isSetBy(all, path)) return { field: 'more' };
+  const [, position, , nested = ''] = /^nodes\[(\d+)\](\.(.*))?$/.exec(path) ?? [];
+  if (position === undefined) return { field: lookUp(fields, path.replace(/^applications\[\d+\]/, 'applications')) };
+  const row = rows[Number(position)];
+  if (!row) return { field: 'more' };
+  const field = nested === '' || isSetBy(row.more, nested) ? 'more' : lookUp(columns, nested);
+  return { field, node: row.key };
+}
+
+/** Finds the spec path of a draft field. */
+export const pathOfField = (field: string): string => fields.find(([, draftField]) => draftField === field)?.[0] ?? field;

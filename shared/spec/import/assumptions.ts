@@ -1,0 +1,21 @@
+import type { LocalizedText } from '../../model/language.ts';
+
+/** The assumptions that an import makes where the list gives no role or name. */
+export const assumptions = {
+  'role-from-name': { en: 'role taken from the host’s name', zh: '角色根据主机名推断' },
+  worker: { en: 'no role in the list: taken as a worker', zh: '清单中未写角色：按 worker 处理' },
+  'control-node': {
+    en: 'a “control node” beside the masters: taken as a master; remove it if it is the deployment machine',
+    zh: '与 master 并列的“控制节点”：按 master 处理；如果它是部署机，请删除',
+  },
+  name: { en: 'no name in the list: named by Barque', zh: '清单中未写名称：由 Barque 命名' },
+  numbered: { en: 'one name for several addresses: numbered by Barque', zh: '多个地址共用一个名称：由 Barque 编号' },
+  renamed: { en: 'name changed to lower case, and “_” to “-”', zh: '名称已改为小写，“_”已改为“-”' },
+} as const satisfies Record<string, LocalizedText>;
+export type Assumption = keyof typeof assumptions;
+
+/** An assumption, and the names of the nodes that it is about. */
+export interface Assumed {
+  readonly why: Assumption;
+  readonly nodes: readonly string[];
+}

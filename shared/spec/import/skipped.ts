@@ -1,0 +1,110 @@
+import type { LocalizedText } from '../../model/language.ts';
+import type { ProblemCode } from '../../problems/problem.ts';
+
+/** The reasons why an item of a list was skipped or changed on import. */
+export const reasons = {
+  unused: { en: 'not read', zh: '未读取' },
+  unsupported: { en: 'Barque does not support this value: its default is used', zh: 'Barque 不支持该取值：使用默认值' },
+  inactive: { en: 'belongs to something that is not chosen', zh: '所属功能未被选用' },
+  'other-cni': {
+    en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal or your own manifest; it cannot be changed later',
+    zh: '未内置该网络插件：除非改选 Calico、Canal 或自备清单，否则使用 Flannel；部署后无法更改',
+  },
+  'no-project': {
+    en: 'Barque needs a project in the registry too: enter both yourself',
+    zh: 'Barque 还需要镜像仓库中的项目名：请手动填写仓库和项目',
+  },
+  'pasted-secret': {
+    en: 'has a special space, an invisible character or typographic quotes, which pasting may have added: type it in',
+    zh: '含有特殊空格、不可见字符或弯引号，可能由粘贴带入：请手动输入',
+  },
+  encrypted: { en: 'encrypted by Ansible: type it in', zh: '已由 Ansible 加密：请手动输入' },
+  computed: { en: 'filled in by a template or a variable: type it in', zh: '由模板或变量填充：请手动输入' },
+  'key-file': {
+    en: 'a separate file: enter its content as the private key',
+    zh: '私钥在单独的文件中：请将其内容填入登录私钥',
+  },
+  'other-value': { en: 'conflicts with another setting, which was used', zh: '已采用另一项内容不同的设置' },
+  'other-login': { en: 'the private key of the login is used instead', zh: '已采用私钥登录' },
+  root: { en: 'not needed: the login user is root', zh: '无需使用：登录用户已是 root' },
+  'other-group': { en: 'set for a group that has nothing to do with the cluster', zh: '属于与集群无关的分组' },
+  'no-role': { en: 'in no group of masters or workers', zh: '不在 master 或 worker 分组中' },
+  'no-roles': {
+    en: 'not known as masters or workers: choose the roles in the table',
+    zh: '无法识别为 master 或 worker：请在表格中选择角色',
+  },
+  'role-empty': { en: 'has no role in the list: taken as a worker', zh: '清单中未写角色：按 worker 处理' },
+  etcd: { en: 'has an etcd of its own: Barque runs etcd on the masters', zh: '单独运行 etcd：Barque 在 master 上运行 etcd' },
+  registry: { en: 'an image registry, not a node', zh: '镜像仓库，不是节点' },
+  balancer: { en: 'a load balancer, not a node', zh: '负载均衡器，不是节点' },
+  vip: { en: 'a virtual IP, not a node: enter it as the endpoint', zh: '虚拟 IP，不是节点：请填为端点地址' },
+  deployer: { en: 'the deployment machine, not a node', zh: '部署机，不是节点' },
+  'jump-host': { en: 'named like a bastion, so not a node', zh: '名称表明是堡垒机，不是节点' },
+  storage: { en: 'a storage server, not a node', zh: '存储服务器，不是节点' },
+  bastion: { en: 'another bastion is used', zh: '已采用另一台堡垒机' },
+  direct: {
+    en: 'reached without the bastion in the list; Barque reaches all nodes through it',
+    zh: '清单中不经过堡垒机；Barque 通过它连接所有节点',
+  },
+  alias: { en: 'an alias of an imported host', zh: '已采用主机的其他名称' },
+  'other-address': { en: 'another address of an imported host', zh: '已采用主机的其他地址' },
+  heading: { en: 'above the header row', zh: '位于列标题上方' },
+  'not-listed': { en: 'named in a group, but not among the hosts', zh: '分组中提到，但不在主机列表中' },
+  loopback: { en: 'a loopback address', zh: '指主机自身' },
+  ipv6: { en: 'IPv6: Barque uses IPv4', zh: 'IPv6：Barque 使用 IPv4' },
+  pattern: { en: 'a pattern for several hosts', zh: '代表多台主机' },
+  'node-address': {
+    en: 'the address of a node: the endpoint needs one that is free',
+    zh: '这是节点的地址：端点需要一个空闲地址',
+  },
+  version: { en: 'not a full version such as 1.34.4', zh: '不是完整版本号（如 1.34.4）' },
+  document: { en: 'another document in the same file', zh: '同一文件中的其他文档' },
+  sheet: { en: 'the nodes are in another sheet', zh: '节点在另一张工作表中' },
+  'not-understood': { en: 'not understood; not shown, as it may be a secret', zh: '无法识别；可能含有机密，故不显示' },
+} as const satisfies Record<string, LocalizedText>;
+export type SkipReason = keyof typeof reasons;
+
+/** The kinds of skipped items; the label is shown before the item's name. */
+export const skippedKinds = {
+  host: { en: 'host', zh: '主机' },
+  group: { en: 'group', zh: '分组' },
+  variable: { en: 'variable', zh: '变量' },
+  setting: { en: 'setting', zh: '设置' },
+  column: { en: 'column', zh: '列' },
+  line: { en: 'line', zh: '行' },
+  cell: { en: 'cell', zh: '单元格' },
+  document: { en: 'document', zh: '文档' },
+  sheet: { en: 'sheet', zh: '工作表' },
+} as const satisfies Record<string, LocalizedText>;
+
+/** Something in a list that was not imported. It has the name, and never the value. */
+export interface SkippedItem {
+  readonly what: keyof typeof skippedKinds;
+  readonly name: string;
+  readonly why: SkipReason;
+}
+
+const codes: Partial<Record<SkipReason, ProblemCode>> = {
+  'not-understood': 'import.not-understood',
+  'key-file': 'import.key-file',
+  encrypted: 'import.encrypted',
+  computed: 'import.encrypted',
+};
+
+/** The problem code for a skipped item, if it has one. It is not reported as a problem, which would stop the import. */
+export const skippedItemCode = ({ what, why }: SkippedItem): ProblemCode | undefined =>
+  what === 'column' && why === 'unused' ? 'import.column-unknown' : codes[why];
+
+/** The maximum length of a name. */
+const maxNameLength = 120;
+
+export const skippedItem = (what: SkippedItem['what'], name: string, why: SkipReason): SkippedItem => ({
+  what,
+  name: name.slice(0, maxNameLength),
+  why,
+});
+
+/** Removes duplicates, and keeps the order. */
+export const uniqueSkipped = (all: readonly SkippedItem[]): SkippedItem[] => [
+  ...new Map(all.map((one) => [JSON.stringify([one.what, one.name, one.why]), one])).values(),
+];

@@ -1,0 +1,136 @@
+import { normalizeInput } from '../../draft/normalize.ts';
+import { skippedItem, type SkippedItem } from '../skipped.ts';
+import { isGenericGroup, parseNodeRoles } from '../roles.ts';
+import { looksLikeAddress } from './address.ts';
+import { findColumn, type Column } from './columns.ts';
+import { isRowNumber, type Cell, type Row, type MappedRow } from './row.ts';
+
+/** How many lines may precede the header row: a heading, a date, the author. */
+const maxLinesAboveHeader = 10;
+/** How many rows are sampled to infer a column's content. */
+const sampleRows = 100;
+
+/** The column at each position; undefined if its header is unknown. */
+export type ColumnLayout = readonly (Column | undefined)[];
+
+/** Removes comments, which begin with `#`. Above numbered rows, a first cell `#` is a header. */
+export function withoutComments(rows: readonly Row[]): Row[] {
+  const widths = new Set(rows.filter(({ cells }) => isRowNumber(cells[0] ?? '')).map(({ cells }) => cells.length));
+  const isHeader = ({ cells }: Row) => cells[0] === '#' && widths.has(cells.length) && cells.filter(findColumn).length > 1;
+  return rows.filter((row) => !row.cells[0]?.startsWith('#') || isHeader(row));
+}
+
+/** Finds the index of the header row, which must precede the first row with an address. */
+export function findHeaderRow(rows: readonly Row[]): number | undefined {
+  const firstAddressRow = rows.findIndex(({ cells }) => cells.some(looksLikeAddress));
+  const above = rows.slice(0, firstAddressRow === -1 ? 1 : Math.min(firstAddressRow, maxLinesAboveHeader));
+  // `主机:` above wider rows is a heading
+  const isWide = (row: Row | undefined) => (row?.cells.filter(Boolean).length ?? 0) > 1;
+  const counts = above.map((row) =>
+    isWide(rows[firstAddressRow]) && !isWide(row) ? 0 : row.cells.filter((cell) => findColumn(cell) !== undefined).length,
+  );
+  const most = Math.max(0, ...counts);
+  return most === 0 ? undefined : counts.indexOf(most);
+}
+
+/** Headers of address columns that are not for SSH. */
+const otherAddress = /gateway|网关|mask|掩码|dns|vip|虚拟ip|bmc|ipmi|ilo|idrac|带外/i;
+const isPublic = (header: string): boolean => /public|公网|外网/i.test(header);
+
+/** Maps the headers to columns, corrected by their content: people use `Host` or `Server` for names as well as for addresses. */
+export function inferColumns({ cells: headers }: Row, body: readonly Row[]): ColumnLayout {
+  const byHeader = headers.map(findColumn);
+  const hasAddresses = headers.map((header, i) => !otherAddress.test(header) && areAddresses(body.slice(0, sampleRows), i));
+  const hasAddressColumn = byHeader.some((column, i) => hasAddresses[i] && (column === 'address' || column === 'nodeAddress'));
+  const addressIndex = hasAddressColumn ? -1 : hasAddresses.indexOf(true);
+  const has = (...columns: readonly Column[]) => columns.some((column) => byHeader.includes(column));
+  // guides write the hosts' names below `角色`
+  const nameIndex = has('name', 'hostname')
+    ? -1
+    : byHeader.findIndex((column, i) => column === 'roles' && areNames(body.slice(0, sampleRows), i));
+  const roleIndex = byHeader.some((column, i) => column === 'roles' && i !== nameIndex)
+    ? -1
+    : byHeader.findIndex((column, i) => column === undefined && areRoles(body.slice(0, sampleRows), i));
+  const isOnlyPublic = byHeader.every((column, i) => column !== 'address' || isPublic(headers[i] ?? ''));
+  return byHeader.map((column, i) => {
+    if (i === addressIndex) return 'address';
+    if (i === roleIndex) return 'roles';
+    if (i === nameIndex) return 'name';
+    // `数据盘` may also be a column of sizes
+    if (column === 'storageRoot' && !body.some(({ cells }) => cells[i]?.startsWith('/'))) return undefined;
+    if (column === 'address' && !hasAddresses[i] && hasAddresses.includes(true))
+      return has('name', 'hostname') ? undefined : 'name';
+    // with other addresses, the public one is not needed
+    if (column === 'address' && isPublic(headers[i] ?? '') && !isOnlyPublic) return undefined;
+    if (column === 'hostname' && !has('name')) return 'name';
+    // the only password belongs to the only user: `root密码`
+    if (column === 'becomePassword' && !has('user', 'password')) return 'password';
+    return column;
+  });
+}
+
+/** Whether most cells of a column are addresses. */
+function areAddresses(rows: readonly Row[], column: number): boolean {
+  const filled = rows.flatMap(({ cells }) => (isBlank(cells[column] ?? '') ? [] : [cells[column] ?? '']));
+  return filled.filter(looksLikeAddress).length * 2 > filled.length;
+}
+
+/** Whether most cells of a column are roles, and one of them says more than `node`: `集群角色`, `Node Type`. */
+function areRoles(rows: readonly Row[], column: number): boolean {
+  const filled = rows.flatMap(({ cells }) => (isBlank(cells[column] ?? '') ? [] : [cells[column] ?? '']));
+  return filled.some((cell) => !isGenericGroup(cell)) && filled.filter((cell) => parseNodeRoles(cell)).length * 2 > filled.length;
+}
+
+/** Whether most cells of a column are host names rather than roles: `k8s-master`, `node1`. Roles are repeated. */
+function areNames(rows: readonly Row[], column: number): boolean {
+  const filled = rows.flatMap(({ cells }) => (isBlank(cells[column] ?? '') ? [] : [cells[column] ?? '']));
+  const numbered = filled.filter((cell) => /^[a-z][\w.-]*\d$/i.test(cell));
+  const prefixed = filled.filter((cell) => /^(k8s|k3s|kube)[\w.-]*[a-z]$/i.test(cell));
+  const others = filled.filter((cell) => !numbered.includes(cell));
+  return (numbered.length + prefixed.length) * 2 >= Math.max(1, filled.length) && new Set(others).size === others.length;
+}
+
+/** Whether a cell is empty, or has only a dash or `n/a`. */
+const isBlank = (text: string): boolean => /^(?:[-–—/]*|无|n\/a)$/i.test(text);
+
+/** Lists the non-empty columns with an unknown header as skipped. */
+export const findUnknownColumns = ({ cells }: Row, columns: ColumnLayout, body: readonly Row[]): SkippedItem[] =>
+  cells.flatMap((header, i) =>
+    columns[i] !== undefined || !body.some((row) => row.cells[i])
+      ? []
+      : [skippedItem('column', header === '' ? String(i + 1) : header, 'unused')],
+  );
+
+/** Maps the cells of a row to columns by the header. Returns undefined for a row that is not a host. */
+export function mapRowByHeader({ cells, at }: Row, columns: ColumnLayout, headerRow: Row): MappedRow | undefined {
+  const mapped = new Map<Column, Cell>();
+  const unknown: string[] = [];
+  cells.forEach((text, i) => {
+    const column = columns[i];
+    if (isBlank(text)) return;
+    if (column && !mapped.has(column)) mapped.set(column, { text, at: at(i) });
+    // an unknown column is listed as a whole
+    else if (column || i >= columns.length) unknown.push(at(i));
+  });
+  // an internal address without another one is the address
+  const internalAddress = mapped.get('nodeAddress');
+  if (internalAddress && !mapped.has('address')) {
+    mapped.set('address', internalAddress);
+    mapped.delete('nodeAddress');
+  }
+  const name = mapped.get('name');
+  // a note, a total, another table, or a repeated header
+  const label = (name ?? mapped.get('address'))?.text ?? '';
+  const isHost = /^(?!total$)[\w.:~[\]-]+$/i.test(label) || parseNodeRoles(mapped.get('roles')?.text ?? '') !== undefined;
+  const hasAddress = cells.some((text) => /\d\.\d+\.\d/.test(normalizeInput(text)));
+  if ((!isHost && !hasAddress) || cells.join() === headerRow.cells.join()) return undefined;
+  // names below `角色` say the roles too
+  if (
+    name &&
+    !mapped.has('roles') &&
+    findColumn(headerRow.cells[columns.indexOf('name')] ?? '') === 'roles' &&
+    parseNodeRoles(name.text)
+  )
+    mapped.set('roles', name);
+  return { cells: mapped, unknown, remarks: cells.filter((text, i) => columns[i] === undefined && !isBlank(text)) };
+}

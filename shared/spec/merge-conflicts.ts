@@ -1,0 +1,49 @@
+import { isObject } from '../model/merge.ts';
+import { parseBinarySize, type Json } from '../model/scalars.ts';
+import { problem, type Problem } from '../problems/problem.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
+import { mergedQuota } from './etcd-quota.ts';
+
+/** A value in kubeadm's documents that follows from a setting of the spec. */
+type DerivedValue = readonly [place: string, setting: string, value: (spec: ClusterSpec) => string];
+
+const derivedValues: readonly DerivedValue[] = [
+  ['cluster.kubernetesVersion', 'kubernetes.version', ({ kubernetes }) => `v${kubernetes.version}`],
+  ['cluster.controlPlaneEndpoint', 'endpoint', ({ endpoint }) => `${endpoint.address}:${endpoint.port}`],
+  ['cluster.networking.podSubnet', 'network.podSubnet', ({ network }) => network.podSubnet],
+  ['cluster.networking.serviceSubnet', 'network.serviceSubnet', ({ network }) => network.serviceSubnet],
+  ['cluster.networking.dnsDomain', 'network.dnsDomain', ({ network }) => network.dnsDomain],
+  ['kubelet.clusterDomain', 'network.dnsDomain', ({ network }) => network.dnsDomain],
+  ['kubeProxy.clusterCIDR', 'network.podSubnet', ({ network }) => network.podSubnet],
+];
+
+/**
+ * Finds `merge` settings that contradict the spec. The CNI, the certificates and the endpoint would follow the spec, while
+ * kubeadm would follow `merge`. A null deletes the value.
+ */
+export function checkMergeConflicts(spec: ClusterSpec): Problem[] {
+  const settings = new Map<string, string[]>();
+  for (const [kubeadmPath, setting, value] of derivedValues) {
+    const keys = kubeadmPath.split('.');
+    const found = settingAt(spec.merge.kubeadm, keys);
+    if (found === undefined || found.value === value(spec)) continue;
+    const path = ['merge.kubeadm', ...keys.slice(0, found.depth)].join('.');
+    settings.set(path, [...(settings.get(path) ?? []), setting]);
+  }
+  const [merged, { quota }] = [mergedQuota(spec), spec.etcd];
+  if (merged !== undefined && quota !== undefined && merged !== parseBinarySize(quota))
+    settings.set('merge.kubeadm.cluster.etcd.local.extraArgs', ['etcd.quota']);
+  return [...settings].map(([path, others]) => problem('spec.merge-differs', { path, settings: others }));
+}
+
+/** The value at a path, or a null above it, which deletes it. */
+function settingAt(
+  document: Json,
+  path: readonly string[],
+  depth = 0,
+): { readonly value: Json; readonly depth: number } | undefined {
+  const [key, ...rest] = path;
+  if (key === undefined || document === null) return { value: document, depth };
+  const next = isObject(document) && Object.hasOwn(document, key) ? document[key] : undefined;
+  return next === undefined ? undefined : settingAt(next, rest, depth + 1);
+}
