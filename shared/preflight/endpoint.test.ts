@@ -43,6 +43,12 @@ describe('the VIP', () => {
     expect(runCheckSummary(endpoint, { facts })).toEqual(['blocker m2 check.vip-taken']);
   });
 
+  test('is not reported if it moves to a master of this cluster while the hosts are probed', () => {
+    const mac = '02:aa:00:00:00:01';
+    const facts = { m1: { answering: answers }, m2: { cluster: clusterUid, cards: [{ ...nic, mac }] } };
+    expect(runCheckSummary(endpoint, { facts })).toEqual([]);
+  });
+
   test('is reported on a host that does not belong to this cluster', () => {
     expect(runCheckSummary(endpoint, { facts: { w1: { cards: withVip('10.1.0.2') } } })).toEqual([
       'blocker w1 check.vip-on-node',

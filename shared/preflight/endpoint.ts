@@ -33,8 +33,12 @@ export function vipFindings(
   );
   // ignore a stale ARP entry with the MAC of one of these hosts, which no longer has the address
   const ownMacs = new Set(nodes.flatMap((node) => node.facts.cards.map(({ mac }) => mac)));
-  const isConflict = (entry: SiteNode['facts']['answering'][number]) =>
-    entry.address === vip && entry.answers && !(entry.onlyArp && entry.mac !== undefined && ownMacs.has(entry.mac));
+  // hosts are not probed at the same instant: the VIP may have reached a holder after its own addresses were read
+  const holderMacs = new Set(
+    candidates.flatMap(({ facts }) => (facts.cluster === cluster ? facts.cards.map(({ mac }) => mac) : [])),
+  );
+  const isConflict = ({ address, answers, onlyArp, mac }: SiteNode['facts']['answering'][number]) =>
+    address === vip && answers && !(mac !== undefined && (onlyArp ? ownMacs : holderMacs).has(mac));
   const taken =
     holders.length > 0
       ? []
