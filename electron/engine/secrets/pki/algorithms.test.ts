@@ -1,3 +1,5 @@
+// On Node.js 20, toLegacyObject() breaks node:tls for later test files unless that is loaded first.
+import 'node:tls';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
