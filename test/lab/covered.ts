@@ -15,7 +15,7 @@ const endpoint = shared('components/endpoint');
 const firewall = shared('components/firewall', 'operations/planner/firewall.ts', 'needs/flows.ts');
 // with binary.ts, which decides where programs are stored on a host
 const cleaning = [
-  ...shared('operations/cleaning.ts', 'operations/planner/owned-paths.ts'),
+  ...shared('operations/clean-host.ts', 'operations/planner/owned-paths.ts'),
   ...engine('node/helper/clean.sh', 'resources/cleared.ts', 'resources/binary.ts'),
 ];
 const renewal = [...shared('operations/renew', 'cluster/certificates'), ...engine('operations/renew')];
@@ -103,7 +103,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...shared('operations/planner/etcd.ts', 'operations/remove-node', 'cluster/health/etcd-membership.ts'),
     ...engine('resources/etcd-member.ts'),
   ],
-  reconfigure: shared('operations/planner/reconfigure', 'cluster/changeable.ts'),
+  reconfigure: shared('operations/planner/reconfigure', 'cluster/mutability.ts'),
   'node-local': shared('components/endpoint/node-local'),
   endpoints: endpoint,
   lvs: [

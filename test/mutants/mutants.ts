@@ -27,8 +27,8 @@ const lease: readonly Mutant[] = [
   {
     name: 'lease-not-kept-after-reconnecting',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: 'await (lease ? take(node, abort) : node.ask([showLease()], abort));',
-    replacement: 'await node.ask([showLease()], abort);',
+    text: 'await (lease ? take(node, abort) : node.request([queryHostLease()], abort));',
+    replacement: 'await node.request([queryHostLease()], abort);',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
@@ -86,8 +86,8 @@ const init: readonly Mutant[] = [
   {
     name: 'guard-not-sent',
     file: 'electron/engine/resources/command.ts',
-    text: 'start(resource.unit, cluster, argv, activeGuard)',
-    replacement: 'start(resource.unit, cluster, argv)',
+    text: 'startCommand(resource.unit, cluster, argv, activeGuard)',
+    replacement: 'startCommand(resource.unit, cluster, argv)',
     killers: ['electron/engine/resources/command.test.ts', 'electron/engine/operations/execute-plan.test.ts'],
   },
   {
@@ -114,7 +114,7 @@ const init: readonly Mutant[] = [
   {
     name: 'bootstrap-not-recorded-before-init',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: "      await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });\n",
+    text: "      await store.save({ ...deployment.recording.atBegin, stage: 'founding' });\n",
     replacement: '      await Promise.resolve();\n',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },

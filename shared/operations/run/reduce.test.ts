@@ -79,7 +79,7 @@ describe('reduce', () => {
       lastOutput: 'two',
       problems: [],
       since: 1250,
-      heardAt: 1500,
+      lastEventAt: 1500,
     });
     expect(running(during).map((s) => s.id)).toEqual([id]);
     expect(elapsed(stepOf(during, id) ?? {}, 2100)).toBe(1000);
@@ -124,7 +124,7 @@ describe('reduce', () => {
   it('tracks how long a step has been waiting for the same thing', () => {
     const waiting = (at: number, what: string): RunEvent => ({ at, type: 'step-waiting', step: 'etcd/m1', what });
     const state = stateAfter(start(1100, 'etcd/m1'), waiting(1200, 'm2'), waiting(1300, 'm2'));
-    expect(stepOf(state, 'etcd/m1')).toMatchObject({ waitingFor: 'm2', since: 1200, heardAt: 1300 });
+    expect(stepOf(state, 'etcd/m1')).toMatchObject({ waitingFor: 'm2', since: 1200, lastEventAt: 1300 });
     expect(stepOf(reduce(state, waiting(1400, 'm3')), 'etcd/m1')).toMatchObject({ waitingFor: 'm3', since: 1400 });
   });
 
