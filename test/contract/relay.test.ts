@@ -68,7 +68,7 @@ function defineTests(shell: string): void {
       contents.map((content) => buildItem(content)),
       Buffer.concat(contents),
     );
-    expect(result).toEqual({ how: 'done', said: '' });
+    expect(result).toEqual({ outcome: 'done', message: '' });
     for (const content of contents)
       expect((await listStoredBlobs()).get(digestOf(content))).toEqual({ bytes: content.length, complete: true });
     const leftovers = 'cd "$0/run" && ls -d relay.* *-relay.*; cd "$0/state/blobs" && ls -d *.part';
@@ -83,14 +83,14 @@ function defineTests(shell: string): void {
     expect((await listStoredBlobs()).get(digestOf(content))).toEqual({ bytes: 120_000, complete: false });
     // the other hosts of the chain have less of it
     const result = await receive([buildItem(content, 100_000)], content.subarray(100_000));
-    expect(result.how).toBe('done');
+    expect(result.outcome).toBe('done');
     expect((await listStoredBlobs()).get(digestOf(content))).toEqual({ bytes: 300_000, complete: true });
   });
 
   it('refuses data with a wrong digest, and keeps nothing of it', async () => {
     const content = randomBytes(1000);
     const result = await receive([buildItem(content)], randomBytes(1000));
-    expect(result).toMatchObject({ how: 'own', said: expect.stringContaining('arrived with the digest') as string });
+    expect(result).toMatchObject({ outcome: 'failed', message: expect.stringContaining('arrived with the digest') as string });
     expect((await listStoredBlobs()).get(digestOf(content))).toBeUndefined();
   });
 
@@ -135,7 +135,7 @@ function defineTests(shell: string): void {
       };
       const blob = await query(verbs.uploadBlob(digestOf(content), 'none', payload)).catch((error: unknown) => error);
       expect(JSON.stringify(blob)).toContain('No space left');
-      expect((await receive([buildItem(content)], content)).said).toContain('No space left');
+      expect((await receive([buildItem(content)], content)).message).toContain('No space left');
     } finally {
       await query(verbs.run(5, ['umount', `${directory}/small`, `${directory}/state/blobs`]));
     }

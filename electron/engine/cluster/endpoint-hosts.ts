@@ -10,7 +10,7 @@ import type { Nodes } from './health/probe.ts';
 /**
  * Probes the connected endpoint hosts of a spec and of earlier specs. Changes nothing.
  * @param addresses addresses that should be unused; checking each takes a host one second
- * @throws {ProblemError} as `Node.ask`
+ * @throws {ProblemError} as `Node.request`
  */
 export async function probeEndpointHosts(
   [spec, ...earlierSpecs]: readonly [ClusterSpec, ...ClusterSpec[]],

@@ -35,7 +35,7 @@ const TIMEOUT_SECONDS = 10;
 /**
  * Probes the hosts of a spec and queries the cluster's state in the same round trip. Every etcd member and API server is queried
  * directly on its own master. Changes nothing and does not wait: unresponsive members are reported as such.
- * @throws {ProblemError} as `Node.ask`
+ * @throws {ProblemError} as `Node.request`
  */
 export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
   observeWith(spec, fleet, () => ({ addresses: [] }), signal);
@@ -57,6 +57,7 @@ async function observeWith(
   const facts = new Map<string, HostFacts>();
   const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<HostView> => {
     const node = fleet.nodes.get(row.name);
+    // `signs` are the traces of a Kubernetes installation; `mark` is the cluster uid in the host's marker file
     if (node === undefined) return { host: row.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
     const result = await observeHost(spec, row, node, { ...query, ...nodeQuery(row) }, signal);
     facts.set(row.name, result.facts);

@@ -45,6 +45,7 @@ export async function loadOrDeriveRecord(
     else nodes.push(buildNodeIdentity(spec, row, name, isDeployed, observed));
   }
   throwAll(problems);
+  // `standing`: fully deployed; `founding`: kubeadm init has started; `left`: steps that are still to do
   const firstMaster = nodes.find((node) => node.master)?.name ?? '';
   const left = [...(await listSkippedSteps(workspace))];
   return { schema: recordSchema, stage: isDeployed ? 'standing' : 'founding', founder: firstMaster, nodes, spec, left };
@@ -64,7 +65,7 @@ export const nodeAddressOf = (row: NodeSpec): string => row.nodeAddress ?? row.a
 const findNodeName = async (workspace: Workspace, row: NodeSpec, observed: Observed): Promise<string | undefined> =>
   row.hostname ?? findNodeObject(row, observed)?.name ?? (await readNameFromCertificate(workspace, row.name));
 
-/** Finds the Node object for a node of the spec, by its address. */
+/** Finds the Node object for a node of the spec by its address, among those that any answering API server lists. */
 export const findNodeObject = (row: NodeSpec, { hosts }: Observed): KubeNode | undefined =>
   hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
@@ -114,6 +115,7 @@ const identityBuilder =
  * again from the spec and the hosts each time.
  */
 export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
+  // the scope is `create` for a new cluster (`founded` once kubeadm init has started), `follow` for an existing one
   const { scope, spec, nodes, first } = site;
   const toIdentity = identityBuilder(newMachineIds(site));
   if (before === undefined || (scope.kind === 'create' && !scope.founded))
@@ -145,7 +147,7 @@ const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): Clus
 export const recordAtEnd = (
   site: Site,
   started: ClusterRecord,
-  { seen, left }: Pick<ClusterRecord, 'seen' | 'left'>,
+  { seen: uidAndRevision, left: omittedSteps }: Pick<ClusterRecord, 'seen' | 'left'>,
 ): ClusterRecord => {
   const reached = new Set(site.nodes.map(({ name }) => name));
   // steps that an unreachable node has missed are still pending
@@ -162,8 +164,8 @@ export const recordAtEnd = (
     nodes: started.nodes.map((node) =>
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
-    left: [...new Set([...(left ?? []), ...pendingSteps])],
+    left: [...new Set([...(omittedSteps ?? []), ...pendingSteps])],
     ...((started.gone !== undefined || gone.length > 0) && { gone }),
-    ...(seen && { seen }),
+    ...(uidAndRevision && { seen: uidAndRevision }),
   };
 };

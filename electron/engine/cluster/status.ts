@@ -80,6 +80,7 @@ export async function checkCluster(
       // sequentially: concurrent requests would open a second session, with its own sudo, on every host
       const collected = await collectStatusDetails(spec, hosts, observation, signal);
       const examined =
+        // the stage `standing` means that the cluster is fully deployed
         record?.stage === 'standing' ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
       return { ...collected, observation, record, examined };
     },

@@ -13,6 +13,7 @@ export async function queryWorkloads(
   signal: AbortSignal,
 ): Promise<Pick<Site, 'running' | 'beyondBaseline'>> {
   const { spec, scope, first } = site;
+  // the scope `follow` is a change to an existing cluster
   if (scope.kind !== 'follow') return {};
   const runKubectl = async (seconds: number, query: readonly string[]) =>
     (await nodes.get(first.name)?.request([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];

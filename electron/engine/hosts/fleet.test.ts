@@ -130,7 +130,7 @@ describe('connecting to all reachable hosts', () => {
     const reachable = await server();
     const { reach, closed } = await buildOptions(['m2']);
     const spec = buildSpec(reachable.port, undefined, await deadPort());
-    const fleet = closeAfterTest(await openFleet(spec, reach, noAbort, 'whoever-answers'));
+    const fleet = closeAfterTest(await openFleet(spec, reach, noAbort, 'reachable'));
     expect([...fleet.nodes.keys()].sort()).toEqual(['m1', 'm2']);
     expect(fleet.unreachable).toMatchObject([{ code: 'ssh.unreachable', host: 'm3' }]);
     expect([closed, reachable.open()]).toEqual([[], 1]);
@@ -138,12 +138,12 @@ describe('connecting to all reachable hosts', () => {
 
   it('succeeds even if no host is reachable', async () => {
     const { reach } = await buildOptions();
-    const fleet = closeAfterTest(await openFleet(buildSpec(await deadPort()), reach, noAbort, 'whoever-answers'));
+    const fleet = closeAfterTest(await openFleet(buildSpec(await deadPort()), reach, noAbort, 'reachable'));
     expect([fleet.nodes.size, fleet.unreachable]).toMatchObject([0, [{ host: 'm1' }]]);
   });
 });
 
-describe.each(['all', 'whoever-answers'] as const)('cancelling while hosts are being connected (%s)', (mode) => {
+describe.each(['all', 'reachable'] as const)('cancelling while hosts are being connected (%s)', (mode) => {
   it('closes all established and pending connections', async () => {
     const abort = new AbortController();
     const [established, pending] = [await server(), await server({ login: () => undefined })];

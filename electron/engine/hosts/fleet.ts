@@ -45,14 +45,14 @@ export const maxParallelHandshakes = ({ access }: Pick<ClusterSpec, 'access'>): 
 
 /**
  * Connects to every host of the spec. All are tried; if `all` are required and one fails, the others are closed again.
- * @param mode `BootWaitOptions` is like `whoever-answers`, but also waits for hosts that are booting
+ * @param mode `BootWaitOptions` is like `reachable`, but also waits for hosts that are booting
  * @throws {ProblemError} `ssh.*` and `root.*`, for every unreachable host
  */
 export async function openFleet(
   spec: ClusterSpec,
   options: ConnectOptions,
   signal: AbortSignal,
-  mode: 'all' | 'whoever-answers' | BootWaitOptions = 'all',
+  mode: 'all' | 'reachable' | BootWaitOptions = 'all',
 ): Promise<Fleet> {
   const nodes = new Map<string, Node>();
   const { open, reconnect, close } = createHostConnector(spec, options);
@@ -83,7 +83,7 @@ export async function withFleet<T>(
   signal: AbortSignal,
   work: (fleet: Fleet) => Promise<T>,
 ): Promise<T> {
-  const fleet = await openFleet(spec, options, signal, 'whoever-answers');
+  const fleet = await openFleet(spec, options, signal, 'reachable');
   try {
     return await work(fleet);
   } finally {

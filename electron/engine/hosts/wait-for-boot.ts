@@ -21,7 +21,7 @@ export interface BootWaitOptions {
 export async function waitForBoot(
   initialProblems: readonly Problem[],
   attempt: (hosts: readonly string[]) => Promise<readonly Problem[]>,
-  { limits, missing }: BootWaitOptions,
+  { limits, missing: onUnreachable }: BootWaitOptions,
   signal: AbortSignal,
 ): Promise<readonly Problem[]> {
   const end = performance.now() + limits.within;
@@ -30,7 +30,7 @@ export async function waitForBoot(
   for (let pause = limits.firstPause; performance.now() + pause < end; pause = Math.min(pause * 2, limits.longestPause)) {
     const unreachable = problems.filter(({ code }) => code === 'ssh.unreachable').map(({ host = '' }) => host);
     if (unreachable.length === 0) break;
-    if (unreachable.join() !== lastReported) missing(unreachable);
+    if (unreachable.join() !== lastReported) onUnreachable(unreachable);
     lastReported = unreachable.join();
     await sleep(pause, undefined, { signal });
     problems = [...problems.filter(({ host = '' }) => !unreachable.includes(host)), ...(await attempt(unreachable))];

@@ -84,7 +84,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const { health } = deletedRecord ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);
-  const { observed } = found.look;
+  const { observed } = found.initialObservation;
   const key = await readEncryptionKey(site, fleet, signal);
   const secretsKey = key === undefined ? undefined : keyFingerprint(key);
   const manifest = needsBundle(request) ? context.bundle.manifest : undefined;
@@ -126,6 +126,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
       protectsEdits: operation.restarts === 'kubelets' && !('discardEdits' in request && request.discardEdits === true),
     },
   );
+  // the record when the run starts, and after it has succeeded
   const atBegin = intent.begun?.(record) ?? record;
   const recording: RecordTransition = {
     ...{ found: record, atBegin },
@@ -146,7 +147,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
     diffs: new Map([...(await diffSteps(backup.steps)), ...desired.diffs]),
     confirm: (latest) => {
-      const currentKind = found.stateIn(latest).kind;
+      const currentKind = found.deriveState(latest).kind;
       if (
         !allowedIn.includes(currentKind) ||
         (currentKind !== state.kind && planner.toleratesState?.(currentKind, request) !== true)

@@ -44,6 +44,7 @@ export async function refuseStaleRecord(
  * @throws {ProblemError} `cluster.added-elsewhere`, `cluster.masters-unreached`
  */
 export function refuseUnsafeRecordChange(recording: RecordTransition, omittedSteps: string[], observed: Observed): void {
+  // the stage `standing` means that the cluster is fully deployed
   if (recording.found?.stage === 'standing' && changesRecord(recording, omittedSteps))
     throwAll(checkSafeToChange(recording.found, observed));
 }

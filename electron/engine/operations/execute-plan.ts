@@ -75,17 +75,17 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
 
   const nodes = [...fleet.nodes.values()];
-  const lease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));
+  const needsLease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));
   const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recording.found);
-  const take = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
-  const drop = () =>
+  const acquireLease = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
+  const releaseLeases = () =>
     Promise.allSettled(
       nodes.map((node) => node.request([releaseHostLease(site.cluster, options.run)], AbortSignal.timeout(10_000))),
     );
   let journal: Journal;
   try {
-    if (lease) {
-      await concurrently(nodes, nodes.length, (node) => take(node, signal));
+    if (needsLease) {
+      await concurrently(nodes, nodes.length, (node) => acquireLease(node, signal));
       const latest = await observeCluster(site.spec, fleet, signal);
       await refuseStaleRecord(workspace, recording.found, fleet, latest.observed, signal);
       await deployment.confirm(latest);
@@ -96,7 +96,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     }
     journal = await openJournal(workspace.journalOf(options.run), options.hide);
   } catch (error) {
-    if (lease) await drop();
+    if (needsLease) await releaseLeases();
     throw error;
   }
   const emit = (body: RunEventBody) => {
@@ -109,11 +109,11 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     await fleet.reconnect(host, abort);
     const node = fleet.nodes.get(host);
     if (node === undefined) return;
-    await (lease ? take(node, abort) : node.request([queryHostLease()], abort));
+    await (needsLease ? acquireLease(node, abort) : node.request([queryHostLease()], abort));
     // another copy of the workspace may have held the lease in the meantime
-    if (lease) await refuseSupersededRecord(workspace, store.current, node, abort);
+    if (needsLease) await refuseSupersededRecord(workspace, store.current, node, abort);
   };
-  const reconnecting = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.persistence);
+  const reconnector = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.persistence);
   const baselines = new Baselines(site, fleet);
   let supply: BlobDistributor | undefined;
   let monitor: Monitor | undefined;
@@ -128,14 +128,14 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       ...(speed !== undefined && { speed }),
     });
     const runSignal = AbortSignal.any([signal, journal.broken]);
-    if (lease || deployment.adoptsFiles)
+    if (needsLease || deployment.adoptsFiles)
       await baselines
         .begin(recording.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
         .catch(unlessCancelled(runSignal));
-    supply = lease ? await startBlobSupply(deployment, runSignal) : undefined;
-    monitor = lease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
+    supply = needsLease ? await startBlobSupply(deployment, runSignal) : undefined;
+    monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
     const concurrency = supply ? { ...limits, sending: limits.overall } : limits;
-    const perform = createStepRunner(deployment, options, emit, reconnecting, { supply, handlers: extension?.handlers }, store);
+    const perform = createStepRunner(deployment, options, emit, reconnector, { supply, handlers: extension?.handlers }, store);
     const pastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
       monitor?.onStepStart(step);
@@ -149,16 +149,17 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: pastWindow })] };
     if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
-      const ended = await reconnecting
+      const ended = await reconnector
         .runWithRetry(
           async () => {
             await deployment.finish(runSignal);
+            // the record's `seen` is the cluster's uid and etcd revision; `left` lists the steps that are still to do
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-            const seen = lease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
+            const seen = needsLease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
             const record = recording.atEnd({ seen, left: omittedSteps });
             await (record === undefined ? retireRecord(workspace, options.run) : store.save(record));
             // the work is done, so this cannot be cancelled; the next run updates masters that miss it
-            return { problems: lease && record ? await store.replicate(new AbortController().signal) : [] };
+            return { problems: needsLease && record ? await store.replicate(new AbortController().signal) : [] };
           },
           () => undefined,
           runSignal,
@@ -173,21 +174,21 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
         const onWaiting = (host: string) => emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
         const work = async () => {
           // another run may have taken the host's lease while it was disconnected
-          await take(context.node, abort);
+          await acquireLease(context.node, abort);
           return reconcile(step.resources, context);
         };
-        return awaitsHost ? reconnecting.runWithRetry(work, onWaiting, abort) : work();
+        return awaitsHost ? reconnector.runWithRetry(work, onWaiting, abort) : work();
       };
       const problems = [...result.problems];
       try {
         problems.push(...((await deployment.salvage?.(result, signal)) ?? []));
       } finally {
         // without a lease the run has changed nothing
-        if (lease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
+        if (needsLease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
       }
       result = { ...result, problems };
     }
-    if (lease) await baselines.end(store.current);
+    if (needsLease) await baselines.end(store.current);
     const { outcome, problems, skipped } = result;
     const availability = monitor?.results();
     emit({
@@ -202,7 +203,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     monitor?.stop();
     extension?.stop();
     await supply?.close();
-    if (lease) await drop();
+    if (needsLease) await releaseLeases();
     await journal.close();
   }
 }
@@ -235,7 +236,7 @@ function createStepRunner(
   deployment: Deployment,
   options: ExecutionOptions,
   emit: (body: RunEventBody) => void,
-  reconnecting: Reconnector,
+  reconnector: Reconnector,
   contextExtras: Pick<ResourceContext, 'supply' | 'handlers'>,
   store: RecordStore,
 ) {
@@ -253,7 +254,7 @@ function createStepRunner(
       emit({ type: 'step-skipped', step: step.id, by: skip.by, decided: skip.at });
       return 'skipped';
     }
-    // the cluster may hold data from here on, so record that before kubeadm starts
+    // the cluster may hold data from here on, so record that (stage `founding`) before kubeadm starts
     if (step.title === init.title) {
       await store.save({ ...deployment.recording.atBegin, stage: 'founding' });
       await store.replicate(signal);
@@ -265,7 +266,7 @@ function createStepRunner(
       lostHosts.add(host);
       emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
     };
-    const reconciled = await reconnecting.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
+    const reconciled = await reconnector.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
     // changes from before a lost connection are not reported again afterwards
     const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
     if (outcome === 'changed') touched.add(step.id);

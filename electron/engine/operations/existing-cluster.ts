@@ -16,12 +16,12 @@ import { refuseStaleRecord } from './current-record.ts';
 /** An existing cluster, with the node names from its record. */
 export interface ExistingCluster {
   /** What was observed on the hosts. */
-  readonly look: Observation;
+  readonly initialObservation: Observation;
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly site: Site;
   /** Derives the cluster's state from a later observation. */
-  readonly stateIn: (observation: Observation) => ClusterState;
+  readonly deriveState: (observation: Observation) => ClusterState;
 }
 
 /**
@@ -35,6 +35,7 @@ export async function loadSpecWithAccess(
   extraHosts: readonly string[] = [],
 ): Promise<ClusterSpec> {
   const record = (await readRecord(workspace.dir)) ?? (await readResetRecord(workspace));
+  // the stage `standing` means that the cluster is fully deployed
   return record?.stage === 'standing' ? withCurrentAccess(record.spec, current, extraHosts) : current;
 }
 
@@ -67,7 +68,13 @@ export async function findCluster(
     noBundle.manifest,
     knownState,
   );
-  return { look: observation, record, state, site, stateIn: ({ observed }) => deriveClusterState(uid, record, observed) };
+  return {
+    initialObservation: observation,
+    record,
+    state,
+    site,
+    deriveState: ({ observed }) => deriveClusterState(uid, record, observed),
+  };
 }
 
 /**

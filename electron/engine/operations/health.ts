@@ -104,6 +104,7 @@ export function withHealthGate(
     return {
       ...context,
       runHealthCheck: (resource, checkContext) =>
+        // `proof` is the health check to run; it does not wait for faults on the `excused` hosts
         resource.proof.name === 'cluster-healthy'
           ? waitUntilHealthy(resource.proof.excused, resource.timeoutSeconds, checkContext)
           : context.runHealthCheck(resource, checkContext),

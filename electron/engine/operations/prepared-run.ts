@@ -30,7 +30,7 @@ export interface PrepareContext extends ConnectionContext {
 export interface PreparedRun {
   readonly deployment: Deployment;
   /** Whether the run needs confirmation, starts without it because it only tests, or has no steps. */
-  readonly start: 'if-confirmed' | 'unasked' | 'never';
+  readonly start: 'if-confirmed' | 'immediately' | 'never';
   /** What the run will do, as lines for the confirmation prompt. */
   readonly summary: (language: Language) => readonly string[];
   /** The operation's notes on its plan. The summary begins with them. */

@@ -23,6 +23,7 @@ type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<
 const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Preparers<OperationId>> = {
   deploy: prepareApply,
   drill: prepareDrill,
+  // removes nodes
   leave: prepareRemoval,
   renew: prepareRenewal,
   repair: prepareRepair,

@@ -108,7 +108,7 @@ function withContext<T>(
     const fleets: Fleet[] = [];
     const connect: PrepareContext['connect'] = async (spec, { awaitsHosts } = {}) => {
       stage('reach');
-      const fleet = await openFleet(spec, reach, signal, awaitsHosts && bootWait ? bootWait : 'whoever-answers');
+      const fleet = await openFleet(spec, reach, signal, awaitsHosts && bootWait ? bootWait : 'reachable');
       fleets.push(fleet);
       return fleet;
     };

@@ -13,6 +13,7 @@ export const cleared: SlowKind<ClearedResource> = {
     const [first = 'nothing'] = found;
     return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing');
   },
+  // `what` is the kind of leftover, and `of` its arguments, such as a directory
   reconcile: async ({ what, of }, { node, signal, emit }) => {
     await node.request([removeLeftovers(what, of)], signal);
     if (what !== 'files') return undefined;

@@ -20,10 +20,11 @@ const VISIBLE_TIMEOUT_SECONDS = 60;
 
 const doneQuery = ({ done }: CommandResource): ResourceQuery => ({ seconds: 15, argv: done });
 
-function isDone({ done, donePrints }: CommandResource, { observed }: DiffInput): boolean {
+/** Whether the command's `done` check succeeds and prints the expected line, if one is given. */
+function isDone({ done, donePrints: expectedLine }: CommandResource, { observed }: DiffInput): boolean {
   const result = observed.runs.get(queryKey(done));
   return (
-    result?.status === 0 && (donePrints === undefined || result.output.split('\n').some((line) => line.trim() === donePrints))
+    result?.status === 0 && (expectedLine === undefined || result.output.split('\n').some((line) => line.trim() === expectedLine))
   );
 }
 
@@ -71,6 +72,7 @@ export async function reconcileCommand(
     await waitWithRetries(resource, resume, context);
   }
   await context.node.request(
+    // `own`: a file of Barque, so no backup copy is kept
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
     context.signal,
   );

@@ -73,7 +73,7 @@ export const drained: SlowKind<DrainedResource> = {
 /**
  * Cordons the node, evicts the pods that are on it at that point, and waits until they are gone. This can be interrupted and
  * resumed at any time.
- * @throws {ProblemError} `leave.held-up`, with what prevents the eviction; `leave.bare-pods`
+ * @throws {ProblemError} `leave.held-up` if the drain is blocked; `leave.bare-pods` if pods have no controller
  */
 async function reconcile(resource: DrainedResource, context: ResourceContext, state: ReconcileState): Promise<DiffInput> {
   const { node, signal, emit } = context;

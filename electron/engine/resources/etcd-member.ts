@@ -92,6 +92,7 @@ async function reconcile(
     const reasons = next.kind === 'wait' ? next.unmet : [progress ?? evidence.at(-1) ?? unmet('etcd-silent')];
     deadline.recordState(progress ?? '');
     if (deadline.passed) {
+      // `amiss` lists the unmet conditions
       const params = { member: member.name, wanted, amiss: reasons, seconds: deadline.seconds };
       throw new ProblemError(problem('etcd.member-unchanged', params, { host: node.host, evidence }));
     }

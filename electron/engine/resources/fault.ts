@@ -5,6 +5,6 @@ export const fault: HealthCheckKind<FaultResource> = {
   probes: () => ({}),
   differences: () => [{ aspect: 'fault', found: 'not injected in this run', wanted: 'measured' }],
   isDisruptive: true,
-  prove: (resource, context) =>
+  runCheck: (resource, context) =>
     context.handlers?.fault?.(resource, context) ?? Promise.reject(new Error('the operation has no handler for faults')),
 };

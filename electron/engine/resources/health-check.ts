@@ -1,8 +1,9 @@
 import type { HealthCheckResource } from '../../../shared/plan/resources/health-check.ts';
 import type { HealthCheckKind } from './kind.ts';
 
+/** Runs a health check (`proof` in plans). It always counts as unsatisfied, so it runs every time. */
 export const healthCheck: HealthCheckKind<HealthCheckResource> = {
   probes: () => ({}),
   differences: () => [{ aspect: 'proof', found: 'not proven in this run', wanted: 'proven' }],
-  prove: (resource, context) => context.runHealthCheck(resource, context),
+  runCheck: (resource, context) => context.runHealthCheck(resource, context),
 };

@@ -57,8 +57,7 @@ export interface ReconcileState {
 export interface HealthCheckKind<R> extends Diffable<R> {
   /** Set if the check is disruptive: its step then counts as changed. */
   readonly isDisruptive?: true;
-  /** Runs the check. */
-  readonly prove: (resource: R, context: ResourceContext) => Promise<void>;
+  readonly runCheck: (resource: R, context: ResourceContext) => Promise<void>;
 }
 
 export type Kind<R> = QuickKind<R> | SlowKind<R> | HealthCheckKind<R>;

@@ -1,4 +1,5 @@
 // The host-side implementation of each kind in shared/plan/resources/kinds.ts: one line each, with the same names.
+// `proof` is a health check, `noted` saves original sysctls, and `cleared` removes a cluster's leftovers.
 export { absent } from './absent.ts';
 export { backup } from './backup.ts';
 export { binary } from './binary.ts';

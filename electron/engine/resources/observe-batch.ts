@@ -3,7 +3,7 @@ import type { ResourceContext } from './context.ts';
 import type { DiffInput } from './kind.ts';
 import { buildProbeRequests, type Probes } from './probes.ts';
 
-/** Runs these probes in one round trip, after the requests in `first`. @throws as `Node.ask` */
+/** Runs these probes in one round trip, after the requests in `first`. @throws as `Node.request` */
 export async function observeBatch(
   probes: readonly Probes[],
   contents: DiffInput['contents'],

@@ -107,6 +107,7 @@ async function reconcile(resource: PackagesResource, context: ResourceContext, {
   const uploads = (delivered ? [] : unsent).map(({ digest, size }) =>
     uploadBlob(digest, 'none', { size, open: () => blobs.open(digest), progress: progress.transfer(size) }),
   );
+  // `own`: a file of Barque, so no backup copy is kept
   const saveList = originalList?.type === 'file' ? [] : [put(originalListPath, 0o600, Buffer.from(packageList.output), 'own')];
   await node.request(saveList, signal);
   await uploadInParallel(node, uploads, signal);

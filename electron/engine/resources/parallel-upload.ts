@@ -8,7 +8,7 @@ const LANES = 2;
 /**
  * Sends payloads to a host over several channels at once, with about the same amount in each; over one channel if the host allows
  * no more.
- * @throws {ProblemError} as `Node.ask`, for all channels
+ * @throws {ProblemError} as `Node.request`, for all channels
  */
 export async function uploadInParallel(
   node: Pick<Node, 'request'>,

@@ -26,6 +26,7 @@ export const rebooted: SlowKind<RebootedResource> = {
  */
 async function reconcile({ requested, pending }: RebootedResource, { node, signal }: ResourceContext): Promise<undefined> {
   const { host } = node;
+  // `own`: a file of Barque, so no backup copy is kept
   // in this order: `requested` alone would mean that the reboot is done
   for (const path of [pending, requested]) await node.request([put(path, 0o600, Buffer.alloc(0), 'own')], signal);
   const deadline = new Deadline(shutdownSeconds, node);

@@ -38,9 +38,9 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
     const observeAgain = () => observeBatch(collectProbes([first], context.node.layout), contents, context);
     // earlier resources may have changed this one or what it depends on, and a health check may have taken minutes
     const latest = changed || ranHealthCheck ? await observeAgain() : current;
-    ranHealthCheck ||= 'prove' in kind;
-    if ('prove' in kind) {
-      await kind.prove(first, context);
+    ranHealthCheck ||= 'runCheck' in kind;
+    if ('runCheck' in kind) {
+      await kind.runCheck(first, context);
       changed ||= kind.isDisruptive === true;
     } else if (diffResource(first, latest).state === 'unsatisfied') {
       await changeAndVerify(

@@ -26,6 +26,7 @@ function diffRevision(resource: ReloadResource, activeRevision: string | undefin
   );
 }
 
+/** Reloads a container's configuration. `noted` is the file in which the container records its active revision. */
 export const reload: SlowKind<ReloadResource> = {
   probes: ({ noted: revisionFile }) => ({ files: [revisionFile] }),
   differences: (resource, { observed }) => diffRevision(resource, parseRevision(observed.files.get(resource.noted))),
@@ -59,6 +60,7 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
   const deadline = new Deadline(resource.timeoutSeconds, node);
   const running = await listRunningIds(resource, context);
   if (running.length === 0) {
+    // `own`: a file of Barque, so no backup copy is kept
     await node.request([remove(resource.noted, 'own')], signal);
     return;
   }

@@ -23,7 +23,7 @@ export const watchedFilesDigest = ({ watch }: ServiceResource, current: DiffInpu
 /** The timeout of a service's readiness probe. */
 const PROBE_TIMEOUT_SECONDS = 10;
 
-/** What must be observed to know the state of a service. */
+/** What must be observed to know the state of a service. `serves` is its readiness probe. */
 export const serviceProbes = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
   units: [unit],
   paths: watch,
@@ -59,22 +59,22 @@ function hasWords(line: string, words: readonly string[]): boolean {
 }
 
 /**
- * A service's state: `stands` if it runs and passes its probe, `to-start` if it is stopped or runs with outdated files,
- * `starting` while systemd starts it, and `silent` if it runs but fails its probe.
+ * A service's state: `ready` if it runs and passes its probe, `needs-start` if it is stopped or runs with outdated files,
+ * `starting` while systemd starts it, and `not-ready` if it runs but fails its probe.
  */
-export type ServiceState = 'stands' | 'to-start' | 'starting' | 'silent';
+export type ServiceState = 'ready' | 'needs-start' | 'starting' | 'not-ready';
 
 /**
- * Classifies a service. A unit that has exited and awaits systemd's auto-restart is `to-start`, because that may repeat for ever.
+ * Classifies a service. A unit that has exited and awaits systemd's auto-restart is `needs-start`, because that may repeat for ever.
  * Pure.
  */
 export function classifyService(resource: ServiceResource, current: DiffInput): ServiceState {
   const unit = current.observed.units.get(resource.unit);
-  if (!unit || unit.load === 'not-found' || (unit.active !== 'active' && !isStarting(unit))) return 'to-start';
-  if (diffWatchedFiles(resource, unit, current).length > 0) return 'to-start';
+  if (!unit || unit.load === 'not-found' || (unit.active !== 'active' && !isStarting(unit))) return 'needs-start';
+  if (diffWatchedFiles(resource, unit, current).length > 0) return 'needs-start';
   // while systemd works on the unit, the previous process may still be running
   if (unit.active !== 'active' || unit.job) return 'starting';
-  return passesProbe(resource, current) ? 'stands' : 'silent';
+  return passesProbe(resource, current) ? 'ready' : 'not-ready';
 }
 
 const isStarting = ({ active, sub, job }: UnitState): boolean =>

@@ -49,8 +49,8 @@ export const service: SlowKind<ServiceResource> = {
 };
 
 /**
- * Enables a unit, starts it unless it runs with its current files, and waits until it passes its probe. A running unit that fails
- * the probe is restarted once, if that may help. A unit that is already starting is only awaited.
+ * Enables a unit, starts it unless it runs with its current files, and waits until it passes its readiness probe (`serves`).
+ * A running unit that fails the probe is restarted once, if that may help. A unit that is already starting is only awaited.
  * @throws {ProblemError} `service.failed`, `service.silent`, `service.waits`, each with its log; `resource.failed` if systemd
  * refuses the unit
  */
@@ -58,16 +58,16 @@ async function reconcile(resource: ServiceResource, context: ResourceContext, { 
   const request = (action: 'start' | 'enable') =>
     withResourceName(startService(resource.unit, action, watchedFilesDigest(resource, current)), resource, context.node.host);
   if (!resource.started) return observeBatch([serviceProbes(resource)], current.contents, context, [request('enable')]);
-  const needsStart = classifyService(resource, current) === 'to-start';
+  const needsStart = classifyService(resource, current) === 'needs-start';
   const mayRestart = !needsStart && resource.serves?.restart === true;
   const result = await waitUntilServing(resource, current, context, {
     first: request(needsStart ? 'start' : 'enable'),
     mayRestart,
   });
-  if (result.state === 'stands') return result.current;
-  if (!mayRestart || result.state !== 'silent') throw await buildError(resource, result, context);
+  if (result.state === 'ready') return result.current;
+  if (!mayRestart || result.state !== 'not-ready') throw await buildError(resource, result, context);
   const afterRestart = await waitUntilServing(resource, current, context, { first: request('start'), mayRestart: false });
-  if (afterRestart.state === 'stands') return afterRestart.current;
+  if (afterRestart.state === 'ready') return afterRestart.current;
   throw await buildError(resource, afterRestart, context);
 }
 
@@ -91,18 +91,18 @@ async function waitUntilServing(
   const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
   let current = await observeBatch([serviceProbes(resource)], contents, context, [first]);
   let state = classifyService(resource, current);
-  if (state === 'stands') return { state, current, unresponsive: [] };
+  if (state === 'ready') return { state, current, unresponsive: [] };
   let lastReported = '';
   for (;;) {
-    if (state === 'stands') {
+    if (state === 'ready') {
       // observe it with its files again; on a busy host the probe may fail once more
       current = await observeBatch([serviceProbes(resource)], contents, context);
       state = classifyService(resource, current);
     }
-    if (state === 'stands' || state === 'to-start') return { state, current, unresponsive: [] };
+    if (state === 'ready' || state === 'needs-start') return { state, current, unresponsive: [] };
     const unresponsive = await findUnresponsivePeers(resource, context);
     deadline.recordState([state, ...unresponsive].join());
-    if (deadline.passed || (mayRestart && state === 'silent' && settling.passed)) return { state, current, unresponsive };
+    if (deadline.passed || (mayRestart && state === 'not-ready' && settling.passed)) return { state, current, unresponsive };
     const what = unresponsive.length > 0 ? unresponsive : [unmet(state === 'starting' ? 'starting' : 'no-answer', unit)];
     if (waitingFor(what) !== lastReported) emit({ type: 'step-waiting', what: waitingFor(what) });
     lastReported = waitingFor(what);
@@ -127,7 +127,8 @@ async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal
 async function buildError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
   const { unit, serves } = resource;
   const { host } = context.node;
-  const probeResult = serves && result.state === 'silent' ? result.current.observed.runs.get(queryKey(serves.argv)) : undefined;
+  const probeResult =
+    serves && result.state === 'not-ready' ? result.current.observed.runs.get(queryKey(serves.argv)) : undefined;
   const evidence = await collectEvidence(unit, `${probeResult?.output ?? ''}\n${probeResult?.errors ?? ''}`, context);
   return new ProblemError({ ...toProblem(resource, result, context.node.pace.factor), host, evidence });
 }
@@ -135,8 +136,8 @@ async function buildError(resource: ServiceResource, result: WaitResult, context
 function toProblem({ unit, serves }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {
   const unitState = current.observed.units.get(unit);
   const seconds = (serves?.timeoutSeconds ?? START_SECONDS) * factor;
-  if (serves?.others !== undefined && state !== 'to-start')
+  if (serves?.others !== undefined && state !== 'needs-start')
     return problem('service.waits', { unit, others: unresponsive, seconds });
-  if (state === 'silent') return problem('service.silent', { unit, seconds });
+  if (state === 'not-ready') return problem('service.silent', { unit, seconds });
   return problem('service.failed', { unit, state: `${unitState?.active ?? 'inactive'} (${unitState?.sub ?? ''})` });
 }

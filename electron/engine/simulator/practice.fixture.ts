@@ -88,7 +88,7 @@ export class Practice {
   }
 
   async connect(spec = this.spec): Promise<Fleet> {
-    return openFleet(spec, await this.connectOptions(), neverAborted, 'whoever-answers');
+    return openFleet(spec, await this.connectOptions(), neverAborted, 'reachable');
   }
 
   /** Renews all leaf certificates, like the command line. */

@@ -30,6 +30,7 @@ function runOnHost(
 ): Promise<(CommandResult & { readonly program: string })[]> {
   const { workspace, spec, reach, hide } = access;
   const nodes = spec.nodes.filter(({ name }) => name === host);
+  // an unknown node has the same problem code as in a node removal
   if (nodes.length === 0)
     throw new ProblemError(problem('leave.unknown', { node: host, nodes: spec.nodes.map(({ name }) => name) }));
   return withVault(workspace, access, () =>

@@ -34,6 +34,7 @@ async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
   if (record) return record;
   const spec = parseSpecOrThrow(await workspace.readSpec());
   const nodes = spec.nodes.map((row) => buildNodeIdentity(spec, row, row.hostname ?? row.name, true, { at: 0, hosts: [] }));
+  // the stage `standing` means that the cluster is fully deployed
   return { schema: recordSchema, stage: 'standing', founder: '', nodes, spec };
 }
 

@@ -28,6 +28,7 @@ export async function withNewHost(
 ): Promise<{ readonly spec: string; readonly draft: Draft }> {
   const applied = parseSpecOrThrow(await readCurrentSpec(workspace));
   const names = applied.nodes.map(({ name }) => name);
+  // `leave` is the operation that removes nodes
   if (!names.includes(node)) throw new ProblemError(problem('leave.unknown', { node, nodes: names }));
   // the NIC of the lost host says nothing about the new one
   const replaceHost = (row: NodeDraft): NodeDraft => (row.name === node ? { ...row, ...host, interface: '' } : row);

@@ -12,6 +12,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 export async function withPurpose(workspace: Workspace, spec: ClusterSpec, request: AnyRequest): Promise<AnyRequest> {
   if (request.operation !== 'deploy') return request;
   const record = await readRecord(workspace.dir);
+  // the stage `standing` means that the cluster is fully deployed
   if (record?.stage !== 'standing') return request;
   const changes = pendingChanges(spec, record);
   const nodes = changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []));

@@ -41,14 +41,14 @@ export function healthForDocument(
     ask: ({ host, prompts }) =>
       Promise.reject(new ProblemError(problem('secrets.missing', { name: truncateLine(prompts[0]?.text ?? '', 60) }, { host }))),
   };
-  let reaching: ConnectionContext | undefined;
+  let connection: ConnectionContext | undefined;
   const status = async (abort: AbortSignal): Promise<ClusterStatus> => {
-    reaching = await openConnectionContext(workspace, operator, abort);
-    return withFleet(withEndpointHosts(spec), reaching.reach, abort, (fleet) =>
+    connection = await openConnectionContext(workspace, operator, abort);
+    return withFleet(withEndpointHosts(spec), connection.reach, abort, (fleet) =>
       queryClusterStatus(workspace, spec, fleet, abort),
     );
   };
-  const hide = (text: string): string => reaching?.hide(text) ?? text;
+  const hide = (text: string): string => connection?.hide(text) ?? text;
   return checkCurrentHealth(workspace, { status, hide, seconds: healthCheckTimeoutSeconds(spec, access.timeoutFactor) }, signal);
 }
 

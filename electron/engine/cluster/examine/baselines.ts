@@ -34,6 +34,7 @@ export class Baselines {
    * @param changing the hosts that have steps; the others only get a baseline if theirs is missing
    */
   async begin(record: ClusterRecord, changing: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
+    // the stage `standing` means that the cluster is fully deployed
     const members = this.#site.nodes.filter(({ identity }) => identity !== undefined && record.stage === 'standing');
     await this.#forEachNode(members, (node) => this.#store(node, record, { isStart: changing.has(node.name) }, signal));
   }

@@ -25,7 +25,7 @@ type Subject = Omit<inspection.ExaminedNode, 'inspection'>;
  * Reads what the health check needs from a node. This takes one round trip, whatever the cluster's size, and more only if the
  * first shows a symptom.
  * @param sendsQueries false for simulated hosts, which have no network
- * @throws {ProblemError} as `Node.ask`
+ * @throws {ProblemError} as `Node.request`
  */
 export async function inspectNode(
   subject: Subject,
@@ -165,21 +165,21 @@ function parseExpiry(pem: string): number {
 
 /** Selects the files and logs that may explain a node's symptoms. */
 function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: string[]; readonly logs: string[] } {
-  const { spec, node, view, tracked, inspection: seen } = examined;
+  const { spec, node, view, tracked, inspection: inspected } = examined;
   const isEtcdMemberHealthy =
     !node.master ||
     (isServing(view.etcd) &&
       (view.etcd?.members?.length ?? 0) > 1 &&
-      (seen.files.get(inspection.etcdDatabase(node))?.size ?? 0) > 0);
+      (inspected.files.get(inspection.etcdDatabase(node))?.size ?? 0) > 0);
   const files = [
-    ...strayManifests(node.layout, tracked, seen),
+    ...strayManifests(node.layout, tracked, inspected),
     ...editedFiles(examined).map(({ path }) => path),
     ...(swapSources(examined).length > 0 ? [node.layout.kubeletConfig, node.layout.kubeletFlags] : []),
     ...(isEtcdMemberHealthy ? [] : [etcdSettingsPath(spec, node.layout), inspection.markers.repair]),
   ];
   const logs = [
-    ...[...seen.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),
-    ...tracked.staticPods.filter((pod) => !seen.running.has(pod)),
+    ...[...inspected.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),
+    ...tracked.staticPods.filter((pod) => !inspected.running.has(pod)),
     ...(node.master && !isServing(view.etcd) ? [etcdUnitOrPod(spec, node.layout)] : []),
   ];
   return { files: [...new Set(files)], logs: [...new Set(logs)] };

@@ -88,6 +88,7 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
  * @throws {ProblemError} `proof.failed` with the remaining reasons after the timeout
  */
 export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
+  // `proof` is the stored name for a health check; a problem's `amiss` lists the unmet conditions
   const { proof: check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
   const { probe, diagnose, cleanUp } = createHealthCheckRunner(check, node, nodes);

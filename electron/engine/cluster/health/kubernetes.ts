@@ -63,7 +63,7 @@ export function systemPodsReady(
   healthCheck: Extract<HealthCheck, { name: 'system-pods-ready' }>,
   connected: Nodes,
 ): HealthProbe {
-  const { namespaces, away, of, hosts = [], except = [], only } = healthCheck;
+  const { namespaces, away: unreachableNodes, of: workloads, hosts = [], except = [], only } = healthCheck;
   const exceptIn = (namespace = '') => except.filter((pod) => pod.namespace === namespace);
   // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
   let watchRequests: ReturnType<typeof watchPod> = [];
@@ -77,7 +77,7 @@ export function systemPodsReady(
       return {
         namespace,
         output,
-        waiting: status === 0 ? podsNotReady(output, away, of, exceptIn(namespace)) : [unmet('api-silent')],
+        waiting: status === 0 ? podsNotReady(output, unreachableNodes, workloads, exceptIn(namespace)) : [unmet('api-silent')],
       };
     });
     report?.(found.map(({ namespace, output }) => `${namespace}: ${formatReadyCount(output)}`).join(', '));

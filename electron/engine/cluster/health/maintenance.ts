@@ -38,14 +38,15 @@ const epochSeconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).t
 
 /** Releases the VIP from a master: writes a marker that fails Keepalived's check script, and passes once the VIP has moved. */
 export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'stands-aside' }>): HealthProbe {
-  const { until, marker, address } = healthCheck;
+  const { until: expiryFile, marker, address } = healthCheck;
   const addressQuery = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
   return async (signal) => {
     const [clock] = await node.request([run(5, ['date', '+%s'])], signal);
     const now = epochSeconds.safeParse(clock.output).data;
     if (now === undefined) return [unmet('no-clock')];
     const writeMarkers = [
-      put(until, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
+      // `own`: a file of Barque, so no backup copy is kept
+      put(expiryFile, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
       put(marker, 0o644, Buffer.from(''), 'own'),
     ] as const;
     const [, , answer] = await node.request([...writeMarkers, addressQuery], signal);

@@ -38,6 +38,7 @@ export function podNetwork(
         const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
         const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
         const [, answer] = await node.request(
+          // `own`: a file of Barque, so no backup copy is kept
           [put(path, 0o600, manifest, 'own'), run(20, quickKubectl(node.layout, 'apply', '-f', path))],
           signal,
         );

@@ -108,9 +108,11 @@ function wantedPki({ site, secrets: readSecret, keys }: PkiContext, leaves: Want
   };
 }
 
+/** The certificate groups that a change to an existing cluster (scope `follow`) adds. */
 const newGroups = ({ scope }: Site): LeafGroup[] =>
   scope.kind === 'follow' && scope.settings.has('registry') ? ['registry'] : [];
 
+/** `preparing` before kubeadm init, `founding` once it has started, `standing` on a deployed cluster. */
 const leafStage = ({ scope }: Site): LeafStage =>
   scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing';
 

@@ -12,7 +12,7 @@ import { queryEtcdMembership } from '../../resources/etcd-member.ts';
 export interface DeferredValueSources {
   readonly pki: () => ClusterPki;
   /** Signs the join credential of a node, by its name in the spec; absent if no node joins. */
-  readonly joinBy?: ((node: string) => Promise<string>) | undefined;
+  readonly signJoinCredential?: ((node: string) => Promise<string>) | undefined;
   /** Returns a joining etcd member's `initial-cluster` value; absent if no member joins. */
   readonly membersWith?: ((member: EtcdMemberName) => Promise<string | undefined>) | undefined;
 }
@@ -29,15 +29,19 @@ export const createDeferredResolver =
 
 async function resolveValue(
   part: DeferredValue,
-  { pki, joinBy, membersWith }: DeferredValueSources,
+  { pki, signJoinCredential, membersWith }: DeferredValueSources,
 ): Promise<string | undefined> {
   if ('membersWith' in part) return membersWith?.(part.membersWith);
-  return 'secret' in part ? resolveSecret(part.secret, pki(), joinBy) : pki().certificates[part.certificate];
+  return 'secret' in part ? resolveSecret(part.secret, pki(), signJoinCredential) : pki().certificates[part.certificate];
 }
 
-async function resolveSecret(name: string, pki: ClusterPki, joinBy: DeferredValueSources['joinBy']): Promise<string | undefined> {
+async function resolveSecret(
+  name: string,
+  pki: ClusterPki,
+  signJoinCredential: DeferredValueSources['signJoinCredential'],
+): Promise<string | undefined> {
   const node = joiningNode(name);
-  return node === undefined || joinBy === undefined ? pki.secrets[name] : await joinBy(node);
+  return node === undefined || signJoinCredential === undefined ? pki.secrets[name] : await signJoinCredential(node);
 }
 
 /**

@@ -52,6 +52,7 @@ export async function scanListener(
   if (negotiated)
     for (const [name, offer] of legacyOffers)
       if (await withConnection((connection) => acceptsOffer(connection, offer))) accepted.push(name);
+  // `old` lists the legacy offers that the listener accepted
   return { host, component, port, ...negotiated, old: accepted };
 }
 

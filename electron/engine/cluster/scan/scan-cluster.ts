@@ -18,7 +18,7 @@ const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler
 
 /**
  * Scans the current settings, files and listeners of every reachable node. Changes nothing.
- * @throws {ProblemError} as `Node.ask`
+ * @throws {ProblemError} as `Node.request`
  */
 export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Scan> {
   const nodes = spec.nodes.flatMap((row) => {

@@ -64,6 +64,7 @@ export async function testConnectivity(
   });
   const markListening = (one: MissedConnection): MissedConnection =>
     listening.has(`${one.flow} ${one.to}`) ? { ...one, outcome: 'listens' } : one;
+  // `neighbours` holds the failed connections; `as` identifies the settings that were tested
   for (const { node, found } of results)
     facts.set(node.name, { ...node.facts, neighbours: { as: connectivityKey(spec, node), missed: found.map(markListening) } });
 }

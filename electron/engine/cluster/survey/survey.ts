@@ -16,13 +16,13 @@ import type { ConnectionContext } from '../../hosts/connection-context.ts';
 import { createRegistryProbe } from '../registry/login.ts';
 import { testFleetConnectivity } from './connectivity.ts';
 
-/** Everything that must be looked up on a host in addition to the usual facts. */
-const needs = [...checks.flatMap((check) => check.needs ?? []), runtimeNeeds, trustNeeds, endpointNeeds];
+/** The extra facts that the preflight checks and components need from each host. */
+const extraFacts = [...checks.flatMap((check) => check.needs ?? []), runtimeNeeds, trustNeeds, endpointNeeds];
 
 /** Builds the facts query that all hosts of a spec share. */
 export const buildSpecFactsQuery = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' | 'storage'>): FactsQuery =>
   buildFactsQuery(
-    needs,
+    extraFacts,
     spec.endpoint,
     spec.nodes.map((node) => resolveStorage(spec, node)),
   );

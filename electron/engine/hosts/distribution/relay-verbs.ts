@@ -15,10 +15,10 @@ export interface BlobStoreState {
   readonly ready: boolean;
 }
 
-/** How a relay ended. `next`: the next host did not accept data; `own`: this host failed; `early`: the input ended too soon. */
+/** How a relay ended. `failed` means that this host itself failed. */
 export interface RelayResult {
-  readonly how: 'done' | 'next' | 'own' | 'early';
-  readonly said: string;
+  readonly outcome: 'done' | 'next-host-failed' | 'failed' | 'input-ended';
+  readonly message: string;
 }
 
 /** The sender that a relay accepts: the key (`ecdsa-sha2-nistp256 AAAA…`), the source addresses, and the user on the host. */
@@ -56,7 +56,11 @@ export const queryBlobStore = (token = ''): NodeRequest<BlobStoreState> => ({
   },
 });
 
-const outcomeByStatus: Readonly<Record<number, RelayResult['how']>> = { 0: 'done', 20: 'next', 22: 'early' };
+const outcomeByStatus: Readonly<Record<number, RelayResult['outcome']>> = {
+  0: 'done',
+  20: 'next-host-failed',
+  22: 'input-ended',
+};
 /** Long, because a link may be slow. A stalled transfer is detected by polling the hosts. */
 const RELAY_TIMEOUT_SECONDS = 12 * 3600;
 
@@ -75,7 +79,7 @@ export const relay = (token: string, feeder: RelaySender | undefined, payload: P
   long: true,
   payload,
   read: ({ status, errors }) => ({
-    how: outcomeByStatus[status] ?? 'own',
-    said: extractEvidence(errors.toString('utf8'), 3).join('; '),
+    outcome: outcomeByStatus[status] ?? 'failed',
+    message: extractEvidence(errors.toString('utf8'), 3).join('; '),
   }),
 });

@@ -89,6 +89,7 @@ async function shouldRelay(
 async function measureUpload(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
   const path = `${barqueFiles.run}/line`;
   const from = performance.now();
+  // `own`: a file of Barque, so no backup copy is kept
   await node.request([put(path, 0o600, Buffer.alloc(bytes), 'own'), remove(path, 'own')], signal);
   return (performance.now() - from) / 1000;
 }

@@ -135,7 +135,7 @@ export class ChainDistributor implements BlobDistributor {
       });
       signal.throwIfAborted();
       if (end === undefined || !this.#excludeFailed(chain, end))
-        unexplainedFailures += end?.every((result) => result?.how === 'done') ? 0 : 1;
+        unexplainedFailures += end?.every((result) => result?.outcome === 'done') ? 0 : 1;
     }
   }
 
@@ -204,9 +204,9 @@ export class ChainDistributor implements BlobDistributor {
     let hasExcluded = false;
     for (const [i, { host }] of links.entries()) {
       const result = end[i];
-      if (result?.how === 'own') this.#uploadDirectly(host, result.said);
-      if (result?.how === 'next') this.#block(host, links[i + 1]?.host, result.said);
-      hasExcluded ||= result?.how === 'own' || result?.how === 'next';
+      if (result?.outcome === 'failed') this.#uploadDirectly(host, result.message);
+      if (result?.outcome === 'next-host-failed') this.#block(host, links[i + 1]?.host, result.message);
+      hasExcluded ||= result?.outcome === 'failed' || result?.outcome === 'next-host-failed';
     }
     return hasExcluded;
   }

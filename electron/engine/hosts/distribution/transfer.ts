@@ -49,11 +49,11 @@ export async function runChain(chain: Chain, context: ChainContext, signal: Abor
     try {
       return await runRelay(chain, i, context, ready, chainSignal);
     } catch {
-      return stop.signal.aborted ? { how: 'early', said: '' } : undefined;
+      return stop.signal.aborted ? { outcome: 'input-ended', message: '' } : undefined;
     }
   });
   const failed = Promise.race(
-    relays.map(async (relayEnd) => ((await relayEnd)?.how === 'done' ? new Promise<never>(() => undefined) : 'failed')),
+    relays.map(async (relayEnd) => ((await relayEnd)?.outcome === 'done' ? new Promise<never>(() => undefined) : 'failed')),
   );
   const ended = Promise.all(relays);
   try {
@@ -80,6 +80,7 @@ async function runRelay(
   const [self, previous, next] = [index, index - 1, index + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
   if (!link || !self) throw new Error(`the chain names ${link?.host ?? 'nobody'}, which is not a member`);
   const directory = `${barqueFiles.run}/relay.${token}`;
+  // `own`: a file of Barque, so no backup copy is kept
   const file = (name: string, text: string) => put(`${directory}/${name}`, 0o600, Buffer.from(text), 'own');
   const hop = next
     ? [file('key', key.private), file('known_hosts', renderKnownHosts(next)), file('config', renderSshConfig(next, directory))]

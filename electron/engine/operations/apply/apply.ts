@@ -54,10 +54,11 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
   const changes = listChangingSteps(deployment);
   return {
     deployment,
-    start: changes.length > 0 ? 'if-confirmed' : 'unasked',
+    start: changes.length > 0 ? 'if-confirmed' : 'immediately',
     summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
     beforeStart: async (run) => {
       const { scope } = deployment.site;
+      // the scope `follow` is a change to an existing cluster
       // some settings need no step, such as the validity of future certificates
       if (changes.length > 0 || (scope.kind === 'follow' && scope.settings.size > 0)) {
         await saveApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });

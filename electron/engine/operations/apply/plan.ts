@@ -108,6 +108,7 @@ export async function prepareDeployment(
   if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
   await refuseStaleRecord(workspace, storedRecord, fleet, observation.observed, signal);
   const spec = withFrozenDefaults(requestedSpec, storedRecord);
+  // the stage `standing` means that the cluster is fully deployed
   if (storedRecord?.stage !== 'standing') throwAll(fleet.unreachable);
   const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
     const state = deriveClusterState(uid, record, observed);
@@ -125,6 +126,7 @@ export async function prepareDeployment(
   // a repair with nothing else to apply needs neither preflight nor a working cluster
   if (hasRepair && isApplied(spec, bundle.manifest, repair.health.record))
     return buildRepairDeployment({ ...options, fleet }, repair, signal);
+  // the state `silent` means that the cluster does not answer
   const hint = hasRepair ? [problem('repair.first', {})] : [];
   // for hosts of another cluster, preflight reports each host
   if (state.kind !== 'foreign' && refused.length > 0)
@@ -132,6 +134,7 @@ export async function prepareDeployment(
     throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
   throwAll(blockingUnreachable(fleet, scope));
   const trust = await ensureNodeTrust(workspace, spec);
+  // `create` is a new cluster (`founded` once kubeadm init has started); `follow` changes an existing one
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.founded ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
@@ -164,7 +167,7 @@ export async function prepareDeployment(
   const desiredPlan = hasRepair ? prependRepair(site, repair, planSite(site)) : planSite(site);
   const atBegin = {
     ...recordAtBegin(site, storedRecord),
-    ...(scope.kind === 'follow' && latestSighting(observation, storedRecord)),
+    ...(scope.kind === 'follow' && latestUidAndRevision(observation, storedRecord)),
   };
   const recording: RecordTransition = { found: storedRecord, atBegin, atEnd: (outcome) => recordAtEnd(site, atBegin, outcome) };
   refuseUnsafeRecordChange(recording, deferredForUnreachable(site), observation.observed);
@@ -177,7 +180,7 @@ export async function prepareDeployment(
   const deferredPki = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.deferredValues } };
   const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
     pki: () => deferredPki,
-    joinBy: async (node) => {
+    signJoinCredential: async (node) => {
       const hostname = site.nodes.find(({ name }) => name === node)?.hostname ?? node;
       const credential = await joinCredential(pki, spec, joinIdentity(hostname), now());
       options.conceal([credential]);
@@ -317,7 +320,7 @@ function ignoreRemovedEndpointHosts(fleet: Fleet, spec: ClusterSpec): Fleet {
 const unreachableWarning = (cause: Problem): Finding => ({ check: 'unreached', ...warning(cause) });
 
 /** The cluster's uid and etcd revision as last observed; falls back to the recorded ones. */
-function latestSighting({ observed }: Observation, previous: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
+function latestUidAndRevision({ observed }: Observation, previous: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
   const seen = previous?.stage === 'standing' ? (observedUidAndRevision(observed) ?? previous.seen) : previous?.seen;
   return seen === undefined ? {} : { seen };
 }

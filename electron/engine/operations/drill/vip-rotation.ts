@@ -32,6 +32,7 @@ export async function detectSplitBrain(
     // check now, because at equal priority a master whose adverts are lost yields to a higher address
     await pause(handoverMs);
     const holdersDuring = await holders();
+    // `own`: a file of Barque, so no backup copy is kept
     await Promise.all(others.map((node) => node.request([remove(keepalivedPaths.aside, 'own')], signal)));
     await pause(settleMs);
     const holdersAfter = await holders();

@@ -67,6 +67,7 @@ function authorityFiles({ spec }: Site): MaterialFile[] {
 
 const leafFiles = (site: Site, host: string): MaterialFile[] =>
   listLeafCertificates(site).flatMap(({ on, group, names }) =>
+    // `on` is where the certificate is installed; `pair` means separate certificate and key files
     on?.host === host && on.storage.as === 'pair' && group !== 'kubelet'
       ? [
           { path: on.storage.certificate, certificate: names.certificate },

@@ -97,6 +97,7 @@ export async function recover(
   });
 }
 
+/** An existing cluster with no pending change. */
 const existingClusterScope: Site['scope'] = {
   kind: 'follow',
   joining: new Set(),
@@ -142,6 +143,7 @@ function findClusterUid({ facts }: Observation): string {
 
 /** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
 function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
+  // `standing` means that the cluster is running
   const state = deriveClusterState(uid, undefined, observed);
   if (answeringMasters(observed).length === 0 || state.kind !== 'standing')
     throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
@@ -161,6 +163,7 @@ function rebuildRecord(uid: string, { observed, facts }: Observation, spec: Clus
     const name = findNodeObject(row, observed)?.name ?? facts.get(row.name)?.hostname ?? row.name;
     return buildNodeIdentity(memberSpec, row, name, true, observed);
   });
+  // the founder is the bootstrap master; `seen` is the cluster's uid and etcd revision
   const founder = nodes.find(({ master }) => master)?.name ?? '';
   const seen = observedUidAndRevision(observed);
   return { schema: recordSchema, stage: 'standing', founder, nodes, spec: memberSpec, left: [], ...(seen && { seen }) };

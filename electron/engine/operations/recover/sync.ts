@@ -147,6 +147,7 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
     return name !== undefined && isOurs ? [buildNodeIdentity(spec, row, name, true, observed)] : [];
   });
   const rows = spec.nodes.filter(({ name }) => nodes.some((node) => node.name === name));
+  // the founder is the bootstrap master
   const founder = identityOf({ nodes }, base.founder)?.name ?? nodes.find(({ master }) => master)?.name ?? base.founder;
   return { ...base, founder, nodes, spec: { ...spec, nodes: rows } };
 }

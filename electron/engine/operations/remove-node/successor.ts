@@ -22,6 +22,7 @@ import { pickMasterToQuery } from '../existing-cluster.ts';
 import type { PrepareContext, Prepare } from '../prepared-run.ts';
 import { prepareWithPlanner } from '../cluster-operation.ts';
 
+/** The spec and bundle with which replacement hosts join after the lost nodes are removed. */
 type Successor = NonNullable<RemoveNodeRequest['successor']>;
 
 /** The inputs of the apply that follows the removal of the lost nodes. */
@@ -30,7 +31,7 @@ interface PendingJoin extends Successor {
   /** The record without the lost nodes. */
   readonly record: ClusterRecord;
   /** The joining nodes that have the address of a lost host. */
-  readonly inPlace: readonly NodeSpec[];
+  readonly atLostAddress: readonly NodeSpec[];
 }
 
 export const prepareRemoval: Prepare<RemoveNodeRequest> = async (request, context, signal) => {
@@ -50,6 +51,7 @@ async function checkSuccessor(
   const { workspace, reach } = context;
   const storedRecord = await readRecord(workspace.dir);
   const lost = storedRecord?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];
+  // the stage `standing` means that the cluster is fully deployed
   // the planner refuses names that it does not know
   if (successor === undefined || storedRecord?.stage !== 'standing' || lost.length < nodes.length) return;
   const record = recordWithoutNodes(storedRecord, nodes);
@@ -59,17 +61,17 @@ async function checkSuccessor(
     storedRecord,
   );
   const lostIds = lost.map((row) => knownHostId(storedRecord.spec, row));
-  const inPlace = desiredSpec.nodes.filter(
+  const atLostAddress = desiredSpec.nodes.filter(
     (row) => listJoiningNodes(desiredSpec, record).includes(row.name) && lostIds.includes(knownHostId(desiredSpec, row)),
   );
   const hostKeys = allowNewHostKeys(
     reach.hostKeys,
     workspace.knownHosts,
-    inPlace.map((row) => knownHostId(desiredSpec, row)),
+    atLostAddress.map((row) => knownHostId(desiredSpec, row)),
   );
   const bundle = await openBundle(successor.bundle, signal);
   try {
-    const joining = { ...successor, wanted: desiredSpec, record, inPlace };
+    const joining = { ...successor, wanted: desiredSpec, record, atLostAddress };
     await withFleet(desiredSpec, { ...reach, hostKeys }, signal, (fleet) =>
       preflightSuccessors(joining, bundle, fleet, context, signal),
     );
@@ -85,7 +87,7 @@ async function checkSuccessor(
 const persistentRefusals: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
 
 async function preflightSuccessors(
-  { wanted, record, inPlace, accepted, allowUnsigned = false }: PendingJoin,
+  { wanted, record, atLostAddress, accepted, allowUnsigned = false }: PendingJoin,
   bundle: Bundle,
   connected: Fleet,
   { workspace, who, stage }: PrepareContext,
@@ -98,7 +100,8 @@ async function preflightSuccessors(
     observeForPreflight(wanted, hosts, signal),
   );
   const isOldHost = observed.hosts.some(
-    ({ host, mark: marker, signs: traces }) => marker === uid && traces.length > 0 && inPlace.some(({ name }) => name === host),
+    ({ host, mark: marker, signs: traces }) =>
+      marker === uid && traces.length > 0 && atLostAddress.some(({ name }) => name === host),
   );
   // the removal's planner refuses both cases with a better message
   if (isOldHost || !record.nodes.some(({ name, master }) => master && facts.has(name))) return;

@@ -48,16 +48,17 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   // nodes that are left out get no new certificates, so a resumed renewal must not include them
   const renewal = { groups: requested.groups, nodes: requested.nodes.filter((name) => fleet.nodes.has(name)) };
   const { state } = found;
-  // the renewal record's keys: `made` is set once the certificates are issued, `manner` is the strategy
+  // the renewal record's keys: `begun` is its start time, `made` is set once the certificates are issued,
+  // `manner` is the strategy (`in-turns`: rolling; `together`: all masters at once)
   const previousStrategy = unfinished?.made ? unfinished.manner : undefined;
   // halfway through an all-at-once renewal the API is down: the masters have new certificates and the kubelets old ones
   const mayRenew = ({ kind }: ClusterState) =>
     isAllowedInState(kind, 'renew') || (kind === 'silent' && previousStrategy === 'together');
   if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
   refuseWipedMasters(state);
-  const { record, site, stateIn } = found;
+  const { record, site, deriveState } = found;
   const now = new Date();
-  refuseWrongClock([...found.look.facts.values()]);
+  refuseWrongClock([...found.initialObservation.facts.values()]);
   const leaves = renewedLeaves(site, renewal);
   // certificates that were issued with a wrong clock, or have expired since, must be reissued
   const isValid = ({ names }: (typeof leaves)[number]) => {
@@ -93,7 +94,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     plan,
     diffs,
     confirm: (latest) => {
-      const currentState = stateIn(latest);
+      const currentState = deriveState(latest);
       if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === 'in-turns'))
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentState.kind }));
     },
@@ -134,7 +135,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
 };
 
 /** If any master has an expired certificate, the masters reject each other, so they must all be renewed at once. */
-const chooseStrategy = ({ state, look: observation }: ExistingCluster): RenewalStrategy =>
+const chooseStrategy = ({ state, initialObservation: observation }: ExistingCluster): RenewalStrategy =>
   state.kind === 'locked-out' || observation.observed.hosts.some(({ expired = [] }) => expired.length > 0)
     ? 'together'
     : 'in-turns';
@@ -154,7 +155,7 @@ export function refuseWrongClock(facts: readonly HostFacts[]): void {
   throw new ProblemError(problem('check.operator-clock', params));
 }
 
-const hasUnresponsiveMaster = ({ record: { nodes }, look: observation }: ExistingCluster): boolean =>
+const hasUnresponsiveMaster = ({ record: { nodes }, initialObservation: observation }: ExistingCluster): boolean =>
   observation.observed.hosts.some(
     ({ host, api }) => api?.kind === 'silent' && nodes.some(({ name, master, joined }) => name === host && master && joined),
   );
@@ -177,6 +178,7 @@ function selectRenewal({ groups = [...leafGroups], nodes = [] }: RequestOf<'rene
  * @throws {ProblemError} `cluster.emptied`
  */
 function refuseWipedMasters(state: ClusterState): void {
+  // `away` lists the unavailable masters; `emptied` ones have lost their data
   const wiped = state.kind === 'degraded' ? state.away.filter(({ how }) => how === 'emptied') : [];
   throwAll(wiped.map(({ host }) => problem('cluster.emptied', {}, { host })));
 }

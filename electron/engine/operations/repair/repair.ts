@@ -53,11 +53,15 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   throwAll(unknownNodes(found, request.nodes ?? []));
   stage('plan');
   const options = { ...context, spec, fleet, secrets: context.reach.secrets };
-  const deployment = await buildRepairDeployment(options, buildRepair(options, health, found.look.facts, request), signal);
+  const deployment = await buildRepairDeployment(
+    options,
+    buildRepair(options, health, found.initialObservation.facts, request),
+    signal,
+  );
   const changes = listChangingSteps(deployment);
   return {
     deployment,
-    start: changes.length > 0 ? 'if-confirmed' : 'unasked',
+    start: changes.length > 0 ? 'if-confirmed' : 'immediately',
     summary: (language) => changeList(changes, language),
   };
 };
@@ -76,6 +80,7 @@ export function buildRepair(
 ): Repair {
   const { record, observed } = health;
   const none = new Set<never>();
+  // an existing cluster with no pending change
   const scope = { kind: 'follow', joining: none, started: none, settings: none, brokenMasters: none, left: none } as const;
   const site = assembleSite(record.spec, workspace.cluster.uid, facts, bundle.manifest, {
     record,
@@ -86,7 +91,10 @@ export function buildRepair(
   return { ...planRepair(site, health, { ...request, hasBundle, requestedAt: formatBackupName(new Date()) }), site, health };
 }
 
-/** Whether apply may repair. A shut-down cluster and a paused upgrade have their own commands to continue. */
+/**
+ * Whether apply may repair: the cluster is running (`standing`), degraded or unresponsive (`silent`). A shut-down cluster and a
+ * paused upgrade have their own commands to continue.
+ */
 export const mayRepairInApply = ({ status }: Health): boolean =>
   ['standing', 'degraded', 'silent'].includes(status.state.kind) &&
   deriveDisplayState(status) !== 'shut-down' &&
