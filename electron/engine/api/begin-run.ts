@@ -25,6 +25,6 @@ export async function beginRun(
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await file.settings();
   await previews.get(workspace.dir);
-  const { run } = await runs.begin({ workspace, spec, order: request, inProcess, speed, language, ...options }, questions);
+  const { run } = await runs.begin({ workspace, spec, request, inProcess, speed, language, ...options }, questions);
   return { run };
 }

@@ -11,13 +11,16 @@ import { verifyBundle } from '../use-cases/bundles.ts';
 import { Rate } from './rate.ts';
 
 const storedBuild = z.strictObject({
-  /** v2 adds `programSums` to the request (stored as `order`), and the build's summary. */
+  /** v2 adds the checksums of binaries to the request, and the build's summary. */
   schema: z.enum(['barque-making/v1', 'barque-making/v2']),
+  /** The build request; `BuildProgress` uses the same key. */
   order: bundleRequest,
   /** Absent if it was interrupted. */
   end: buildProgress.pick({ state: true, built: true, problems: true }).optional(),
 });
 
+/** The state of a build that is running. */
+const inProgress = 'going-on';
 const noBuild: BuildProgress = { state: 'none', done: 0, total: 0, rate: 0, problems: [] };
 
 /** Builds bundles, one at a time, and remembers the latest request, so that an interrupted build can be continued. */
@@ -43,11 +46,11 @@ export class BundleBuilder {
 
   /** Starts a build. @throws {ProblemError} `build.going-on`, or whatever is wrong with the request */
   async start(request: BundleRequest): Promise<void> {
-    if (this.#progress?.state === 'going-on')
+    if (this.#progress?.state === inProgress)
       throw new ProblemError(problem('build.going-on', { path: this.#progress.order?.out ?? '' }));
     const previous = this.#progress;
     const abort = (this.#abort = new AbortController());
-    this.#publish({ ...noBuild, state: 'going-on', order: request, stage: 'resolve' });
+    this.#publish({ ...noBuild, state: inProgress, order: request, stage: 'resolve' });
     try {
       const build = await prepareBuild({ ...request, logins: this.logins });
       await this.#save(request, undefined);
@@ -62,7 +65,7 @@ export class BundleBuilder {
     const rate = new Rate(() => performance.now());
     const enterStage = (stage: NonNullable<BuildProgress['stage']>) => {
       rate.reset();
-      this.#publish({ ...noBuild, state: 'going-on', order: request, stage });
+      this.#publish({ ...noBuild, state: inProgress, order: request, stage });
     };
     const progress = ({ done, total }: { readonly done: number; readonly total: number }) =>
       this.#progress && this.#publish({ ...this.#progress, done, total, ...rate.at(done, total) });

@@ -10,6 +10,7 @@ import { BundleBuilder } from './bundle-builder.ts';
 /** Ten progress updates a second are enough for the UI. */
 const updateIntervalMs = 100;
 
+/** The API for building bundles (`making.*`) and for their signing keys (`keys.*`). */
 export function bundleBuildCalls({
   config,
   cleanups,
@@ -55,6 +56,8 @@ export function bundleBuildCalls({
   };
 }
 
+const isBuilding = ({ state }: BuildProgress): boolean => state === 'going-on';
+
 /** Yields the current state, then the latest changes, until the build ends. */
 async function* follow(builder: BundleBuilder, signal: AbortSignal): AsyncGenerator<BuildProgress, undefined> {
   const feed = Feed.ofLatest<BuildProgress>();
@@ -62,16 +65,16 @@ async function* follow(builder: BundleBuilder, signal: AbortSignal): AsyncGenera
   const stop = AbortSignal.any([signal, ended.signal]);
   const unsubscribe = builder.watch((progress) => {
     feed.put(progress);
-    if (progress.state !== 'going-on') ended.abort();
+    if (!isBuilding(progress)) ended.abort();
   });
   try {
     const progress = await builder.latest();
     yield progress;
-    if (progress.state !== 'going-on') return;
+    if (!isBuilding(progress)) return;
     const stopped = new Promise<void>((resolve) => stop.addEventListener('abort', () => resolve(), { once: true }));
     for await (const item of Feed.during(feed, stop.aborted ? Promise.resolve() : stopped)) {
       yield item;
-      if (item.state === 'going-on') await sleep(updateIntervalMs, undefined, { signal: stop }).catch(() => undefined);
+      if (isBuilding(item)) await sleep(updateIntervalMs, undefined, { signal: stop }).catch(() => undefined);
     }
   } finally {
     unsubscribe();

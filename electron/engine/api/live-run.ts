@@ -15,8 +15,8 @@ import type { AnyRequest } from '../../../shared/operations/requests.ts';
 export interface LiveRunOptions {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
-  readonly order: NewRequest;
-  /** Connects to hosts that are in this process. */
+  readonly request: NewRequest;
+  /** Connects to simulated practice hosts in this process, without SSH. */
   readonly inProcess: Operator['inProcess'];
   /** Only in practice mode: the speed relative to real hosts. */
   readonly speed?: number | undefined;
@@ -40,7 +40,7 @@ export class LiveRun {
   /** Resolves when it has ended and its journal is on disk; never rejects. */
   ended: Promise<void> = Promise.resolve();
   /** Resolves when the webhook notification of its result has been sent. */
-  announced: Promise<unknown> = Promise.resolve();
+  notified: Promise<unknown> = Promise.resolve();
   readonly #options: LiveRunOptions;
   readonly #pause = new Pause();
   readonly #cancel = new AbortController();
@@ -49,15 +49,15 @@ export class LiveRun {
   #preparationStage: PreparationStage | undefined;
   #hasEnded = false;
 
-  constructor(request: LiveRunOptions) {
-    this.#options = request;
-    this.request = request.order;
-    this.dir = request.workspace.dir;
+  constructor(options: LiveRunOptions) {
+    this.#options = options;
+    this.request = options.request;
+    this.dir = options.workspace.dir;
   }
 
   /** Resolves as soon as the run has the workspace's lease. @throws {ProblemError} `workspace.held` */
   async start(questions: Questions): Promise<void> {
-    const { workspace, spec, order, inProcess, speed, timeoutFactor, language } = this.#options;
+    const { workspace, spec, request: newRequest, inProcess, speed, timeoutFactor, language } = this.#options;
     const { signal } = this.#cancel;
     const show = (question: Question) => {
       this.#openQuestions.set(question.id, question);
@@ -75,9 +75,9 @@ export class LiveRun {
     const { run, request, ended, notified } = await startRun(
       {
         ...{ workspace, spec, speed, language },
-        request: order,
-        yaml: order.spec,
-        skipped: order.skipped,
+        request: newRequest,
+        yaml: newRequest.spec,
+        skipped: newRequest.skipped,
         reaching: () => openConnectionContext(workspace, operator, signal),
         pausing: this.#pause,
         journalRefusal: true,
@@ -101,7 +101,7 @@ export class LiveRun {
     };
     this.run = run;
     this.request = request;
-    this.announced = notified;
+    this.notified = notified;
     // the outcome is in the journal
     const startNext = (result: Awaited<typeof ended>) =>
       result !== 'declined' && result.outcome === 'success' && !signal.aborted ? this.#options.afterSuccess?.() : undefined;

@@ -35,13 +35,13 @@ export class LiveRuns {
   }
 
   /** Starts a run, and does not wait for its end. @throws {ProblemError} `workspace.held` */
-  async begin(request: LiveRunOptions, questions: Questions): Promise<LiveRun> {
-    const live = new LiveRun(request);
+  async begin(options: LiveRunOptions, questions: Questions): Promise<LiveRun> {
+    const live = new LiveRun(options);
     await live.start(questions);
     this.#runs.set(live.dir, live);
     this.#emitBusy(true);
     void live.ended.then(() => {
-      this.#notifications = Promise.allSettled([this.#notifications, live.announced]);
+      this.#notifications = Promise.allSettled([this.#notifications, live.notified]);
       if (this.#runs.get(live.dir) === live) this.#runs.delete(live.dir);
       if (!this.busy) this.#emitBusy(false);
     });

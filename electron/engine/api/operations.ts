@@ -58,6 +58,7 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
     if (deployed === undefined) throw new ProblemError(problem('engine.no-package', {}));
     await readBundleVersion(deployed.bundle, signal);
     const successor = { bundle: deployed.bundle, accepted: deployed.accepted, spec };
+    // `leave` is the operation that removes nodes; `gone` marks the node as permanently lost
     const removal = { operation: 'leave', nodes: [node], gone: 'replaced', skipBackup, successor } satisfies OperationRequest;
     const afterSuccess = () => beginRun(engine, workspace, { ...deployed, operation: 'deploy', spec, skipped: [] });
     // save the draft only once the run is admitted, so that it has the new host if Barque exits between the two runs
@@ -72,9 +73,10 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
   'operations.rollBack': ({ dir, bundle, ...restoreFields }, signal) =>
     progressStream(async (put, abort) => {
       const access = await openClusterAccess(engine, dir, put, abort);
+      const requestedAt = formatBackupName(new Date());
       const { runs } = await planRollback(
         access,
-        { operation: 'restore', ordered: formatBackupName(new Date()), ...restoreFields },
+        { operation: 'restore', ordered: requestedAt, ...restoreFields },
         bundle,
         abort,
       );

@@ -40,6 +40,7 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
       onHost(host).disableUnit(layout.kubeletUnit);
       return {};
     },
+    // clears an injected fault
     'practice.mend': async ({ dir, host, fault }) => {
       (await getHosts(dir)).clearFault(host, fault);
       return {};

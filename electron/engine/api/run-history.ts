@@ -57,7 +57,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     latest = await runSummary(workspace, run, runs);
     if (latest !== undefined) break;
   }
-  const requested =
+  const requestedSettings =
     latest === undefined || latest.live || latest.outcome === 'success'
       ? undefined
       : await readRequestedSettings(workspace, latest.id);
@@ -90,7 +90,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
             startedAt: latest.startedAt,
             ...(latest.outcome === undefined ? {} : { outcome: latest.outcome }),
             ...(runs.find(dir, latest.id)?.paused === true && { paused: true }),
-            ...(requested && { ordered: requested }),
+            ...(requestedSettings && { ordered: requestedSettings }),
           },
         }),
   };

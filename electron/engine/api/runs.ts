@@ -122,7 +122,7 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
 /** Streams a run's events from its beginning until it ends. State that is not in events is sent first and on each change. */
 async function* followLiveRun(path: string, live: LiveRun, signal: AbortSignal): AsyncGenerator<RunFollowEvent, undefined> {
   const journal = new JournalFollower(path);
-  const sent = { paused: false, doing: '', questions: new Set<string>() };
+  const sent = { paused: false, stage: '', questions: new Set<string>() };
   try {
     for (;;) {
       signal.throwIfAborted();
@@ -169,14 +169,14 @@ async function* followJournal(
 
 function* stateChanges(
   live: LiveRun,
-  sent: { paused: boolean; doing: string; questions: Set<string> },
+  sent: { paused: boolean; stage: string; questions: Set<string> },
 ): Generator<RunFollowEvent, undefined> {
   if (live.paused !== sent.paused) {
     sent.paused = live.paused;
     yield { type: 'paused', paused: live.paused };
   }
-  if (live.preparationStage !== undefined && live.preparationStage !== sent.doing) {
-    sent.doing = live.preparationStage;
+  if (live.preparationStage !== undefined && live.preparationStage !== sent.stage) {
+    sent.stage = live.preparationStage;
     yield { type: 'doing', what: live.preparationStage };
   }
   for (const question of live.openQuestions) {

@@ -41,9 +41,11 @@ export function serve(api: EngineApi<AbortSignal>, port: Port): void {
       case 'cancel':
         open.get(message.id)?.abort();
         return;
+      // the UI has consumed one item of a stream
       case 'took':
         open.get(message.id)?.acknowledge();
         return;
+      // a new request
       case 'ask': {
         const { id, name, input } = message;
         if (open.has(id) || open.size >= maxOpenRequests) {

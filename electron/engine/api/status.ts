@@ -31,6 +31,7 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
       (current) => ({ type: 'status', status: current }),
     );
   return {
+    // streams the cluster's status; all subscribers of a workspace share one polling loop
     'status.look': ({ dir }, signal) =>
       progressStream<StatusItem>(async (put, abort) => {
         const existing = watches.get(dir);

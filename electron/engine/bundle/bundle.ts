@@ -191,11 +191,11 @@ class StoredBundle implements Bundle {
   #listed(digest: string): ListedBlob {
     const listed = this.#blobs.get(digest);
     if (listed !== undefined) return listed;
-    throw new ProblemError(problem('bundle.blob-unlisted', { path: this.#store.placeOf('barque.json'), digest }));
+    throw new ProblemError(problem('bundle.blob-unlisted', { path: this.#store.displayPath('barque.json'), digest }));
   }
 
   #blobPath(digest: string): string {
-    return this.#store.placeOf(blobName(digest));
+    return this.#store.displayPath(blobName(digest));
   }
 }
 

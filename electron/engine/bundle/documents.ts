@@ -17,7 +17,7 @@ const ociIndex = z.object({
 /** The largest number of errors that are reported for a document. */
 const maxIssues = 5;
 
-type DocumentSource = Pick<Store, 'path' | 'document' | 'placeOf'>;
+type DocumentSource = Pick<Store, 'path' | 'document' | 'displayPath'>;
 
 /** The parsed documents of a bundle. */
 export interface Documents {
@@ -41,7 +41,7 @@ export async function readDocuments(store: DocumentSource, signal: AbortSignal):
   parseDocument(store, 'index.json', ociIndex, index);
   const bytes = await requireDocument(store, 'barque.json', signal);
   const manifest = parseDocument(store, 'barque.json', bundleManifest, bytes);
-  const signers = verifySigners(bytes, await store.document('barque.json.sig', signal), store.placeOf('barque.json.sig'));
+  const signers = verifySigners(bytes, await store.document('barque.json.sig', signal), store.displayPath('barque.json.sig'));
   for (const { name, digest: expected, size } of manifest.documents ?? []) {
     const document = name === 'index.json' ? index : await requireDocument(store, name, signal);
     const found = digestOf(document);
@@ -79,4 +79,4 @@ function parseDocument<T>(store: DocumentSource, name: DocumentName, schema: z.Z
 }
 
 const invalid = (store: DocumentSource, name: DocumentName, ...issues: string[]) =>
-  new ProblemError(problem('bundle.manifest-invalid', { path: store.placeOf(name), issues }));
+  new ProblemError(problem('bundle.manifest-invalid', { path: store.displayPath(name), issues }));

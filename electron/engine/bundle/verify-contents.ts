@@ -12,7 +12,7 @@ export interface Verified {
 
 /**
  * Verifies a whole bundle: every blob has its digest, every image is complete, and every binary matches the manifest after it is
- * decompressed. The last check is skipped if a trusted key signed the bundle, unless `programs` is set.
+ * decompressed. The last check is skipped if a trusted key signed the bundle, unless the option `programs` forces it.
  * @throws {ProblemError} `bundle.*`
  */
 export const verifyWhole = (bundle: Bundle, options: VerifyOptions & { readonly programs?: boolean }): Promise<Verified> =>
@@ -26,10 +26,10 @@ export const verifyWhole = (bundle: Bundle, options: VerifyOptions & { readonly 
 export async function verifyNeeded(
   bundle: Bundle,
   needed: readonly string[],
-  { signal, onProgress, programs = false }: VerifyOptions & { readonly programs?: boolean },
+  { signal, onProgress, programs: forceBinaryCheck = false }: VerifyOptions & { readonly programs?: boolean },
 ): Promise<Verified> {
   const digests = new Set(needed);
-  const decompresses = programs || !(await isTrusted(bundle));
+  const decompresses = forceBinaryCheck || !(await isTrusted(bundle));
   const compressedTotal = decompresses ? compressedBytes(bundle, digests) : 0;
   const hashed = [...digests].reduce((sum, digest) => sum + bundle.size(digest), 0);
   const report = (done: number) => onProgress?.({ done, total: hashed + compressedTotal });

@@ -61,17 +61,17 @@ export async function writeVault(path: string, before: StoredVault, after: Store
     await writeDurably(path, text, 0o600);
     return;
   }
-  const old = await openRegularFile(path, constants.O_RDWR);
+  const oldFile = await openRegularFile(path, constants.O_RDWR);
   try {
     await writeDurably(path, text, 0o600);
-    if (!old) return;
-    const { size } = await old.stat();
-    await old.write(Buffer.alloc(size), 0, size, 0);
-    await old.sync();
+    if (!oldFile) return;
+    const { size } = await oldFile.stat();
+    await oldFile.write(Buffer.alloc(size), 0, size, 0);
+    await oldFile.sync();
   } catch (error) {
     throw unusablePathError(path, error);
   } finally {
-    await old?.close();
+    await oldFile?.close();
   }
 }
 

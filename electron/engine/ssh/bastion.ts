@@ -40,7 +40,7 @@ export class Bastions {
     deps: BastionDeps,
     signal: AbortSignal,
   ): Promise<Socket | ClientChannel> {
-    const timeoutMs = deps.patience?.connect ?? defaultSshTimeouts.connect;
+    const timeoutMs = deps.timeouts?.connect ?? defaultSshTimeouts.connect;
     if (bastion === undefined) return connectTcp(to, timeoutMs, signal);
     return openForward(await this.#connect(bastion, deps, signal), to, timeoutMs, signal);
   }

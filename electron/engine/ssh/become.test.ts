@@ -138,7 +138,7 @@ describe('starting a shell for a user who is already root', () => {
   it('stops waiting for a shell that does not answer', async () => {
     const { login } = await host({
       become: { kind: 'none' },
-      over: { patience: { connect: 5_000, verdict: 5_000, keepAlive: 5_000, shell: 200 } },
+      over: { timeouts: { connect: 5_000, authenticate: 5_000, keepAlive: 5_000, shell: 200 } },
       server: { profile: 'cat >/dev/null' },
     });
     expect(await problemOf((await login()).startRoot(oneLine, neverAborted))).toMatchObject({

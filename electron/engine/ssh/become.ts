@@ -86,7 +86,7 @@ export class RootShell {
   ): Promise<RootStream> {
     const { host } = this.shell;
     const terminal = this.#terminal;
-    let outcome: Outcome = 'untried';
+    let outcome: Outcome = 'inconclusive';
     try {
       signal.throwIfAborted();
       const process = await this.shell.start(rootCommand(become, script, terminal), terminal, signal);
@@ -102,7 +102,7 @@ export class RootShell {
       };
       const { earlyOutput, prompted, stderr } = await escalateToRoot(process, escalation, this.options.timeoutMs, signal);
       if (prompted) outcome = 'accepted';
-      else if (become.kind === 'sudo') outcome = 'unasked';
+      else if (become.kind === 'sudo') outcome = 'not-prompted';
       return rootStream(host, process, earlyOutput, stderr);
     } catch (error) {
       if (error instanceof NeedsTerminal && !terminal) {

@@ -34,7 +34,7 @@ describe('CredentialGate', () => {
     const first = await gate.enter(credential, 'm1', neverAborted);
     const second = gate.enter(credential, 'm2', neverAborted);
     const third = problemOf(gate.enter(credential, 'm3', neverAborted));
-    first.settle('untried');
+    first.settle('inconclusive');
     (await second).settle('refused');
     expect((await third).params).toMatchObject({ refusedBy: 'm2' });
   });
@@ -43,7 +43,7 @@ describe('CredentialGate', () => {
     const gate = new CredentialGate();
     const first = await gate.enter(credential, 'm1', neverAborted);
     const others = ['m2', 'm3'].map((host) => gate.enter(credential, host, neverAborted));
-    first.settle('unasked');
+    first.settle('not-prompted');
     expect((await Promise.all(others)).map(({ tryWithout }) => tryWithout)).toEqual([true, true]);
     // hosts that do prompt for it still try one at a time
     const prompting = await gate.enter(credential, 'm2', neverAborted, true);

@@ -27,9 +27,9 @@ export type Outcome =
   | 'accepted'
   | 'refused'
   /** The host did not prompt for the credential, so other hosts may not need it either. */
-  | 'unasked'
+  | 'not-prompted'
   /** The host neither accepted nor refused it: unreachable, or aborted. */
-  | 'untried';
+  | 'inconclusive';
 
 /** Permission to try a credential on one host. It ends with the first call of `settle`. */
 export interface Attempt {
@@ -75,7 +75,7 @@ export class CredentialGate {
         },
       };
     } catch (error) {
-      first.settle('untried');
+      first.settle('inconclusive');
       throw error;
     }
   }
@@ -90,7 +90,7 @@ export class CredentialGate {
 
 /** Allows one attempt at a time until one is accepted or refused. */
 class AttemptLimiter {
-  #state: 'closed' | 'unasked' | 'open' | { readonly refusedBy: string } = 'closed';
+  #state: 'closed' | 'not-prompted' | 'open' | { readonly refusedBy: string } = 'closed';
   #currentAttempt: Promise<void> | undefined;
 
   async enter(host: string, signal: AbortSignal, refused: (by: string) => Error, isRequired: boolean): Promise<Attempt> {
@@ -98,7 +98,7 @@ class AttemptLimiter {
     for (;;) {
       signal.throwIfAborted();
       if (typeof this.#state === 'object') throw refused(this.#state.refusedBy);
-      const tryWithout = this.#state === 'unasked' && !isRequired;
+      const tryWithout = this.#state === 'not-prompted' && !isRequired;
       if (this.#state === 'open' || tryWithout) return { waited, tryWithout, settle: () => undefined };
       if (this.#currentAttempt === undefined) return { waited, tryWithout, settle: this.#begin(host) };
       waited = true;
@@ -114,7 +114,7 @@ class AttemptLimiter {
       if (settled) return;
       settled = true;
       if (outcome === 'accepted') this.#state = 'open';
-      if (outcome === 'unasked') this.#state = 'unasked';
+      if (outcome === 'not-prompted') this.#state = 'not-prompted';
       if (outcome === 'refused') this.#state = { refusedBy: host };
       this.#currentAttempt = undefined;
       done();

@@ -28,7 +28,7 @@ const currentUser = (): LocalUser => {
 export function openLocal(
   host: string,
   become: Become,
-  deps: { readonly secrets: Secrets; readonly gate: CredentialGate; readonly patience?: SshTimeouts },
+  deps: { readonly secrets: Secrets; readonly gate: CredentialGate; readonly timeouts?: SshTimeouts },
   user: LocalUser = currentUser(),
 ): Transport {
   const shell = new LocalShell(host);
@@ -37,12 +37,12 @@ export function openLocal(
     become: localBecome(host, become, user),
     secrets: deps.secrets,
     gate: deps.gate,
-    timeoutMs: (deps.patience ?? defaultSshTimeouts).shell,
+    timeoutMs: (deps.timeouts ?? defaultSshTimeouts).shell,
   });
   return {
     host,
     startRoot: (script, signal) => root.start(script, signal),
-    dial: (to, signal) => connectTcp({ name: host, ...to }, (deps.patience ?? defaultSshTimeouts).connect, signal),
+    dial: (to, signal) => connectTcp({ name: host, ...to }, (deps.timeouts ?? defaultSshTimeouts).connect, signal),
     close: () => shell.close(),
     // There is no connection that could be lost.
     lost: new Promise(() => {}),

@@ -153,7 +153,7 @@ describe('a connection', () => {
   });
 
   it('that stops answering counts as lost', async () => {
-    const { transport, server } = await overSsh({}, { patience: { ...defaultSshTimeouts, keepAlive: 50 } });
+    const { transport, server } = await overSsh({}, { timeouts: { ...defaultSshTimeouts, keepAlive: 50 } });
     server.freeze();
     expect(await transport.lost).toMatchObject({ code: 'ssh.connection-lost', params: { reason: 'silent' } });
   });

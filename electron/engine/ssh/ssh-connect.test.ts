@@ -320,7 +320,7 @@ describe('a host that cannot be reached', () => {
   });
 
   it('is reported with the reason', async () => {
-    const { deps: d } = await deps({ patience: { connect: 300, verdict: 300, keepAlive: 1000, shell: 1000 } });
+    const { deps: d } = await deps({ timeouts: { connect: 300, authenticate: 300, keepAlive: 1000, shell: 1000 } });
     const http = createServer((socket) =>
       socket.resume().end('HTTP/1.1 400 Bad Request\r\n\r\nnothing here for you, and nothing for anybody else\r\n'.repeat(40)),
     );

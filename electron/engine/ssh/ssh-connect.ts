@@ -49,7 +49,7 @@ async function logInByHostName(
 export async function connect(target: Target, deps: ConnectDeps, signal: AbortSignal): Promise<Transport> {
   const { name, access } = target;
   const { user } = access;
-  const timeouts = deps.patience ?? defaultSshTimeouts;
+  const timeouts = deps.timeouts ?? defaultSshTimeouts;
   const { bastion } = access;
   const connection =
     bastion?.login === undefined

@@ -32,7 +32,8 @@ export class Connection {
     // Ticks are counted instead of comparing clocks, so that a laptop that was suspended does not lose its connections. Any
     // received byte counts as an answer.
     this.#keepAliveTimer = setInterval(() => {
-      if (++missed > MAX_MISSED_KEEPALIVES) this.#end('silent');
+      const isUnresponsive = ++missed > MAX_MISSED_KEEPALIVES;
+      if (isUnresponsive) this.#end('silent');
     }, keepAliveMs);
     socket.on('data', () => (missed = 0));
     client.on('error', (error) => this.#end('closed', extractEvidence(error.message)));
@@ -68,6 +69,7 @@ export class Connection {
     await this.#gone;
   }
 
+  /** `silent` means that the host stopped answering keepalives. */
   #problem(reason: 'silent' | 'closed', evidence?: readonly string[]): Problem {
     return problem('ssh.connection-lost', { address: this.to.address, reason }, { host: this.to.name, evidence });
   }

@@ -15,13 +15,13 @@ export interface SshTimeouts {
   /** For connecting and the SSH handshake. */
   readonly connect: number;
   /** For the response to an authentication request: the host may query a slow directory service. */
-  readonly verdict: number;
+  readonly authenticate: number;
   /** The keepalive interval; a connection is lost after three without an answer. */
   readonly keepAlive: number;
   /** For starting a root shell. */
   readonly shell: number;
 }
-export const defaultSshTimeouts: SshTimeouts = { connect: 15_000, verdict: 60_000, keepAlive: 10_000, shell: 60_000 };
+export const defaultSshTimeouts: SshTimeouts = { connect: 15_000, authenticate: 60_000, keepAlive: 10_000, shell: 60_000 };
 
 export interface LoginDeps {
   readonly hostKeys: HostKeys;
@@ -29,7 +29,7 @@ export interface LoginDeps {
   readonly ask: Ask;
   /** Asks whether a new host can be trusted, with its key's fingerprint, `SHA256:...`. */
   readonly onFirstContact: (host: string, fingerprint: string, address: string) => boolean | Promise<boolean>;
-  readonly patience?: SshTimeouts;
+  readonly timeouts?: SshTimeouts;
 }
 
 /**
@@ -94,7 +94,7 @@ class LoginAttempt {
     readonly reject: (error: Error) => void,
   ) {
     this.#authentication = new Authentication(login, deps, signal);
-    this.#timeouts = deps.patience ?? defaultSshTimeouts;
+    this.#timeouts = deps.timeouts ?? defaultSshTimeouts;
     this.#stopListening = onAbort(signal, (reason) => this.#fail(reason));
   }
 
@@ -103,10 +103,10 @@ class LoginAttempt {
       .on('ready', () => this.#succeed())
       .on('handshake', () => {
         this.#handshakeDone = true;
-        this.#startTimeout('verdict');
+        this.#startTimeout('authenticate');
       })
       .on('banner', (text) => {
-        // A host that starts or shuts down says so after it accepted the credential, and closes the connection: pam_nologin(8)
+        // While booting or shutting down, a host accepts the credential, sends this banner and disconnects: pam_nologin(8)
         this.#closedToUsers ||= text.includes('pam_nologin');
       })
       .on('change password', () => {
@@ -151,7 +151,7 @@ class LoginAttempt {
     this.#clearTimeout();
     const method = await this.#authentication.next(offered ?? [], partialSuccess ?? false, (request) => this.#onPrompt(request));
     if (this.#disconnected) throw new ClosedWhileWaiting();
-    this.#startTimeout('verdict');
+    this.#startTimeout('authenticate');
     return method;
   }
 
@@ -159,7 +159,7 @@ class LoginAttempt {
     this.#clearTimeout();
     this.#authentication.answer(request).then(
       (answers) => {
-        this.#startTimeout('verdict');
+        this.#startTimeout('authenticate');
         request.finish(answers);
       },
       (error: unknown) => this.#fail(error),
@@ -253,10 +253,11 @@ class LoginAttempt {
     return this.#closedToUsers ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
   }
 
-  #startTimeout(phase: 'connect' | 'verdict'): void {
+  #startTimeout(phase: 'connect' | 'authenticate'): void {
     this.#clearTimeout();
     if (this.#settled) return;
     this.#timer = setTimeout(() => {
+      // `silent`: the TCP connection is open, but the SSH handshake got no response
       if (this.#authentication.sent) this.#fail(this.#cutOff());
       else this.#fail(unreachable(this.to, this.#handshakeDone ? 'timeout' : 'silent'));
     }, this.#timeouts[phase]);
@@ -294,7 +295,7 @@ class LoginAttempt {
 function gateOutcome(failure: Problem | undefined) {
   // No answer to a sent credential counts as a refusal: the next host might lock the account.
   if (failure?.code === 'ssh.login-refused' || failure?.code === 'ssh.login-cut-off') return 'refused';
-  return failure?.code === 'ssh.password-expired' ? 'accepted' : 'untried';
+  return failure?.code === 'ssh.password-expired' ? 'accepted' : 'inconclusive';
 }
 
 /**

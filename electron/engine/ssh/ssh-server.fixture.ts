@@ -202,7 +202,7 @@ export async function workspace(overrides: Partial<ConnectDeps> = {}, secrets: R
     bastions,
     ask: () => Promise.reject(new Error('nobody to ask')),
     onFirstContact: () => true,
-    patience: { ...defaultSshTimeouts, connect: 5_000 },
+    timeouts: { ...defaultSshTimeouts, connect: 5_000 },
     ...overrides,
   };
   const dispose = async () => {

@@ -27,5 +27,5 @@ export async function readCurrentSpec(
 
 const accessSettings = ({ access, nodes }: ClusterSpec) => [
   access,
-  ...nodes.map(({ address, port, access: own }) => [address, port, own]),
+  ...nodes.map(({ address, port, access: nodeAccess }) => [address, port, nodeAccess]),
 ];

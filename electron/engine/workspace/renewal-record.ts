@@ -8,14 +8,14 @@ import { readOwnedJson } from '../util/owned-file.ts';
 
 const record = z.strictObject({
   schema: z.literal('barque-renewal/v1'),
-  /** ISO 8601. */
+  /** When the renewal started, ISO 8601. */
   begun: z.string(),
   groups: z.array(z.enum(leafGroups)),
   /** The nodes' names in the spec. */
   nodes: z.array(z.string()),
   /** Whether all new certificates are created and stored. From then on they may be on nodes, so no others are created. */
   made: z.boolean(),
-  /** The strategy at the start. A resumed renewal keeps it, because a partial one may have changed the conditions that chose it. Absent in records of earlier versions. */
+  /** The renewal strategy chosen at the start. A resumed renewal keeps it, because the half-renewed cluster could lead to a different choice. Absent in records of earlier versions. */
   manner: z.enum(renewalStrategies).optional(),
 });
 /** An unfinished renewal, with everything that is needed to resume it. */

@@ -16,7 +16,7 @@ export function parseSpecOrThrow(yaml: string, origin: SpecOrigin = 'stored'): C
 }
 
 /**
- * Refuses a spec that is given for a workspace if it breaks one of `validateAddedRules`, unless the stored spec breaks it too: a cluster of an
+ * Refuses a spec that is given for a workspace if it breaks a rule that a later release added, unless the stored spec breaks that rule too: a cluster of an
  * earlier release can still be operated with its own spec.
  * @throws {ProblemError} `spec.*`
  */

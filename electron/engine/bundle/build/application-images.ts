@@ -93,6 +93,7 @@ export function summarizeSources(
     candidates: sources.flatMap((source) =>
       missing(source).map(({ image, object }) => ({ image, source: source.part.name, object })),
     ),
+    // the build's warnings
     doubts: sources.flatMap((source) => [...source.warnings, ...findWarnings(source)]),
   };
 }

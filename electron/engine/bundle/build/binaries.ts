@@ -47,6 +47,7 @@ export async function provideBinaries(request: BinaryRequest, deps: Dependencies
   const url = resolveMirrorUrl(source, mirrors);
   const expected = await expectedDigest(request, deps);
   const download = await cache.provide({ url, digest: expected }, client, onBytes);
+  // `itself` means that the download is the binary, not an archive
   const binaries = await (component.programs === 'itself'
     ? compressBinary(cache, [[component.name, download]])
     : extractBinaries(cache, download, component.programs, redactUrl(url)));
@@ -141,8 +142,8 @@ async function extractBinaries(
   });
 }
 
-const compressBinary = (cache: Cache, [program]: readonly [readonly [string, CachedBlob]]): Promise<PackedBinary[]> =>
-  compressCached(cache, program[1], [program[0]], () => Promise.resolve([program]));
+const compressBinary = (cache: Cache, [binary]: readonly [readonly [string, CachedBlob]]): Promise<PackedBinary[]> =>
+  compressCached(cache, binary[1], [binary[0]], () => Promise.resolve([binary]));
 
 /** Compresses binaries, unless the cache still has all results of an earlier build. */
 async function compressCached(

@@ -104,9 +104,9 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   const byteCounts = { fetched: 0, present: 0, total: 0 };
 
   listener.stage('resolve');
-  const { alone = false } = options;
+  const { alone: withoutKubernetes = false } = options;
   const addOns = addOnChoices.filter(({ id }) => options.addOns?.includes(id));
-  const cniManifest = alone ? undefined : findChoice(networkChoices, options.network).published;
+  const cniManifest = withoutKubernetes ? undefined : findChoice(networkChoices, options.network).published;
   const publishedManifests = [...(cniManifest ? [cniManifest] : []), ...addOns.flatMap(({ manifests }) => manifests)];
   const trustedChecksums = await readChecksums(options.programSums ?? []);
   const readers = [
@@ -118,7 +118,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   checkManifestSize(sources.map(({ part }) => part));
   const userImages = [...options.images, ...sources.flatMap((source) => source.images)];
   const published = [
-    ...(alone ? [] : [...publishedImages(release, options.network), ...intermediateImages(intermediate)]),
+    ...(withoutKubernetes ? [] : [...publishedImages(release, options.network), ...intermediateImages(intermediate)]),
     ...selectPublishedImages(addOns.flatMap(({ images }) => images)),
   ];
   const resolve = (requests: readonly ImageRequest[], concurrency: number) =>
@@ -153,7 +153,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     };
   };
   const chosen = binaryDownloads.filter(({ name, onDemand }) => !onDemand || options.onDemand?.includes(name));
-  const kubernetesArchs = alone ? [] : options.archs;
+  const kubernetesArchs = withoutKubernetes ? [] : options.archs;
   const intermediateBinaries = kubernetesArchs.flatMap((arch) =>
     listIntermediateBinaries(intermediate).flatMap(({ name, version }) =>
       binaryDownloads.filter((component) => component.name === name).map((component) => ({ component, version, arch })),
@@ -211,10 +211,10 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     const url = unpinnedUrls.get(program);
     return url === undefined ? [] : [{ program: program.component.name, version: program.version, arch: program.arch, url }];
   });
-  const summary = summarizeSources(sources, bundled, mentioned.refused);
+  const { doubts: sourceWarnings, ...summary } = summarizeSources(sources, bundled, mentioned.refused);
   const unpinnedNames = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
   const warnings = [
-    ...summary.doubts,
+    ...sourceWarnings,
     ...(unpinnedNames.length > 0 ? [problem('build.unpinned', { programs: unpinnedNames })] : []),
   ];
   return {
@@ -232,9 +232,9 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
 /** Manifests are stored inline in `barque.json`, which has a size limit; 4 MiB of it are reserved for the other parts. */
 function checkManifestSize(parts: readonly BundlePart[]): void {
   const size = Buffer.byteLength(JSON.stringify(parts));
-  const most = maxDocumentBytes - 4 * 1024 ** 2;
+  const maxSize = maxDocumentBytes - 4 * 1024 ** 2;
   const path = parts.flatMap((part) => ('text' in part ? [part.name] : [])).join(' + ');
-  if (size > most) throw new ProblemError(problem('build.manifest-too-large', { path, size, most }));
+  if (size > maxSize) throw new ProblemError(problem('build.manifest-too-large', { path, size, most: maxSize }));
 }
 
 /** A minor version means its newest patch version. */

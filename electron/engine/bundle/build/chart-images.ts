@@ -16,7 +16,7 @@ import { isMapping, type KubernetesObject } from '../../../../shared/model/text/
 import { parseYamlDocuments, ManifestError } from '../../../../shared/model/text/yaml-documents.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 
-// Facts: https://helm.sh/docs/helm/helm_template/, https://kubernetes.io/docs/concepts/containers/images/#imagepullpolicy-defaulting
+// References: https://helm.sh/docs/helm/helm_template/, https://kubernetes.io/docs/concepts/containers/images/#imagepullpolicy-defaulting
 
 interface Chart {
   readonly path: string;
@@ -30,7 +30,7 @@ interface ChartImages {
   readonly mentions: readonly ImageMention[];
   readonly kinds?: readonly string[];
   readonly warnings: readonly Problem[];
-  /** Set if Helm is not installed. */
+  /** Why the chart could not be rendered; set if Helm is not installed. */
   readonly unread?: string;
 }
 
@@ -81,7 +81,7 @@ export async function chartImages(
 
 type Rendered = { readonly text: string; readonly namespace: string } | { readonly unread: string };
 
-/** Some charts refuse the namespace `default`, and the spec that names another is not known yet. */
+/** Some charts refuse the namespace `default`, and the namespace that the site will use is not known at build time. */
 async function renderInAnyNamespace(path: string, name: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {
   const chartNamespace = name.toLowerCase().replaceAll(/[^a-z0-9]/g, '-');
   const errors: ProblemError[] = [];

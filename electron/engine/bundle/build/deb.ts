@@ -3,7 +3,7 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { untar } from './untar.ts';
 import { unxz } from './xz.ts';
 
-// Facts: deb(5), ar(5)
+// References: deb(5), ar(5)
 
 const magic = '!<arch>\n';
 const headerSize = 60;

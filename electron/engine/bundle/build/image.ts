@@ -38,12 +38,12 @@ export async function resolveImage(
   client: Client,
   mirrors: readonly Mirror[],
 ): Promise<ResolvedImage> {
-  const place = repositoryLocation(from, mirrors);
+  const location = repositoryLocation(from, mirrors);
   const { found, image } = await selectPlatform(
-    await fetchManifest(client, place, from.tag),
+    await fetchManifest(client, location, from.tag),
     arch,
     formatImageReference(from),
-    (digest) => fetchManifest(client, place, digest),
+    (digest) => fetchManifest(client, location, digest),
   );
   const foreign = image.layers.find(({ mediaType }) => /foreign|nondistributable/.test(mediaType));
   if (foreign)
@@ -51,7 +51,7 @@ export async function resolveImage(
       problem('build.malformed', { url: redactUrl(found.url), reason: `a layer of the type ${foreign.mediaType}` }),
     );
 
-  const { bytes } = await client.document(blobUrl(place, image.config.digest), {}, largestConfig);
+  const { bytes } = await client.document(blobUrl(location, image.config.digest), {}, largestConfig);
   const platform = config.safeParse(tryParseJson(bytes.toString())).data;
   if (platform?.architecture !== arch || platform.os !== 'linux')
     throw noPlatform(formatImageReference(from), arch, [`${platform?.os ?? '?'}/${platform?.architecture ?? '?'}`]);
@@ -71,7 +71,7 @@ export async function resolveImage(
       ...(licence !== undefined && { licence }),
     },
     manifest: found.bytes,
-    blobs: blobs.map(({ digest, size }) => ({ url: blobUrl(place, digest), digest, size })),
+    blobs: blobs.map(({ digest, size }) => ({ url: blobUrl(location, digest), digest, size })),
   };
 }
 

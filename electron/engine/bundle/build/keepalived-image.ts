@@ -125,7 +125,7 @@ const downloadFailure = (error: unknown): Problem['params'] | undefined =>
     ? error.problems[0].params
     : undefined;
 
-/** The files that the image takes from a package. @throws {ProblemError} `build.malformed` if one is missing */
+/** The files that the image takes from a package. @throws {ProblemError} `build.malformed` if a file is missing */
 async function extractFiles({ files }: Pick<ImagePackage, 'files'>, deb: Buffer, url: string): Promise<Map<string, Buffer>> {
   const found = new Map<string, Buffer>();
   for await (const { path, content } of debFiles(deb, url))

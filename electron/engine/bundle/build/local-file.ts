@@ -79,15 +79,21 @@ export async function loadPublishedManifest(
 ): Promise<Source> {
   const digest = pinnedDigest(url);
   if (digest === undefined) throw new Error(`the catalogue has no digest of ${url}`);
-  const place = resolveMirrorUrl(url, mirrors);
+  const downloadUrl = resolveMirrorUrl(url, mirrors);
   const download = async function* () {
-    yield (await client.document(place)).bytes;
+    yield (await client.document(downloadUrl)).bytes;
   };
-  const blob = isLoopbackUrl(place) ? await cache.store(download()) : await cache.provide({ url: place, digest }, client);
+  const blob = isLoopbackUrl(downloadUrl)
+    ? await cache.store(download())
+    : await cache.provide({ url: downloadUrl, digest }, client);
   const name = url.slice(url.lastIndexOf('/') + 1);
-  const source = await withText({ kind: 'file', name, arch: 'any', ...blob, licence, source: url }, redactUrl(place), cache);
+  const source = await withText(
+    { kind: 'file', name, arch: 'any', ...blob, licence, source: url },
+    redactUrl(downloadUrl),
+    cache,
+  );
   if (!('text' in source.part))
-    throw new ProblemError(problem('build.malformed', { url: redactUrl(place), reason: 'it has no Kubernetes objects' }));
+    throw new ProblemError(problem('build.malformed', { url: redactUrl(downloadUrl), reason: 'it has no Kubernetes objects' }));
   // the component declares its other images itself
   return { ...source, mentions: [], kinds: [], warnings: source.warnings.filter(({ code }) => code !== 'build.resource-pulls') };
 }

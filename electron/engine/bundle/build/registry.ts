@@ -7,7 +7,7 @@ import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import { type Client, redactUrl } from '../fetch/client.ts';
 import { type Mirror, type DownloadLocation, resolveMirror } from '../fetch/mirrors.ts';
 
-// Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md, image-spec v1.1.0,
+// References: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md, image-spec v1.1.0,
 // https://distribution.github.io/distribution/spec/manifest-v2-2/
 
 const oci = 'application/vnd.oci.image';
@@ -49,13 +49,13 @@ export interface FetchedManifest {
   readonly content: { readonly image: ImageManifest } | { readonly index: ImageIndex };
 }
 
-/** Docker's registry has another host name than its images. */
+/** Docker Hub serves `docker.io` images from a different host. */
 const hosts: Readonly<Record<string, string>> = { 'docker.io': 'registry-1.docker.io' };
 
 /** Where to download an image. */
 export function repositoryLocation({ host, repository }: ImageReference, mirrors: readonly Mirror[]): DownloadLocation {
-  const place = resolveMirror(host, repository, mirrors);
-  return { ...place, host: hosts[place.host] ?? place.host };
+  const location = resolveMirror(host, repository, mirrors);
+  return { ...location, host: hosts[location.host] ?? location.host };
 }
 
 export const blobUrl = ({ scheme, host, path }: DownloadLocation, blob: string): URL =>

@@ -8,8 +8,8 @@ import type { BuildOptions } from './build.ts';
  * @throws {ProblemError} with every requirement that is not met
  */
 export function validateRequest(
-  { kubernetes, network, addOns, alone }: Pick<BuildOptions, 'kubernetes' | 'network' | 'addOns' | 'alone'>,
+  { kubernetes, network, addOns, alone: withoutKubernetes }: Pick<BuildOptions, 'kubernetes' | 'network' | 'addOns' | 'alone'>,
   hosts: readonly KnownHost[] = [],
 ): void {
-  throwAll(unmetRequirements(findComponents(alone === true ? undefined : network, addOns), kubernetes, hosts));
+  throwAll(unmetRequirements(findComponents(withoutKubernetes === true ? undefined : network, addOns), kubernetes, hosts));
 }

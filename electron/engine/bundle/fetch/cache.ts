@@ -10,7 +10,7 @@ import { type Client, redactUrl, unreachable } from './client.ts';
 export interface DownloadRequest {
   readonly url: URL;
   readonly digest: string;
-  /** The size in bytes; if it is unknown, `limit` is the largest allowed. */
+  /** The size in bytes; if it is unknown, the download is capped at `maxFileBytes`. */
   readonly size?: number | undefined;
   readonly headers?: Readonly<Record<string, string>>;
 }

@@ -74,7 +74,7 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
     }
     throw refused(start, 310);
   }
-  /** Docker Hub's registry has another name than its images. */
+  /** Docker Hub serves `docker.io` images from `registry-1.docker.io`. */
   const findLogin = ({ host }: URL) =>
     logins.get(host) ?? (host === 'registry-1.docker.io' ? logins.get('docker.io') : undefined);
   const noLogin = (url: URL) =>

@@ -54,6 +54,6 @@ const pathOnMirror = ({ to }: Mirror, path: string): string =>
 /** Applies mirror rules to a URL. */
 export function resolveMirrorUrl(url: string, mirrors: readonly Mirror[]): URL {
   const { host, pathname, search, protocol } = new URL(url);
-  const place = resolveMirror(host, pathname.slice(1), mirrors, protocol === 'http:' ? 'http' : 'https');
-  return new URL(`${place.scheme}://${place.host}/${place.path}${search}`);
+  const location = resolveMirror(host, pathname.slice(1), mirrors, protocol === 'http:' ? 'http' : 'https');
+  return new URL(`${location.scheme}://${location.host}/${location.path}${search}`);
 }

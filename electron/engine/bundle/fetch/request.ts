@@ -74,7 +74,7 @@ async function send(
   });
 }
 
-/** Both exist since Node 22.19 (https://nodejs.org/api/tls.html). */
+/** The two CA functions exist since Node 22.19 (https://nodejs.org/api/tls.html). */
 interface Stores {
   readonly connect: unknown;
   readonly getCACertificates?: (store: 'default' | 'system') => string[];

@@ -30,7 +30,7 @@ export interface MetadataContext {
   readonly onBytes: OnBytes;
 }
 
-/** The largest decompressed size in bytes of metadata that is read whole; a string holds hardly more. */
+/** The largest decompressed size in bytes of metadata that is read whole, close to V8's maximum string length. */
 const maxMetadataBytes = 500 * 1024 ** 2;
 /** The limit for primary.xml, which is streamed package by package. Oracle's lists every build of every kernel. */
 const maxStreamedBytes = 4 * 1024 ** 3;
@@ -53,10 +53,15 @@ export async function readDebianRepository(
   // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
     if (!isReleaseOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
-    const { made, until } = parseReleaseTimes(release);
+    const { made: publishedAt, until } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
     const isLast = until !== undefined && until >= (endOfSupport(suite) ?? Infinity);
-    await refuseOutdated(cache.directory, `${origin.base} ${suite}`, { made, until: isLast ? undefined : until }, where);
+    await refuseOutdated(
+      cache.directory,
+      `${origin.base} ${suite}`,
+      { made: publishedAt, until: isLast ? undefined : until },
+      where,
+    );
   }
   const files = parseReleaseFiles(release);
   const all: RepositoryPackage[] = [];

@@ -29,16 +29,17 @@ const MAX_MIRROR_LAG_MS = 7 * 24 * 3600_000;
 export async function refuseOutdated(
   directory: string,
   repository: string,
-  { made, until }: ReturnType<typeof parseReleaseTimes>,
+  { made: publishedAt, until: validUntil }: ReturnType<typeof parseReleaseTimes>,
   where: string,
 ): Promise<void> {
   const day = (time: number) => new Date(time).toISOString().slice(0, 10);
-  if (until !== undefined && until < Date.now()) throw untrusted(where, `it was valid until ${day(until)}`);
-  if (made === undefined) return;
+  if (validUntil !== undefined && validUntil < Date.now()) throw untrusted(where, `it was valid until ${day(validUntil)}`);
+  if (publishedAt === undefined) return;
   const known = await readReleaseDates(directory);
   const newest = Object.hasOwn(known, repository) ? (known[repository] ?? 0) : 0;
-  if (made < newest - MAX_MIRROR_LAG_MS) throw untrusted(where, `it is of ${day(made)}; there was one of ${day(newest)} before`);
-  if (made <= newest) return;
+  if (publishedAt < newest - MAX_MIRROR_LAG_MS)
+    throw untrusted(where, `it is of ${day(publishedAt)}; there was one of ${day(newest)} before`);
+  if (publishedAt <= newest) return;
   await makeDirectory(directory);
-  await writeDurably(datesPath(directory), JSON.stringify({ ...known, [repository]: made }), 0o600);
+  await writeDurably(datesPath(directory), JSON.stringify({ ...known, [repository]: publishedAt }), 0o600);
 }

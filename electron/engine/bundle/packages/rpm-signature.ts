@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { PublicKey } from 'openpgp';
 import { verifyDetached, untrusted } from './signature.ts';
 
-// Facts: https://rpm-software-management.github.io/rpm/manual/format_v4.html and signatures_digests.html
+// References: https://rpm-software-management.github.io/rpm/manual/format_v4.html and signatures_digests.html
 
 const leadBytes = 96;
 const signatureTags = { rsa: 268, dsa: 267, rsaWithPayload: 1002, dsaWithPayload: 1005 } as const;

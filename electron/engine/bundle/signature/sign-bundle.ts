@@ -13,8 +13,8 @@ export async function signBundle(path: string, key: KeyObject, signal: AbortSign
   const { bundle, store, manifest } = await openBundleWithStore(path, signal);
   try {
     await bundle.verify(listBlobDigests(bundle.manifest), { signal });
-    const place = store.placeOf('barque.json.sig');
-    await store.writeSignatures(withSignature(manifest, await store.document('barque.json.sig', signal), key, place));
+    const signaturePath = store.displayPath('barque.json.sig');
+    await store.writeSignatures(withSignature(manifest, await store.document('barque.json.sig', signal), key, signaturePath));
   } finally {
     await bundle.close();
   }

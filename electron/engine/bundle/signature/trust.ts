@@ -11,8 +11,8 @@ import { type PublicKey, parsePublicKeys, readPublicKeys } from './keys.ts';
 
 /** The file with the operator's trusted keys, one on each line. BARQUE_TRUSTED_KEYS sets another file. */
 export function trustedKeysFile(env: NodeJS.ProcessEnv = process.env): string {
-  const { BARQUE_TRUSTED_KEYS: named } = env;
-  if (named) return named;
+  const { BARQUE_TRUSTED_KEYS: override } = env;
+  if (override) return override;
   const base =
     process.platform === 'win32' ? (env['APPDATA'] ?? homedir()) : (env['XDG_CONFIG_HOME'] ?? join(homedir(), '.config'));
   return join(base, 'barque', 'trusted-keys');

@@ -12,7 +12,7 @@ export function directoryStore(path: string): Store {
     setBlobSizes: async () => {
       for (const name of ['blobs', join('blobs', 'sha256')]) await requirePlainDirectory(join(path, name));
     },
-    placeOf: (name) => join(path, name),
+    displayPath: (name) => join(path, name),
     openBlob: (digest) => openFile(join(path, blobName(digest))),
     writeSignatures: (bytes) => writeDurably(join(path, 'barque.json.sig'), bytes, 0o644),
     close: () => Promise.resolve(),

@@ -16,7 +16,7 @@ interface ByteRange {
  * @throws {ProblemError} `bundle.not-canonical`, `bundle.unreadable`, `bundle.manifest-invalid`
  */
 export async function singleFileStore(path: string, volumes: Volumes, signal: AbortSignal): Promise<Store> {
-  const { places: ranges, end } = await locateDocuments(path, volumes, signal);
+  const { ranges, end } = await locateDocuments(path, volumes, signal);
   const blobs = new Map<string, ByteRange>();
 
   async function readAll({ at, size }: ByteRange): Promise<Buffer> {
@@ -48,7 +48,7 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
       const trailer = await readAll({ at, size: 2 * BLOCK });
       if (trailer.some((byte) => byte !== 0)) throw notCanonical(path, at);
     },
-    placeOf: (name) => `${path}:${name}`,
+    displayPath: (name) => `${path}:${name}`,
     openBlob: async (digest): Promise<OpenBlob | undefined> => {
       const range = blobs.get(digest);
       if (!range) return undefined;
@@ -97,7 +97,7 @@ async function locateDocuments(path: string, volumes: Volumes, signal: AbortSign
     ranges.set(name, { at: at + BLOCK, size });
     at += BLOCK + size + padding(size);
   }
-  return { places: ranges, end: at };
+  return { ranges, end: at };
 }
 
 /** The size in a header, if the header has exactly the form that Barque writes. */

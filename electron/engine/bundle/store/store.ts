@@ -20,7 +20,7 @@ export interface Store {
    */
   readonly setBlobSizes: (sizes: ReadonlyMap<string, number>) => Promise<void>;
   /** The path of a blob or document, for messages. */
-  readonly placeOf: (name: string) => string;
+  readonly displayPath: (name: string) => string;
   /**
    * Opens a blob; undefined if it is missing. @throws {ProblemError} `bundle.unsafe`, `bundle.unreadable`, `bundle.not-canonical`
    */

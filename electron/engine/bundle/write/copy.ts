@@ -33,7 +33,7 @@ export async function readRawDocuments(path: string, signal: AbortSignal): Promi
       const bytes = await store.document(name, signal);
       if (bytes) found.set(name, bytes);
     }
-    return found.set('barque.json.sig', padSignatures(found.get('barque.json.sig'), store.placeOf('barque.json.sig')));
+    return found.set('barque.json.sig', padSignatures(found.get('barque.json.sig'), store.displayPath('barque.json.sig')));
   } finally {
     await store.close();
   }

@@ -67,7 +67,7 @@ export const joinDelta = (path: string, base: string, to: string, options: Write
     const embedded = {
       path: delta.path,
       document: (name: DocumentName) => Promise.resolve(documents.get(name)),
-      placeOf: (name: string) => `${delta.path}:${deltaPrefix}${name}`,
+      displayPath: (name: string) => `${delta.path}:${deltaPrefix}${name}`,
     };
     const { blobs } = await readDocuments(embedded, options.signal);
     const missing = [...blobs].filter(([digest]) => !delta.has(digest) && !baseBundle.has(digest)).map(([, { part }]) => part);

@@ -41,15 +41,15 @@ export interface CustomTemplate {
 export function deliveryDocument(report: Report, language: Language, customTemplate?: CustomTemplate): Buffer {
   const labels = reportMessages[language];
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted } = report;
-  const finishing = findLatestFullRun(runs);
+  const latestFullRun = findLatestFullRun(runs);
   const { generatedAt: createdAt, health, checked, tested = [], owner = '' } = report;
   const time = (at: number | undefined) => (at === undefined ? '' : formatLocalTime(at, createdAt));
   // a decision to skip a step is listed like an accepted finding
-  const skipped = finishing === undefined ? [] : skippedSteps(finishing);
+  const skipped = latestFullRun === undefined ? [] : skippedSteps(latestFullRun);
   const renewals = [...certificates].sort((a, b) => a.notAfter.localeCompare(b.notAfter) || a.name.localeCompare(b.name));
   const firstToExpire = renewals.find(({ name }) => !isUserCertificate(name));
   const findings = findingRows(health, language, 'cli');
-  const points = [
+  const acceptedPoints = [
     ...acceptedFindingRows(accepted, language),
     ...skipped.map(({ title, host, skip }) => ({
       finding: `${labels.status.skipped}: ${stepLabel(title, language)}`,
@@ -64,6 +64,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     by: recordMessages[language].health.notAccepted,
     reason: cure,
   }));
+  // the keys are template tags, and custom templates depend on them: `made` is the creation date, `begun` a run's start time
   const values: WordData = {
     health: formatHealthResult(health, createdAt, language),
     healthDetails: healthSummaryLines(report, language).join('\n'),
@@ -93,7 +94,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     ],
     nodes: hostRows(report),
     versions: versions.map(({ name, version }) => ({ name, version })),
-    // the test results; custom templates depend on the tags' names
+    // the test results
     proofs: testRows(tested, health, createdAt, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
     ...runReportData(runs, createdAt, language),
     checks: checked === undefined ? [] : checkRows(checked, language),
@@ -107,7 +108,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
   return fillWord(
     customTemplate?.content ?? wordTemplate('delivery', language),
     (hasTag) => {
-      const openPoints = hasTag('#healthFindings') ? points : [...findingsAsPoints, ...points];
+      const openPoints = hasTag('#healthFindings') ? acceptedPoints : [...findingsAsPoints, ...acceptedPoints];
       return {
         values: { ...values, openPoints: openPoints.length, accepted: openPoints },
         before: hasTag('health') ? '' : healthStatement('left'),

@@ -28,14 +28,14 @@ const paint = (colour: string | number | undefined): string =>
 export function wordDrawing(drawing: Svg, id = 1000): string {
   const [, , width = 1, height = 1] = String(drawing.attributes['viewBox']).split(' ').map(Number);
   const scaled = (length: number) => Math.round((length * textWidth * emu.perTwip) / width);
-  const place = ([x, y, cx, cy]: Box) =>
+  const position = ([x, y, cx, cy]: Box) =>
     `<a:off x="${scaled(x)}" y="${scaled(y)}"/><a:ext cx="${scaled(cx)}" cy="${scaled(cy)}"/>`;
 
   const renderShape = (element: Svg, index: number): string => {
     const { tag, attributes } = element;
     const n = (name: string, fallback = 0) => Number(attributes[name] ?? fallback);
     const shape = (geometry: string, box: Box, { flipped = false, text = '' } = {}) =>
-      `<wps:wsp><wps:cNvPr id="${id + 1 + index}" name="${tag} ${index}"/><wps:cNvSpPr/><wps:spPr><a:xfrm${flipped ? ' flipH="1"' : ''}>${place(box)}</a:xfrm>` +
+      `<wps:wsp><wps:cNvPr id="${id + 1 + index}" name="${tag} ${index}"/><wps:cNvSpPr/><wps:spPr><a:xfrm${flipped ? ' flipH="1"' : ''}>${position(box)}</a:xfrm>` +
       `<a:prstGeom prst="${geometry}"><a:avLst/></a:prstGeom>${paint(tag === 'rect' ? attributes['fill'] : undefined)}` +
       `<a:ln w="${scaled(n('stroke-width', 1))}">${paint(attributes['stroke'])}</a:ln></wps:spPr>${text}` +
       '<wps:bodyPr lIns="0" tIns="0" rIns="0" bIns="0"/></wps:wsp>';
@@ -62,7 +62,7 @@ export function wordDrawing(drawing: Svg, id = 1000): string {
   return (
     `<w:p><w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0" ${namespaces}><wp:extent ${extent}/><wp:docPr id="${id}" name="drawing ${id}" descr="${escapedText(title)}"/>` +
     `<a:graphic><a:graphicData uri="${group}"><wpg:wgp xmlns:wpg="${group}"><wpg:cNvGrpSpPr/>` +
-    `<wpg:grpSpPr><a:xfrm>${place([0, 0, width, height])}<a:chOff x="0" y="0"/><a:chExt ${extent}/></a:xfrm></wpg:grpSpPr>` +
+    `<wpg:grpSpPr><a:xfrm>${position([0, 0, width, height])}<a:chOff x="0" y="0"/><a:chExt ${extent}/></a:xfrm></wpg:grpSpPr>` +
     `${elements.map(renderShape).join('')}</wpg:wgp></a:graphicData></a:graphic></wp:inline></w:drawing></w:r></w:p>`
   );
 }

@@ -71,7 +71,10 @@ const templateLabels = {
 /** The frame with the template tags for the health check's result. */
 export const healthStatement = (align: 'left' | 'center'): string => framedParagraph('{health}', '{healthDetails}', align);
 
-/** Builds a built-in template: a Word document with docxtemplater tags. */
+/**
+ * Builds a built-in template: a Word document with docxtemplater tags. Custom templates depend on the tags' names: `made` is the
+ * creation date, `proofs` are the test results, and `forever` is the number of irreversible steps.
+ */
 export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
   const labels = templateLabels[language];
   const recordLabels = recordMessages[language];

@@ -20,6 +20,7 @@ import { render } from '../../resources/documents.ts';
 export async function writeClassic(spec: ClusterSpec, to: string, now: Date): Promise<string> {
   const directory = resolve(to);
   const site = buildClassicSite(spec);
+  // only etcd's leaf certificates; `in-time` means that they are reissued before they expire
   const leaves = listLeafCertificates(site).flatMap((leaf) =>
     leaf.group === 'etcd' ? [{ ...leaf, reissue: 'in-time' as const }] : [],
   );

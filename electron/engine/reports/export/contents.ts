@@ -32,9 +32,9 @@ export interface ExportInputs {
   readonly passphrase: string | undefined;
 }
 
-/** Every file of an export, sorted by path. Contains no secrets unless `material.secrets` is given. */
-export async function collectExportFiles(workspace: Workspace, material: ExportInputs): Promise<ArchiveFile[]> {
-  const { spec, report, certificates, secrets, passphrase } = material;
+/** Every file of an export, sorted by path. Contains no secrets unless `inputs.secrets` is given. */
+export async function collectExportFiles(workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> {
+  const { spec, report, certificates, secrets, passphrase } = inputs;
   const cluster = clusterFromSpec(spec);
   const classic = layoutFiles('etcd-pem', cfsslLayout(cluster), certificates, secrets);
   const admin = secrets === undefined ? [] : adminFiles(report.cluster.endpoint, certificates, secrets, passphrase);

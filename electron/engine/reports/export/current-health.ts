@@ -30,7 +30,8 @@ export async function checkCurrentHealth(
   const notDeployed = { at, obstacles: [problem('document.not-deployed', {})] };
   try {
     const record = await readRecord(workspace.dir);
-    if (record ? record.stage !== 'standing' : !(await isLegacyWorkspace(workspace.dir))) return notDeployed;
+    const isDeployed = record ? record.stage === 'standing' : await isLegacyWorkspace(workspace.dir);
+    if (!isDeployed) return notDeployed;
     const status = await raceAbort(readStatus(abort), abort);
     await saveLastCheck(workspace, status);
     const { health, hosts, problems } = status;

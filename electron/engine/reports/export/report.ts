@@ -92,7 +92,6 @@ export async function gatherReport(
     tested: await collectTests(workspace, runs),
     owner: await readOwner(workspace.dir),
     accepted: await collectAcceptances(workspace),
-    // the connectivity checks
     connectivityChecks: await readConnectivityChecks(workspace.dir),
     scan: await readScan(workspace.dir),
     erasure: erased && { at: erased.at, by: erased.by, erased: [...erased.secrets, ...erased.files] },

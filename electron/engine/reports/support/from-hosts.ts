@@ -21,7 +21,7 @@ const unitsOn = ({ layout }: Node): string[] => [
   ...declaredHosts.flatMap((hosts) => hosts.units),
 ];
 /** The number of lines per log; fewer if there are many hosts. */
-const logLines = { all: 40_000, most: 2000, least: 50 };
+const logLines = { total: 40_000, max: 2000, min: 50 };
 /** The number of hosts that are queried concurrently. */
 const concurrency = 8;
 const timeoutSeconds = 30;
@@ -57,7 +57,7 @@ function podLogsQuery(count: number, { network }: ClusterSpec) {
 /** Collects the facts and logs of all reachable hosts, and the API server's lists of nodes, pods and events. */
 export async function collectFromHosts(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<SupportFile[]> {
   const parts: SupportFile[] = [];
-  const count = Math.max(logLines.least, Math.min(logLines.most, Math.floor(logLines.all / Math.max(1, fleet.nodes.size))));
+  const count = Math.max(logLines.min, Math.min(logLines.max, Math.floor(logLines.total / Math.max(1, fleet.nodes.size))));
   const query = buildSpecFactsQuery(spec);
   await concurrently([...fleet.nodes], concurrency, async ([host, node]) => {
     const facts = await unlessHostLost(probe(node, query, signal), signal);

@@ -36,7 +36,7 @@ export class Redactor {
   }
 
   /** Redacts a run's request, which is stored as `order.json`. */
-  order(text: string): string {
+  request(text: string): string {
     const request = tryParseJson(text);
     return isMap(request) ? this.#redactJson(request, 'spec', (spec) => this.spec(spec)) : unparsablePlaceholder;
   }

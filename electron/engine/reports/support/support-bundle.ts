@@ -75,7 +75,7 @@ export async function writeSupportBundle(
   const { vault, cluster, exports } = workspace;
   const secrets = Object.values(await vault.getAll(await vault.names()));
   const stored = await collectFromWorkspace(workspace);
-  const hide = buildMask([...secrets, ...stored.redacted], hideAddresses);
+  const applyMask = buildMask([...secrets, ...stored.redacted], hideAddresses);
   const about = {
     barque: version,
     node: process.version,
@@ -88,7 +88,7 @@ export async function writeSupportBundle(
     ...(spec === undefined || fleet === undefined ? [] : await collectFromCluster(workspace, spec, fleet, signal)),
   ];
   const parts: SupportFile[] = [];
-  for (const part of rawParts) parts.push({ ...part, path: hide(part.path), text: await maskPart(part, hide, signal) });
+  for (const part of rawParts) parts.push({ ...part, path: applyMask(part.path), text: await maskPart(part, applyMask, signal) });
   const readme = { path: 'README.txt', text: supportReadme(hideAddresses), isLog: false };
   const zip = await zipWithin([readme, ...parts.sort((a, b) => (a.path < b.path ? -1 : 1))], maxBundleBytes, signal);
   const path = await writeExportFile(to, join(exports, `${cluster.name}-support.zip`), zip);
@@ -103,14 +103,14 @@ function buildMask(secrets: readonly string[], hideAddresses: boolean): Mask {
 }
 
 /** Masks a file in chunks: tens of megabytes at once would block the event loop. */
-async function maskPart({ path, text }: SupportFile, hide: Mask, signal: AbortSignal): Promise<string> {
+async function maskPart({ path, text }: SupportFile, applyMask: Mask, signal: AbortSignal): Promise<string> {
   const masked: string[] = [];
   // a secret can span several lines of a text, but not of a journal, where each line is JSON
   const chunkLength = path.endsWith('.jsonl') ? 500_000 : text.length;
   for (let from = 0; from < text.length;) {
     const line = text.indexOf('\n', from + chunkLength);
     const to = line < 0 ? text.length : line + 1;
-    masked.push(hide(text.slice(from, to)));
+    masked.push(applyMask(text.slice(from, to)));
     from = to;
     await setImmediate(undefined, { signal });
   }
@@ -132,7 +132,7 @@ async function collectFromWorkspace(workspace: Workspace): Promise<{ parts: Supp
     { path: 'draft.json', from: join(workspace.dir, 'draft.json'), kind: 'draft' as const },
     ...latest.flatMap((run) => [
       { path: `runs/${run}/journal.jsonl`, from: workspace.journalOf(run), kind: 'log' as const },
-      { path: `runs/${run}/order.json`, from: join(workspace.journalOf(run), '..', 'order.json'), kind: 'order' as const },
+      { path: `runs/${run}/order.json`, from: join(workspace.journalOf(run), '..', 'order.json'), kind: 'request' as const },
     ]),
   ];
   const read = files.map(async ({ path, from, kind }): Promise<SupportFile[]> => {

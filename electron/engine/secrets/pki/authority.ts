@@ -28,10 +28,10 @@ export async function createAuthority(content: AuthorityContent, parent?: Author
   const { publicKey, privateKey } = await newKeyPair(content.algorithm ?? 'rsa-2048');
   const subject = distinguishedName(content.commonName);
   const key = privatePem(privateKey);
-  const own = authorityExtensions(publicKey);
+  const rootExtensions = authorityExtensions(publicKey);
   if (!parent)
     return {
-      certificate: signCertificate({ ...content, subject, issuer: subject, publicKey, extensions: own }, privateKey),
+      certificate: signCertificate({ ...content, subject, issuer: subject, publicKey, extensions: rootExtensions }, privateKey),
       key,
     };
   const issuer = new X509Certificate(parent.certificate);

@@ -89,10 +89,10 @@ export async function ensurePki(
   const { clusterName: cluster, endpoint: server } = wanted;
   const ensureLeaf = async ({ names, signer, identity, on, reissue }: ResolvedLeaf): Promise<void> => {
     const { certificate = '', key = '' } = stored(names);
-    const old = { certificate, key };
+    const storedLeaf = { certificate, key };
     const isNeverReissued = reissue === 'never' && certificate !== '' && key !== '';
-    const current = isNeverReissued || isCurrent(old, authorities[signer], identity, clock);
-    const leaf = current ? old : await issue(requireSigner(authorities, signer), identity, clock, policy.algorithm);
+    const isReusable = isNeverReissued || isCurrent(storedLeaf, authorities[signer], identity, clock);
+    const leaf = isReusable ? storedLeaf : await issue(requireSigner(authorities, signer), identity, clock, policy.algorithm);
     store(names, leaf);
     if (!names.kubeconfig) return;
     const target = { cluster, server, ...kubeconfigTrust({ on }, result.certificates) };
@@ -110,9 +110,10 @@ export function kubeconfigTrust(
   { on }: Pick<Leaf, 'on'>,
   certificates: Readonly<Record<string, string>>,
 ): { readonly ca: string; readonly server?: string } {
-  const own = certificates[pkiNames.kubernetesAuthority.certificate] ?? '';
-  if (on === undefined) return { ca: trustAnchor(certificates) ?? own };
-  return { ca: own, ...(on.storage.as === 'kubeconfig' && { server: on.storage.server }) };
+  const clusterCa = certificates[pkiNames.kubernetesAuthority.certificate] ?? '';
+  // `on` is the node that stores the certificate; the operator's certificate has none
+  if (on === undefined) return { ca: trustAnchor(certificates) ?? clusterCa };
+  return { ca: clusterCa, ...(on.storage.as === 'kubeconfig' && { server: on.storage.server }) };
 }
 
 interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
@@ -121,17 +122,18 @@ interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
 
 function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): ResolvedLeaf {
   const { lifetime, margin } = lifetimeInDays(validity.leaves);
-  return { ...leaf, identity: { ...identity, lifetime, margin: leaf.reissue === 'when-ended' ? 0 : margin } };
+  const isReissuedOnlyAfterExpiry = leaf.reissue === 'when-ended';
+  return { ...leaf, identity: { ...identity, lifetime, margin: isReissuedOnlyAfterExpiry ? 0 : margin } };
 }
 
 /** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */
 function requireSameParent(authorities: Authorities, parentPem: string | undefined): void {
   const parent = parentPem === undefined ? undefined : parentCertificate(parentPem);
   for (const role of ['etcd', 'kubernetes', 'front-proxy'] as const) {
-    const own = new X509Certificate(authorities[role].certificate);
-    const issuer = parent ?? own;
-    if (own.checkIssued(issuer) && own.verify(issuer.publicKey)) continue;
-    const found = { authority: authorityNames[role].certificate, issuer: issuerText(own) };
+    const clusterCa = new X509Certificate(authorities[role].certificate);
+    const issuer = parent ?? clusterCa;
+    if (clusterCa.checkIssued(issuer) && clusterCa.verify(issuer.publicKey)) continue;
+    const found = { authority: authorityNames[role].certificate, issuer: issuerText(clusterCa) };
     throw new ProblemError(problem('pki.parent-changed', { ...found, wanted: parent ? subjectText(parent) : '' }));
   }
 }

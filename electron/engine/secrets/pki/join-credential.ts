@@ -9,7 +9,7 @@ import { type Identity, issue } from './leaf.ts';
 /**
  * The join credential of a node: a kubeconfig with a client certificate. It is signed when the join begins, so that it cannot expire during a pause or
  * a slow transfer, and it is not saved on the operator's machine.
- * @param identity `joining` or `manualJoinIdentity`
+ * @param identity `joinIdentity` or `manualJoinIdentity`
  * @throws {ProblemError} `pki.authority-*`, `certificates.none`
  */
 export async function joinCredential(pki: ClusterPki, spec: ClusterSpec, identity: Identity, now: Date): Promise<string> {

@@ -28,9 +28,10 @@ export function readParent({ certificate: pem, key, passphrase }: ParentMaterial
   if (!certificate.checkPrivateKey(privateKey)) throw refuse('mismatch');
   if (!signatureAlgorithmFor(privateKey)) throw refuse('key-kind');
   if (!certificate.ca || !maySign(certificate)) throw refuse('not-an-authority');
+  // a path length of 0 forbids intermediate CAs
   if (readPathLength(certificate) === 0) throw refuse('no-room');
   const time = clock.getTime();
-  // a certificate from a moment ago may begin later than the earliest clock
+  // allow a day of clock skew: a newly issued certificate may not be valid yet on the slowest host clock
   if (time + DAY < Date.parse(certificate.validFrom) || time >= Date.parse(certificate.validTo)) throw refuse('out-of-date');
   return { certificate: certificate.toString(), key: privatePem(privateKey) };
 }

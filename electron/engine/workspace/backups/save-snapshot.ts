@@ -115,6 +115,7 @@ async function saveSnapshot(
       etcd: { version, revision: snapshotInfo?.revision ?? revision, ...(snapshotInfo && { keys: snapshotInfo.totalKey }) },
     });
   }
+  // `own` declares that the path belongs to Barque
   await node.request([remove(path, 'own')], signal);
 }
 

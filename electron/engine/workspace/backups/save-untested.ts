@@ -18,7 +18,9 @@ export async function saveUntestedBackup(
   const backup = saveStep?.resources.find((resource) => resource.kind === 'backup');
   const node = saveStep && nodes.get(saveStep.host);
   if (!backup || !node || outcomes.get(`${verifySnapshot.title}/${saveStep.host}`) !== 'failed') return [];
-  if (problems.some(({ params }) => [params['amiss']].flat().includes(unmet('other-data')))) return [];
+  // the `amiss` parameter lists the unmet conditions of a health check
+  const hasForeignData = problems.some(({ params }) => [params['amiss']].flat().includes(unmet('other-data')));
+  if (hasForeignData) return [];
   try {
     signal.throwIfAborted();
     await saveSnapshot(backup, node, signal, () => () => undefined, false);

@@ -29,7 +29,7 @@ const chunkLength = (target: SealedFile, index: number): number =>
 const associatedData = (target: SealedFile, index: number): string =>
   JSON.stringify(['barque-backup/v1', target.digest, index, chunkCount(target) - 1 === index]);
 
-/** Decrypts the chunks in order. @throws {Damaged} if the file was changed or encrypted with another key */
+/** Decrypts the chunks in order. @throws {DecryptionError} if the file was changed or encrypted with another key */
 export async function* decryptChunks(target: SealedFile): AsyncGenerator<Buffer, undefined> {
   const file = await openRegularFile(target.path);
   if (file === undefined) throw new DecryptionError(target.path);

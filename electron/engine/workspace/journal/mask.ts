@@ -60,33 +60,33 @@ export function createLiveMask(secrets: ReadonlySet<string>): Mask {
   const keys = new KeyFragments();
   const others: string[] = [];
   let knownCount = 0;
-  let hide: Mask = (text) => text;
+  let applyMask: Mask = (text) => text;
   return (text) => {
     if (secrets.size !== knownCount) {
       const before = others.length;
       // A set keeps the order in which its values were added.
       others.push(...[...secrets].slice(knownCount).filter((secret) => !keys.add(secret)));
-      if (others.length !== before) hide = mask(others);
+      if (others.length !== before) applyMask = mask(others);
       knownCount = secrets.size;
     }
-    return keys.replace(hide(text), masked);
+    return keys.replace(applyMask(text), masked);
   };
 }
 
 /** An event with the secrets masked in its free text. The names of steps and hosts come from the spec and are not masked. */
-export function maskEvent(event: RunEvent, hide: Mask): RunEvent {
+export function maskEvent(event: RunEvent, applyMask: Mask): RunEvent {
   switch (event.type) {
     case 'resource-changing':
     case 'resource-changed':
     case 'step-waiting':
-      return { ...event, what: hide(event.what) };
+      return { ...event, what: applyMask(event.what) };
     case 'step-output':
-      return { ...event, line: hide(event.line) };
+      return { ...event, line: applyMask(event.line) };
     case 'step-finished':
     case 'run-finished':
-      return { ...event, problems: event.problems.map((problem) => maskProblem(problem, hide)) };
+      return { ...event, problems: event.problems.map((problem) => maskProblem(problem, applyMask)) };
     case 'run-started':
-      return event.leftOut ? { ...event, leftOut: event.leftOut.map((problem) => maskProblem(problem, hide)) } : event;
+      return event.leftOut ? { ...event, leftOut: event.leftOut.map((problem) => maskProblem(problem, applyMask)) } : event;
     case 'cleanup-started':
     case 'step-started':
     case 'step-skipped':
@@ -98,23 +98,23 @@ export function maskEvent(event: RunEvent, hide: Mask): RunEvent {
 }
 
 /** A problem with the secrets masked in its parameters and its evidence. */
-export function maskProblem(problem: Problem, hide: Mask): Problem {
+export function maskProblem(problem: Problem, applyMask: Mask): Problem {
   const maskValue = (value: string | number | readonly string[]) => {
     if (typeof value === 'number') return value;
-    return typeof value === 'string' ? hide(value) : value.map(hide);
+    return typeof value === 'string' ? applyMask(value) : value.map(applyMask);
   };
   return {
     ...problem,
     params: Object.fromEntries(Object.entries(problem.params).map(([name, value]) => [name, maskValue(value)])),
-    ...(problem.evidence === undefined ? {} : { evidence: problem.evidence.map(hide) }),
+    ...(problem.evidence === undefined ? {} : { evidence: problem.evidence.map(applyMask) }),
   };
 }
 
 /** Masks the secrets in a `ProblemError`; other errors are returned unchanged. */
-export function maskError(error: unknown, hide: Mask): unknown {
+export function maskError(error: unknown, applyMask: Mask): unknown {
   if (!(error instanceof ProblemError)) return error;
   const [first, ...more] = error.problems;
-  return new ProblemError(maskProblem(first, hide), ...more.map((one) => maskProblem(one, hide)));
+  return new ProblemError(maskProblem(first, applyMask), ...more.map((one) => maskProblem(one, applyMask)));
 }
 
 const keyLines = (secret: string): string[] =>

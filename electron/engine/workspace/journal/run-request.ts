@@ -16,7 +16,7 @@ const anyRequest = z.looseObject({ schema: z.enum(['barque-run/v1', 'barque-run/
 
 const fileOf = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'order.json');
 
-/** Saves the request of a run beside its journal. @throws {ProblemError} `workspace.unusable` */
+/** Saves the request of a run beside its journal, under the key `order`. @throws {ProblemError} `workspace.unusable` */
 export const saveRunRequest = (workspace: Workspace, run: string, request: RunRequest): Promise<void> =>
   writeDurably(fileOf(workspace, run), `${JSON.stringify({ schema: 'barque-run/v4', order: request }, undefined, 2)}\n`, 0o600);
 
@@ -52,6 +52,7 @@ export const confirmationValidityMs = 60 * 60_000;
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
+  // whether a later run has changed the cluster, and whether any later run has succeeded
   let [wasChanged, wasUsed] = [false, false];
   for await (const { order: request, outcome, at, isOutdated } of listPastRuns(workspace)) {
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
@@ -59,8 +60,8 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
     const succeeded = outcome === 'success';
     // an outdated run would bring back the settings that another copy of the workspace has changed
     if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
-    const isOpen = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
-    if (resumable === 'always' || (!succeeded && isOpen[resumable])) {
+    const canResume = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
+    if (resumable === 'always' || (!succeeded && canResume[resumable])) {
       const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationValidityMs;
       return 'cluster' in request && !isConfirmed ? { ...request, cluster: '' } : request;
     }
@@ -72,6 +73,7 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
 
 /** When the first unfinished attempt at this request was started, if nothing has succeeded since; in ms since the epoch. */
 export async function firstAttemptAt(workspace: Workspace, request: OperationRequest): Promise<number | undefined> {
+  // `ordered` is the time of the request, which distinguishes repetitions of the same operation
   const requestKey = (one: RunRequest | OperationRequest): string =>
     JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, 'ordered' in one ? one.ordered : undefined]);
   let first: number | undefined;

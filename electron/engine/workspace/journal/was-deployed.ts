@@ -10,7 +10,8 @@ import { readJournalEnds } from './journal-ends.ts';
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function wasDeployed(workspace: Workspace): Promise<boolean> {
-  if ((await readRecord(workspace.dir))?.stage === 'standing') return true;
+  const isRecordedAsRunning = (await readRecord(workspace.dir))?.stage === 'standing';
+  if (isRecordedAsRunning) return true;
   let hasRuns = false;
   for (const run of (await workspace.runs()).toReversed()) {
     if (await hasEndedCluster(workspace, run)) return false;
@@ -19,6 +20,7 @@ export async function wasDeployed(workspace: Workspace): Promise<boolean> {
     hasRuns ||= ends !== undefined;
   }
   const copy = await readHandoverMarker(workspace.dir);
+  // `stood` records whether the cluster was deployed when the copy was made
   if (copy !== undefined) return copy.stood;
   return !hasRuns && (await hasDeploymentStarted(workspace.dir));
 }

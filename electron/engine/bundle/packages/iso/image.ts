@@ -38,7 +38,7 @@ export interface IsoImage {
 export interface IsoEntry {
   readonly isDirectory: boolean;
   readonly size: number;
-  readonly runs: readonly ByteRange[];
+  readonly ranges: readonly ByteRange[];
 }
 
 /** Limits beyond those of any real medium. Sizes are in bytes. */
@@ -83,8 +83,8 @@ export async function openIso(path: string): Promise<IsoImage> {
     }
     const [primary, joliet] = [roots.get('primary'), roots.get('joliet')];
     if (!primary) throw new IsoFormatError('it has no volume');
-    const [own] = directoryRecords(await read({ ...primary, size: Math.min(primary.size, SECTOR) }));
-    const skip = own && rockRidgeSkip(own);
+    const [rootRecord] = directoryRecords(await read({ ...primary, size: Math.min(primary.size, SECTOR) }));
+    const skip = rootRecord && rockRidgeSkip(rootRecord);
     if (skip !== undefined)
       return {
         root: directory(primary),
@@ -98,20 +98,20 @@ export async function openIso(path: string): Promise<IsoImage> {
       : { root: directory(primary), nameOf: (record) => Promise.resolve(plainName(record)) };
   }
 
-  async function readDirectory({ runs, size }: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
-    const [run] = runs;
-    if (!run || size > limits.directory) throw new IsoFormatError(`a directory of it has ${size} bytes`);
+  async function readDirectory({ ranges, size }: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
+    const [range] = ranges;
+    if (!range || size > limits.directory) throw new IsoFormatError(`a directory of it has ${size} bytes`);
     const entries = new Map<string, IsoEntry>();
-    let earlierRuns: readonly ByteRange[] = [];
-    for (const record of directoryRecords(await read(run))) {
+    let earlierRanges: readonly ByteRange[] = [];
+    for (const record of directoryRecords(await read(range))) {
       const { name: bytes, isHidden, isMultiExtent, isDirectory } = record;
       if (isHidden || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
-      const own = [...earlierRuns, record.run];
-      earlierRuns = isMultiExtent ? own : [];
+      const fileRanges = [...earlierRanges, record.range];
+      earlierRanges = isMultiExtent ? fileRanges : [];
       if (isMultiExtent) continue;
       const name = await nameOf(record);
       if (name === undefined || entries.has(name)) continue;
-      entries.set(name, { isDirectory, runs: own, size: own.reduce((sum, one) => sum + one.size, 0) });
+      entries.set(name, { isDirectory, ranges: fileRanges, size: fileRanges.reduce((sum, one) => sum + one.size, 0) });
     }
     return entries;
   }
@@ -119,7 +119,7 @@ export async function openIso(path: string): Promise<IsoImage> {
   /** Parsed directories by offset: those of a repository are read repeatedly. */
   const directoryCache = new Map<number, Promise<ReadonlyMap<string, IsoEntry>>>();
   function entries(parent: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
-    const at = parent.runs[0]?.at ?? 0;
+    const at = parent.ranges[0]?.at ?? 0;
     const reading = directoryCache.get(at) ?? readDirectory(parent);
     directoryCache.set(at, reading);
     return reading;
@@ -159,10 +159,10 @@ export async function openIso(path: string): Promise<IsoImage> {
       const entry = await find(wanted);
       return entry?.isDirectory ? await entries(entry) : new Map<string, IsoEntry>();
     }),
-    async *read({ runs }, from): AsyncGenerator<Buffer, undefined> {
+    async *read({ ranges }, from): AsyncGenerator<Buffer, undefined> {
       let skip = from;
       try {
-        for (const { at, size } of runs) {
+        for (const { at, size } of ranges) {
           for (let done = Math.min(skip, size); done < size; done += chunk)
             yield await read({ at: at + done, size: Math.min(chunk, size - done) });
           skip = Math.max(0, skip - size);
@@ -175,4 +175,4 @@ export async function openIso(path: string): Promise<IsoImage> {
   };
 }
 
-const directory = (run: ByteRange): IsoEntry => ({ isDirectory: true, size: run.size, runs: [run] });
+const directory = (range: ByteRange): IsoEntry => ({ isDirectory: true, size: range.size, ranges: [range] });

@@ -1,4 +1,4 @@
-// Facts: ECMA-119 (ISO 9660), 8.4 and 9.1; SUSP 1.12 and RRIP 1.12 (Rock Ridge); Joliet Specification (Microsoft, 1995)
+// References: ECMA-119 (ISO 9660), 8.4 and 9.1; SUSP 1.12 and RRIP 1.12 (Rock Ridge); Joliet Specification (Microsoft, 1995)
 
 /** The size of a sector, and of a block on every supported medium, in bytes. */
 export const SECTOR = 2048;
@@ -15,7 +15,7 @@ export type Descriptor = { readonly kind: 'end' } | { readonly kind: 'primary' |
 /** An image with an invalid structure; the message says what is wrong. */
 export class IsoFormatError extends Error {}
 
-/** Parses a volume descriptor of one sector. @throws {IsoFault} */
+/** Parses a volume descriptor of one sector. @throws {IsoFormatError} */
 export function readDescriptor(sector: Buffer): Descriptor {
   if (sector.toString('latin1', 1, 6) !== 'CD001') throw new IsoFormatError('it is no ISO 9660 image');
   const type = sector[0];
@@ -26,12 +26,12 @@ export function readDescriptor(sector: Buffer): Descriptor {
   const block = sector.readUInt16LE(128);
   if (block !== SECTOR) throw new IsoFormatError(`its blocks have ${block} bytes, not ${SECTOR}`);
   const root = directoryRecord(sector.subarray(156, 190));
-  return { kind: type === 1 ? 'primary' : 'joliet', root: root.run };
+  return { kind: type === 1 ? 'primary' : 'joliet', root: root.range };
 }
 
 /** An entry of a directory in its original form. */
 export interface DirectoryRecord {
-  readonly run: ByteRange;
+  readonly range: ByteRange;
   readonly isDirectory: boolean;
   /** Associated and hidden files are ignored. */
   readonly isHidden: boolean;
@@ -51,7 +51,7 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
   if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFormatError('a file of it is interleaved');
   const flagBits = bytes[25] ?? 0;
   return {
-    run: { at: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
+    range: { at: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
     isDirectory: (flagBits & flags.directory) !== 0,
     isHidden: (flagBits & flags.associated) !== 0,
     isMultiExtent: (flagBits & flags.multiExtent) !== 0,
@@ -62,7 +62,7 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
 
 /**
  * Parses the entries of a directory, including itself (named 0) and its parent (named 1). No entry crosses a sector boundary.
- * @throws {IsoFault}
+ * @throws {IsoFormatError}
  */
 export function* directoryRecords(content: Buffer): Generator<DirectoryRecord, undefined> {
   for (let sector = 0; sector < content.length; sector += SECTOR) {
@@ -110,9 +110,9 @@ const limits = { areas: 32, name: 1024 };
 
 /**
  * Parses a system use area and its continuations.
- * @param read reads a part of the image @throws {IsoFault} if the continuations never end
+ * @param read reads a part of the image @throws {IsoFormatError} if the continuations never end
  */
-export async function readRockRidge(area: Buffer, read: (run: ByteRange) => Promise<Buffer>): Promise<RockRidge> {
+export async function readRockRidge(area: Buffer, read: (range: ByteRange) => Promise<Buffer>): Promise<RockRidge> {
   const name: Buffer[] = [];
   let isLinkOrRelocated = false;
   let next: Buffer | undefined = area;

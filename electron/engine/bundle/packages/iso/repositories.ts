@@ -89,7 +89,8 @@ function isoOrigin(image: IsoImage, directory: string, isVerified: boolean, sign
     isLocal: true,
     isChecksumVerified: isVerified,
     has: async (path) => (await image.find(`${directory}/${path}`)) !== undefined,
-    unverifiedError: (lacks) => new ProblemError(problem('build.iso-unproven', { path: image.path, lacks })),
+    unverifiedError: (missingSignature) =>
+      new ProblemError(problem('build.iso-unproven', { path: image.path, lacks: missingSignature })),
   };
 }
 
