@@ -52,7 +52,7 @@ it('reads pasted lines up to an empty one', () =>
     expect(input.listenerCount('data')).toBe(0);
   }));
 
-it('shows one prompt at a time, so that each gets its own answer', () =>
+it('shows one prompt at a time, so that each prompt gets its own answer', () =>
   withTerminal(async (input, prompts) => {
     const { signal } = new AbortController();
     const console = openConsole('en', false, () => undefined);

@@ -88,7 +88,7 @@ describe('a formatted problem', () => {
     expect(lines.filter((line) => line.endsWith('noise'))).toHaveLength(20);
   });
 
-  test('names no host if there is none', () => {
+  test('omits the host if the problem has none', () => {
     expect(formatProblem({ ...full, host: undefined }, 'en')[0]).toBe('Too few processors for a master  [check.cpus]');
   });
 });

@@ -243,7 +243,7 @@ describe('--json', () => {
 });
 
 describe('a missing workspace', () => {
-  test.each(['status', 'resume', 'verify'])('%s refuses to start and creates none', async (command) => {
+  test.each(['status', 'resume', 'verify'])('makes %s fail, and is not created', async (command) => {
     const { exit, err } = await barque(command, '-w', join(dir, 'none'));
     expect(exit).toBe(2);
     expect(err).toContain('[workspace.missing]');

@@ -68,7 +68,7 @@ test('shows how many masters may still fail, counting an unreachable one as fail
   expect(renderStatus({ m2: { ...emptyHost, reached: false } })).toContain('No further master may fail');
 });
 
-test("lists the endpoint's own hosts with the endpoint's labels", () => {
+test('lists load balancer hosts with the labels of their endpoint kind', () => {
   const withLvs = lvsSpec(3, 4);
   const status = buildStatusWithHealth(withLvs, {
     ...{ record: buildTestRecord(withLvs), observed: buildObservedHosts(withLvs), endpointHosts: [runningDirector(3, [11, 13])] },

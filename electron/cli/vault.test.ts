@@ -52,7 +52,7 @@ describe('a new workspace', () => {
     ['retyped after a typo', ['three masts', 'three mists', 'three masts', 'three masts'], 'unlocked', 4],
     ['left empty', [''], 'plain', 1],
     ['too short', ['short', 'short'], 'vault.passphrase-short', 2],
-  ] as const)('asks for a passphrase on a terminal: %s', async (_, typed, result, prompts) => {
+  ] as const)('prompts for a vault passphrase on a terminal: %s', async (_, typed, result, prompts) => {
     expect(await openWithInput(typed)).toMatchObject({
       result,
       prompts,
@@ -61,7 +61,7 @@ describe('a new workspace', () => {
     });
   });
 
-  test('is encrypted with a given passphrase, without a question', async () => {
+  test('is encrypted with a supplied passphrase, without prompting', async () => {
     const file = join(dir, 'passphrase');
     await writeFile(file, 'three masts\n', { mode: 0o600 });
     expect(await openWithInput(['never'], '--passphrase', file)).toMatchObject({
@@ -74,7 +74,7 @@ describe('a new workspace', () => {
   });
 
   test.each([[[]], [['--yes']]])(
-    'stays plain, with a warning, if there is no terminal or questions are disabled (%j)',
+    'stays unencrypted, with a warning, if there is no terminal or prompts are disabled (%j)',
     async (options) => {
       const typed = options.length === 0 ? [] : ['never'];
       expect(await openWithInput(typed, ...options)).toMatchObject({
@@ -86,7 +86,7 @@ describe('a new workspace', () => {
   );
 });
 
-test('an existing plain vault causes a warning, but no question', async () => {
+test('an existing unencrypted vault causes a warning, but no prompt', async () => {
   await workspace.vault.set('ssh', 'x');
   expect(await openWithInput(['never'])).toMatchObject({ result: 'plain', prompts: 0, warningCodes: ['vault.plain'] });
 });

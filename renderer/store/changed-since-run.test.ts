@@ -46,7 +46,7 @@ function failedCluster(): ClusterSummary {
   };
 }
 
-test('a run counts as changed once the settings, the acceptances or the bundle differ', () => {
+test('a run counts as outdated once the settings, the accepted findings or the bundle change', () => {
   const summary = failedCluster();
   const changed = (change: Partial<Draft>, bundle = open(digestA)) =>
     hasChangedSinceRun({ draft: { ...draft, ...change }, bundle, summary });

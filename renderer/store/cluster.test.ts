@@ -70,7 +70,7 @@ it('does not prompt again for a host key that was compared and accepted, but doe
   expect(store.getState().questions.map(({ id }) => id)).toEqual(['m1 SHA256:other', 'm2 SHA256:new']);
 });
 
-it('prompts once for an accepted host key, and again for a declined one', async () => {
+it('prompts once for an accepted host key, and again for a declined key', async () => {
   const store = createStoreFor(createMockEngine());
   const questions = [trustQuestion('m1', 'SHA256:a'), trustQuestion('m2', 'SHA256:b')] as const;
   await store.getState().answer(questions[0], []);

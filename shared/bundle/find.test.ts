@@ -30,12 +30,12 @@ const wanted = {
   binaries: ['etcd'],
 } as const;
 
-describe('finding parts', () => {
+describe('finding images and binaries in a bundle', () => {
   it('removes the tag to get the repository, also when the registry has a port', () => {
     expect(repositoryOf('localhost:5000/coredns/coredns:v1.12.1')).toBe('localhost:5000/coredns/coredns');
   });
 
-  it("prefers the catalogue's image to one of the same repository that was added for a manifest", () => {
+  it("prefers the catalogue's image to an image of the same repository that was added for a manifest", () => {
     const custom = { ...image('registry.k8s.io/coredns/coredns:v1.11.0', 'amd64') };
     const published = { ...image('registry.k8s.io/coredns/coredns:v1.12.1', 'amd64'), licence: 'Apache-2.0' };
     const both = { ...manifest, parts: [custom, published] };
@@ -63,7 +63,7 @@ describe('checking a bundle for required parts', () => {
     ]);
   });
 
-  it('reports every missing part, with the parts of its kind that the bundle has', () => {
+  it("reports every missing part, and lists the bundle's parts of the same kind", () => {
     expect(findMissingParts(manifest, { ...wanted, images: ['registry.k8s.io/pause'], binaries: ['etcd', 'kubeadm'] })).toEqual([
       { code: 'bundle.part-missing', params: { part: 'kubeadm', arch: 'amd64', held: ['etcd (arm64)', 'etcd (amd64)'] } },
       {

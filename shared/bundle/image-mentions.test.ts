@@ -50,7 +50,7 @@ test.each([
   'node:cpu:rate5m',
   '--image-pull-policy=Always',
   '--image-registry=quay.io/shop',
-])('does not take %s for an image', (text) => {
+])('does not mistake %s for an image', (text) => {
   expect(findImages({ args: [text] })).toEqual([]);
 });
 

@@ -14,7 +14,7 @@ it.each([
 });
 
 it.each(['', 'A/B', 'a/../b', '/a', 'a//b', 'a:b:c', 'a@sha256:0', 'a b', 'reg.io/', 'http://reg.io/a'])(
-  'does not take %j for an image name',
+  'does not mistake %j for an image name',
   (text) => {
     expect(parseImageReference(text)).toBeUndefined();
   },

@@ -27,7 +27,7 @@ test('if several lines have the same cause, the latest line is shown', () => {
   expect(findCauses(log)).toMatchObject([{ line: log[1], named: ['10.0.0.12', '2379'] }]);
 });
 
-test('a log without a known cause has none', () => {
+test('no cause is found in a log that matches no known pattern', () => {
   expect(findCauses(['started', 'ready', ''])).toEqual([]);
   expect(findCauses([])).toEqual([]);
 });

@@ -4,11 +4,11 @@ import { diagnosticLines } from './diagnostic-lines.ts';
 const diskFull = 'write /var/lib/etcd/x.wal: no space left on device';
 const noise = ['starting', 'waiting', 'still waiting'];
 
-test('a line with a known cause is kept, even if it is far from the end', () => {
+test('a log excerpt keeps a line with a known cause, even if it is far from the end', () => {
   expect(diagnosticLines([diskFull, ...noise], 2)).toEqual([diskFull, 'waiting', 'still waiting']);
 });
 
-test('a repeated line with a known cause is kept once', () => {
+test('a log excerpt keeps a repeated line with a known cause once', () => {
   expect(diagnosticLines([diskFull, diskFull, ...noise, diskFull], 1)).toEqual([diskFull]);
 });
 

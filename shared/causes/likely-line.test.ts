@@ -8,7 +8,7 @@ const noise = [
 const watcher =
   'time="2026-11-30T08:00:00Z" level=warning msg="failed to load plugin" error="failed to create fsnotify watcher: too many open files" id=io.containerd.grpc.v1.cri';
 
-it('an error of the operating system is more likely the reason than an error reported by the program', () => {
+it('an OS error is preferred to an application error as the likely cause', () => {
   expect(likelyLine([...noise, watcher, ...noise])).toBe(watcher);
 });
 
@@ -19,7 +19,7 @@ it('the last fatal line is preferred to error lines', () => {
   expect(likelyLine(['I1130 08:00:00.0 1 server.go] ok', kubelet, 'E1130 08:00:01.0 1 x.go] y'])).toBe(kubelet);
 });
 
-it('a log without error lines has no likely line', () => {
+it('no likely cause is picked from a log without error lines', () => {
   expect(likelyLine(['started', 'ready'])).toBeUndefined();
   expect(likelyLine([])).toBeUndefined();
 });

@@ -53,7 +53,7 @@ describe('applying a spec to a running cluster', () => {
     expect(changes({ ...spec, nodes: spec.nodes.toReversed() })).toEqual({ scope: emptyScope, refused: [] });
   });
 
-  test('refuses nothing if the same value moves from the cluster to the nodes', () => {
+  test('refuses nothing if an unchanged value moves from the cluster level to the nodes', () => {
     const own = { etcd: '/var/lib/etcd', kubelet: '/var/lib/kubelet' };
     expect(
       changes({ ...spec, nodes: spec.nodes.map((node) => ({ ...node, storage: own, hostname: node.name })) }).refused,
@@ -105,7 +105,7 @@ describe('applying a spec to a running cluster', () => {
       return { ...runningRecord, nodes: nodes.map((node) => ({ ...node, joined: node.name !== 'w2' })) };
     };
 
-    test('joins it, and resumes the join if its etcd member already runs', () => {
+    test('joins the master, and resumes the join if its etcd member already runs', () => {
       expect(changes(wanted)).toEqual({ scope: { ...emptyScope, joining: new Set(['w2']) }, refused: [] });
       const observed = buildObservedHosts(wanted, {
         w2: { ...emptyHost, mark: clusterUid, etcd: { ...buildEtcdMember('w2', []), learner: true, members: undefined } },
@@ -145,7 +145,7 @@ describe('applying a spec to a running cluster', () => {
       expect(codes(changes(asWorker, { record: interruptedJoin('master') }))).toEqual(['spec.cannot-change nodes.w2.roles']);
     });
 
-    test('refuses it until the first deployment has finished', () => {
+    test('refuses the join until the first deployment has finished', () => {
       const views = Object.fromEntries(names.map((name) => [name, { completed: false }]));
       expect(codes(changes(wanted, { record: buildTestRecord(spec, 'founding'), views }))).toEqual(['cluster.master-added w2']);
     });
@@ -207,7 +207,7 @@ describe('applying a spec to a running cluster', () => {
     expect(codes(changes(spec, { etcdVersion: '3.6.5-0' }))).toEqual([]);
   });
 
-  test('refuses without a record to compare with', () => {
+  test('refuses without a cluster record to compare with', () => {
     const observed = buildObservedHosts(spec);
     const codesWithoutRecord = (views: typeof observed) =>
       codes(

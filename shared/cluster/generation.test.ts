@@ -13,7 +13,7 @@ const codes = (record: ClusterRecord, replicas: Replica[], observed = buildObser
     .slice(0, 1)
     .map(({ code }) => code);
 
-test('a record is current if every master holds its generation or an ancestor', () => {
+test('a cluster record is current if every master holds its generation or an ancestor', () => {
   const one = next(first, 'a');
   const two = next(one, 'b');
   expect(codes(two, [replicaOn('m1', two), replicaOn('m2', one), { host: 'm3' }])).toEqual([]);
@@ -25,14 +25,14 @@ test('a diverged record is stale even if its generation number is higher', () =>
   expect(codes(next(next(common, 'b'), 'c'), [replicaOn('m1', next(common, 'other'))])).toEqual(['workspace.stale']);
 });
 
-test('a generation older than the stored history counts as an ancestor, unless the cluster was recreated', () => {
+test('a record generation older than the stored history counts as an ancestor, unless the cluster was recreated', () => {
   const oldest = next(first, 'run-0');
   const latest = Array.from({ length: maxGenerations + 5 }, (_, at) => `run-1${at}`).reduce(next, oldest);
   expect(codes(latest, [replicaOn('m1', oldest)])).toEqual([]);
   expect(codes(latest, [replicaOn('m1', next(first, 'run-2'))])).toEqual(['workspace.stale']);
 });
 
-test('an unreadable record on a master is an error, unless another master has a readable one', () => {
+test('an unreadable cluster record on a master is an error, unless another master has a readable copy', () => {
   const record = next(first, 'a');
   const damaged = { host: 'm1', generation: 'unreadable' } as const;
   expect(codes(record, [damaged])).toEqual(['cluster.record-unreadable']);
@@ -47,7 +47,7 @@ test('a worker that has joined with a token does not make a workspace stale', ()
   expect(codes(buildTestRecord(own), [{ host: 'm1' }])).toContain('workspace.stale');
 });
 
-test('records do not differ by the SSH login or the last observed etcd revision', () => {
+test('cluster records that differ only in the SSH login or the last observed etcd revision count as equal', () => {
   const own = {
     ...first,
     spec: { ...spec, access: { ...spec.access, user: 'other' } },

@@ -34,7 +34,7 @@ test('reports a setting’s old and new value, and whether an apply can change i
   });
 });
 
-test('the endpoint, the CNI, the CIDRs and the data directories are permanent', () => {
+test('the endpoint, the CNI, the CIDRs and the data directories are immutable', () => {
   expect(Object.fromEntries(permanentSettings(spec).map(({ path, value }) => [path, value]))).toMatchObject({
     'endpoint.address': '"10.0.0.5"',
     'network.plugin.kind': '"flannel"',

@@ -64,7 +64,7 @@ describe('the cluster status', () => {
     expect(statusWith(Object.fromEntries(masters.map((host) => [host, unreachable]))).nodes).toBeUndefined();
   });
 
-  test('distinguishes a host in another cluster from a host in none', () => {
+  test('distinguishes a host in another cluster from a host in no cluster', () => {
     const { hosts } = statusWith({ m2: { mark: 'another' }, m3: { mark: undefined }, w1: emptyHost });
     expect(hosts.map(({ belongs }) => belongs)).toEqual(['here', 'elsewhere', 'elsewhere', 'nowhere']);
   });

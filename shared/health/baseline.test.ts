@@ -13,7 +13,7 @@ const known: Baseline = { schema: 'barque-baseline/v1', files: { [path]: entry }
 const afterRun = (start: ReturnType<typeof host>, end: ReturnType<typeof host>, before = known, files = tracked) =>
   updateBaseline({ ...before, pending: snapshotFiles(start) }, files, end).files[path];
 
-describe('the baseline after a run', () => {
+describe('the baseline of managed files after a run', () => {
   it('records the files that the run wrote', () => {
     expect(afterRun(host('a'), host('b'))).toEqual({ digest: digestOf('b'), mode: 0o644 });
   });

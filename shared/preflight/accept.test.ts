@@ -21,7 +21,7 @@ test('a blocker stops the run until it is accepted for its host', () => {
   expect(remainingBlockers([accept('check.space')])).toHaveLength(3);
 });
 
-test('an acceptance is valid only for the bundle that it was given for', () => {
+test('accepting a finding is valid only for the bundle that it was accepted for', () => {
   const [ours, other] = ['a', 'b'].map((digit) => `sha256:${digit.repeat(64)}`);
   const acceptances = [{ ...accept('check.space', 'm1'), manifest: ours }, accept('check.space', 'm2')];
   expect(acceptedFor(ours ?? '', acceptances)).toEqual(acceptances.slice(0, 1));

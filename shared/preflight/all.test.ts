@@ -8,7 +8,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { checkProblems } from './problems/all.ts';
 import { checks } from './all.ts';
 
-test('every check has its own id', () => {
+test('every preflight check has a unique id', () => {
   const ids = checks.map(({ id }) => id);
   expect(ids).toEqual([...new Set(ids)]);
 });
@@ -39,15 +39,18 @@ const anySite = fc.record({
   cluster: fc.constantFrom(undefined, clusterUid, 'another'),
 });
 
-test.each(checks.map((check) => [check.id, check] as const))('%s queries only what it declares', (_, { needs, run }) => {
-  fc.assert(
-    fc.property(anySite, ({ all, version, time, cluster }) => {
-      const [paths, programs] = [new Set<string>(), new Set<string>()];
-      const host = { cluster, present: recordingList(all, paths), programs: recordingList(all, programs) };
-      run(buildTestSite({ spec: { kubernetes: { version }, time }, facts: { m1: host, m2: host, m3: host, w1: host } }));
-      expect(needs?.paths ?? []).toEqual(expect.arrayContaining([...paths]));
-      expect(needs?.programs ?? []).toEqual(expect.arrayContaining([...programs]));
-    }),
-    { numRuns: 60 },
-  );
-});
+test.each(checks.map((check) => [check.id, check] as const))(
+  'the preflight check %s queries only what it declares',
+  (_, { needs, run }) => {
+    fc.assert(
+      fc.property(anySite, ({ all, version, time, cluster }) => {
+        const [paths, programs] = [new Set<string>(), new Set<string>()];
+        const host = { cluster, present: recordingList(all, paths), programs: recordingList(all, programs) };
+        run(buildTestSite({ spec: { kubernetes: { version }, time }, facts: { m1: host, m2: host, m3: host, w1: host } }));
+        expect(needs?.paths ?? []).toEqual(expect.arrayContaining([...paths]));
+        expect(needs?.programs ?? []).toEqual(expect.arrayContaining([...programs]));
+      }),
+      { numRuns: 60 },
+    );
+  },
+);

@@ -4,7 +4,7 @@ import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { networkSchema } from '../components/chosen.ts';
 import { bundle } from './bundle.ts';
 
-test('a bundle for another Kubernetes version is one finding, not one per missing part', () => {
+test('a bundle for another Kubernetes version causes a single finding, not one per missing part', () => {
   expect(runCheckSummary(bundle, { bundle: (b) => ({ ...b, kubernetes: '1.35.4', parts: [] }) })).toEqual([
     'blocker - bundle.version-missing',
   ]);
@@ -23,7 +23,7 @@ test('reports each part that is missing or only there for another architecture',
   expect(runCheckParams(bundle, change).map((p) => p['part'])).toEqual(['kubelet', 'registry.k8s.io/coredns/coredns']);
 });
 
-test('stacked etcd needs the image, external etcd the binary', () => {
+test('stacked etcd needs the etcd image, and external etcd needs the binary', () => {
   const without = (name: RegExp): SiteOverrides => ({
     bundle: (b) => ({ ...b, parts: b.parts.filter((part) => !name.test(part.name)) }),
   });
@@ -75,7 +75,7 @@ test('a joining node needs the running version of the CNI images, but not third-
   expect(findings.map(({ problem }) => problem.params['part'])).toEqual([flannel]);
 });
 
-test('a changed add-on needs the images of its new manifest, not those that are running', () => {
+test('a changed add-on needs the images of its new manifest, not the running images', () => {
   const image = 'docker.io/corp/page:v2';
   const page = { kind: 'chart', chart: 'page', namespace: 'default', values: {}, images: [image] } as const;
   const chart = {

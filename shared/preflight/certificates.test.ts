@@ -18,7 +18,7 @@ describe('certificate validity', () => {
     [365, 30],
     [730, 730],
     [36_500, 36_500],
-  ])('CAs %i days, leaf certificates %i: no finding', (authorities, leaves) => {
+  ])('CAs valid for %i days and leaf certificates for %i days cause no finding', (authorities, leaves) => {
     expect(found(authorities, leaves)).toEqual([]);
   });
 
@@ -27,10 +27,13 @@ describe('certificate validity', () => {
     [364, 90, 'authorities', 'authority-short'],
     [3650, 29, 'leaves', 'leaf-short'],
     [730, 731, 'leaves', 'outlives'],
-  ])('CAs %i days, leaf certificates %i: a warning about %s, %s', (authorities, leaves, key, fault) => {
-    const days = key === 'leaves' ? leaves : authorities;
-    expect(found(authorities, leaves)).toEqual([{ path: `certificates.validity.${key}`, days, fault }]);
-  });
+  ])(
+    'CAs valid for %i days and leaf certificates for %i days cause a warning about %s, %s',
+    (authorities, leaves, key, fault) => {
+      const days = key === 'leaves' ? leaves : authorities;
+      expect(found(authorities, leaves)).toEqual([{ path: `certificates.validity.${key}`, days, fault }]);
+    },
+  );
 
   test('all unusual values are reported', () => {
     expect(found(36499, 36499).map((p) => p['fault'])).toEqual(['authority-long', 'leaf-long']);

@@ -27,7 +27,7 @@ describe('clocks', () => {
     expect([hour / 6, hour / 3, -hour, -24 * hour].map(isAcceptable)).toEqual([[true], [false], [true], [false]]);
   });
 
-  test('a difference of seconds is a warning, less than one second is none', () => {
+  test('a skew of a few seconds causes a warning, and a skew under one second does not', () => {
     expect(runCheckSummary(clock, { facts: { m1: { skewMs: 999 }, m2: { skewMs: -999 } } })).toEqual([]);
     expect(runCheckSummary(clock, { facts: { m1: { skewMs: 1000 }, m2: { skewMs: -59_999 }, m3: { skewMs: 60_000 } } })).toEqual([
       'warning m1 check.clock',

@@ -10,7 +10,7 @@ const miss = (flow: string, to: string, outcome: MissedConnection['outcome'] = '
 });
 const withMisses = (...missed: MissedConnection[]) => ({ neighbours: { as: '', missed } });
 
-test('failed connections are one finding per port or protocol, listing all pairs of nodes', () => {
+test('failed connections cause one finding per port or protocol, listing all pairs of nodes', () => {
   const facts = {
     m1: withMisses(miss('TCP 2379', 'm2'), miss('TCP 2379', 'm3')),
     m2: withMisses(miss('TCP 2379', 'm3'), miss('VRRP', 'm1'), { ...miss('name', 'w1'), found: '10.9.9.9' }),

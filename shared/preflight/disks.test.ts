@@ -64,12 +64,12 @@ test('images on XFS with ftype=0 are a blocker', () => {
   expect(runCheckSummary(disks, { facts: { w1: { mounts } } })).toEqual(['blocker w1 check.file-types']);
 });
 
-test('little space can be accepted, a full disk cannot', () => {
+test('a finding of low disk space can be accepted, but a full disk cannot', () => {
   const site = buildTestSite({ facts: { m1: { mounts: [mount('/', 4e9)] }, w1: { mounts: [mount('/', 9e7)] } } });
   expect(disks.run(site).map(({ acceptable }) => acceptable)).toEqual([true, false]);
 });
 
-test('noexec is a blocker only for the binaries, a read-only mount for the data too', () => {
+test('a noexec mount is a blocker only for the binaries; a read-only mount is a blocker for data directories too', () => {
   const mount = (path: string, ...options: string[]) => ({ path, type: 'xfs', sizeBytes: 1e11, freeBytes: 9e10, options });
   const findingsWith = (...mounts: ReturnType<typeof mount>[]) =>
     runCheckParams(disks, { facts: { w1: { mounts: [mount('/', 'rw'), ...mounts] } } });

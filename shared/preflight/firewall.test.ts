@@ -9,7 +9,7 @@ import { runHostChecks } from './run.ts';
 
 const facts = { m2: { firewalls: ['ufw'] } };
 
-test('a running firewall is no finding, because the deployment opens it', () => {
+test('a running firewall causes no finding, because the deployment opens the required ports', () => {
   expect(runCheckSummary(firewall, { facts })).toEqual([]);
   const { spec, nodes } = buildTestSite({ facts });
   expect(listAutoFixes(spec, nodes)).toEqual([{ what: 'firewall', host: 'm2', found: 'ufw', to: 'manage' }]);

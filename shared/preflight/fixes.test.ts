@@ -18,7 +18,7 @@ const overlap = (which: string, network: string) =>
   blocker(problem('check.network-overlap', { which, network, card: 'eth0', address: '10.244.0.10/24' }, { host: 'm1' }));
 const found = (check: string, one: ReturnType<typeof blocker | typeof refusal>) => [{ check, ...one }];
 
-test('an overlapping network is replaced by one that overlaps neither a NIC nor the other network', () => {
+test("an overlapping CIDR is replaced by a CIDR that overlaps neither a NIC's subnet nor the other cluster CIDR", () => {
   const fixes = suggestFixes(found('networks', overlap('podSubnet', '10.244.0.0/16')), draft, facts);
   expect(fixes).toMatchObject([{ what: 'podSubnet', from: '10.244.0.0/16', to: '10.233.64.0/18' }]);
   expect(applyFixes(draft, fixes).network.podSubnet).toBe('10.233.64.0/18');

@@ -10,7 +10,7 @@ describe('host names', () => {
     expect(runCheckParams(hostnames, change)).toEqual([{ hostname: 'debian', nodes: ['m1', 'w1'] }]);
   });
 
-  test('the name that the spec sets is used, not the one that the host has', () => {
+  test("the host name in the spec takes precedence over the host's current name", () => {
     const both = { m1: { hostname: 'debian' }, m2: { hostname: 'debian' } };
     expect(runCheckSummary(hostnames, { facts: both, nodes: { m2: { hostname: 'second' } } })).toEqual([]);
     expect(runCheckSummary(hostnames, { nodes: { m2: { hostname: 'm1' } } })).toEqual(['blocker m2 check.hostname-duplicate']);

@@ -20,7 +20,7 @@ test('an old kernel is only a warning if kubeadm only warns', () => {
   expect(runCheckSummary(kernel, { facts: { m1: { kernel: el8 } } })).toEqual(['warning m1 check.kernel']);
 });
 
-test('a kernel that is new enough is no finding, nor is that of an existing node', () => {
+test('a recent enough kernel causes no finding, nor does the kernel of an existing node', () => {
   expect(runCheckSummary(kernel, { facts: { m1: { kernel: el8 } }, spec: kubernetes('1.31.14') })).toEqual([]);
   const joined = { kernel: el8, cluster: clusterUid, present: ['/etc/kubernetes/kubelet.conf'] };
   expect(runCheckSummary(kernel, { facts: { m1: joined }, spec: kubernetes('1.32.4') })).toEqual([]);

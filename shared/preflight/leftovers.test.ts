@@ -29,7 +29,7 @@ test('a host of another cluster is never taken over', () => {
   expect(runCheckParams(leftovers, { facts })).toEqual([{ found: 'other', expected: clusterUid }]);
 });
 
-test("on the cluster's own nodes the same files are no finding", () => {
+test("Kubernetes files on the cluster's own nodes are not reported as leftovers", () => {
   expect(runCheckSummary(leftovers, { facts: { m1: { cluster: clusterUid, present } } })).toEqual([]);
 });
 

@@ -10,7 +10,7 @@ test("reports a CNI configuration that containerd would load before the cluster'
   expect(reported('10-flannel.conflist', '87-podman-bridge.conflist', '00-notes.txt')).toEqual([]);
 });
 
-test('reports the CNI bridge of an earlier cluster, but not that of this one', () => {
+test("reports the CNI bridge of an earlier cluster, but not the current cluster's bridge", () => {
   const nics = [...buildHostFacts('m1', '10.0.0.11').cards, buildNic('cni0', '10.9.0.1'), buildNic('cni-podman0', '10.88.0.1')];
   expect(runCheckSummary(podNetwork, { facts: { m1: { cards: nics } } })).toEqual(['blocker m1 check.old-cards']);
   expect(runCheckSummary(podNetwork, { facts: { m1: { cards: nics, cluster: clusterUid } } })).toEqual([]);

@@ -13,7 +13,7 @@ test('host-gw needs all nodes in one subnet; VXLAN does not', () => {
   expect(runCheckSummary(podRoutes, { spec: flannel('vxlan') })).toEqual([]);
 });
 
-test('nodes with different prefix lengths are in one subnet if each is in that of the other', () => {
+test("nodes with different prefix lengths share a subnet if each address is in the other node's subnet", () => {
   const facts = { m2: { cards: [buildNic('eth0', '10.0.0.12', 16)] } };
   expect(runCheckSummary(podRoutes, { spec: flannel('host-gw'), workers: 0, facts })).toEqual([]);
 });

@@ -48,6 +48,6 @@ test.each([settings('{'), settings('null'), flannel('{{ pods }}'), 'a: ['])(
   },
 );
 
-test('the manifest is not checked for an existing cluster, which does not get it again', () => {
+test('the CNI manifest is not checked for an existing cluster, because it is not applied again', () => {
   expect(findings(flannel('10.244.0.0/16'), { known: { record: buildTestRecord(spec) } })).toEqual([]);
 });

@@ -24,7 +24,7 @@ describe('ports', () => {
     expect(runCheckSummary(ports, { facts: { w1: listens(8472, 'udp', '0.0.0.0') } })).toEqual(['blocker w1 check.port-taken']);
   });
 
-  test("the API port follows the endpoint's", () => {
+  test("the checked API port is the endpoint's port", () => {
     const endpoint = { kind: 'keepalived', address: '10.0.0.5', port: 8443, virtualRouterId: 51, balancer: 'none' } as const;
     expect(runCheckSummary(ports, { spec: { endpoint }, facts: { m1: listens(6443), m2: listens(8443) } })).toEqual([
       'blocker m2 check.port-taken',

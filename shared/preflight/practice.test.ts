@@ -24,7 +24,7 @@ describe('practice mode', () => {
     expect(found(forPractice, { m1: practiceKernel, w1: practiceKernel })).toEqual([]);
   });
 
-  it('does not take a real bundle with one practice binary for a practice bundle', () => {
+  it('does not mistake a real bundle with one practice binary for a practice bundle', () => {
     const [dummy] = forPractice.parts.filter(({ kind }) => kind === 'binary');
     const mixed = { ...real, parts: [...real.parts, ...(dummy === undefined ? [] : [dummy])] };
     expect(dummy).toBeDefined();

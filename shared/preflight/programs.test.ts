@@ -33,7 +33,7 @@ test('a missing binary is not reported if the requested OS packages contain it',
   expect(runCheckSummary(programs, { facts, spec: { ...spec, packages: ['chrony'] } })).toHaveLength(2);
 });
 
-test('a joined node is not checked again, but a partly joined one is', () => {
+test('a joined node is not checked for binaries again, but a partly joined node is', () => {
   const present = ['/etc/kubernetes/kubelet.conf'];
   expect(runCheckSummary(programs, { facts: { m1: { ...without('mount'), cluster: clusterUid, present } } })).toEqual([]);
   expect(runCheckSummary(programs, { facts: { m1: { ...without('mount'), cluster: clusterUid } } })).toEqual([
@@ -41,6 +41,6 @@ test('a joined node is not checked again, but a partly joined one is', () => {
   ]);
 });
 
-test('facts without programs come from an older probe and cause no finding', () => {
+test('host facts from an older probe, which list no binaries, cause no finding', () => {
   expect(runCheckSummary(programs, { facts: { m1: { programs: [] } } })).toEqual([]);
 });

@@ -26,7 +26,7 @@ describe.each(['calico', 'canal'])('%s', (kind) => {
     expect(findings(specWith('1.31.0', kind))).toEqual([]);
   });
 
-  test('is refused on a processor below x86-64-v2, but not on one without a level', () => {
+  test('is refused on a CPU below x86-64-v2, but not on a CPU without an x86-64 level', () => {
     const facts = { m1: { cpuLevel: 2 }, m2: { cpuLevel: 4 }, w1: { cpuLevel: 1 } };
     expect(findings(specWith('1.34.4', kind), { facts })).toEqual(['refused w1 check.component-cpu']);
   });
@@ -48,7 +48,7 @@ test('on Kubernetes 1.30 the gateway is refused, and Metrics Server needs to be 
 });
 
 describe('an existing cluster', () => {
-  test('keeps its add-ons; only a new one is checked', () => {
+  test('keeps its add-ons; only a new add-on is checked', () => {
     const spec = specWith('1.30.14', 'flannel', 'metrics-server');
     const known = { record: buildTestRecord(spec) };
     expect(findings(spec, { known })).toEqual([]);
@@ -57,7 +57,7 @@ describe('an existing cluster', () => {
     ]);
   });
 
-  test('keeps its nodes; only one that joins is checked', () => {
+  test('keeps its nodes; only a joining node is checked', () => {
     const spec = specWith('1.34.4', 'calico');
     const record = buildTestRecord({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') });
     expect(findings(spec, { known: { record }, facts: { m1: { cpuLevel: 1 }, w1: { cpuLevel: 1 } } })).toEqual([
@@ -66,7 +66,7 @@ describe('an existing cluster', () => {
   });
 });
 
-test('`barque doctor` reports the same findings without connecting to hosts', () => {
+test('`barque doctor` reports the same version requirements as preflight, without connecting to hosts', () => {
   const spec = specWith('1.30.14', 'canal');
   const host = { name: 'm1', arch: 'amd64', os: { id: 'centos', version: '7' }, kernel: '3.10.0', cgroup: 'v1' } as const;
   expect(findBundleProblems(buildTestBundle(spec), spec, [host]).map(({ code }) => code)).toEqual(

@@ -5,7 +5,7 @@ import { listAutoFixes } from './fixes.ts';
 
 const resolver = (...servers: string[]) => ({ resolver: { path: '/etc/resolv.conf' as const, servers } });
 
-test('pods on a host without nameservers get a resolv.conf that names one', () => {
+test('pods on a host without nameservers get a resolv.conf with a nameserver', () => {
   const { spec, nodes, first } = buildTestSite({ facts: { m1: resolver(), m2: resolver('10.0.0.2') } });
   expect(listAutoFixes(spec, nodes)).toEqual([
     { what: 'resolver', host: 'm1', found: '/etc/resolv.conf', to: '/etc/barque/resolv.conf' },

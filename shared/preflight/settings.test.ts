@@ -19,7 +19,7 @@ test("warns of API downtime when the only master's API server restarts", () => {
   expect(runCheckSummary(settings, changed({ masters: 3 }, 'network.nodePorts'))).toEqual([]);
 });
 
-test('warns that a new CNI backend interrupts pod traffic, and that a new validity needs a renewal', () => {
+test('warns that a new CNI backend interrupts pod traffic, and that a new certificate validity needs a renewal', () => {
   expect(runCheckSummary(settings, changed({}, 'network.plugin.backend', 'certificates.validity.leaves'))).toEqual([
     'warning - check.pods-apart',
     'warning - check.validity-later',

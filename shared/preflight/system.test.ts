@@ -66,7 +66,7 @@ describe('the fix for cgroup v1', () => {
   });
 });
 
-test('missing cgroup controllers are a blocker, by the rules of the cgroup version; unknown ones are not', () => {
+test('missing cgroup controllers are a blocker, by the rules of the cgroup version; unknown controllers are not', () => {
   const four = ['cpu', 'cpuset', 'memory', 'pids'];
   const facts = {
     m1: { cgroupControllers: four },

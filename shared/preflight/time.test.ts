@@ -35,7 +35,7 @@ test('an OS package that the spec requests and the bundle has can provide the ti
   ]);
 });
 
-test('the first master as time source needs chronyd, the other hosts an NTP client', () => {
+test('with the first master as time source, it needs chronyd and the other hosts need an NTP client', () => {
   const spec = { time: { source: 'first-master' } } as const;
   expect(runCheckSummary(time, { spec, facts: { ...onAllHosts([timesyncd]), m1: { present: [chronyd] } } })).toEqual([]);
   expect(runCheckParams(time, { spec, facts: onAllHosts([timesyncd]) })).toEqual([{ program: chronyd, source: 'first-master' }]);

@@ -16,20 +16,23 @@ const site = (w1: Partial<HostFacts>, plugin: object = { kind: 'flannel' }): Sit
   spec: { network: { ...buildTestSpec().network, plugin: networkSchema.parse(plugin) } },
 });
 
-describe('NSX', () => {
+describe('VXLAN on VMware NSX', () => {
   const customCni = { kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' };
-  test.each([{ kind: 'flannel' }, { kind: 'canal' }, { ...customCni, ports: 'udp/8472' }])('is a warning with %o', (plugin) => {
-    expect(runCheckSummary(vxlan, site(withEthtool, plugin))).toEqual(['warning - check.vxlan-nsx']);
-  });
+  test.each([{ kind: 'flannel' }, { kind: 'canal' }, { ...customCni, ports: 'udp/8472' }])(
+    'causes a warning with %o',
+    (plugin) => {
+      expect(runCheckSummary(vxlan, site(withEthtool, plugin))).toEqual(['warning - check.vxlan-nsx']);
+    },
+  );
 
   test.each([{ kind: 'flannel', port: 4790 }, { kind: 'flannel', backend: 'host-gw' }, { kind: 'calico' }, customCni])(
-    'does not matter with %o',
+    'causes no warning with %o',
     (plugin) => {
       expect(runCheckSummary(vxlan, site(withEthtool, plugin))).toEqual([]);
     },
   );
 
-  test('is a warning for a VMware MAC address too, but not on other hypervisors', () => {
+  test('causes a warning for a VMware MAC address too, but not on other hypervisors', () => {
     expect(runCheckSummary(vxlan, site({ cards: [{ ...nic('e1000e'), mac: '00:50:56:8a:01:02' }] }))).toEqual([
       'warning - check.vxlan-nsx',
     ]);

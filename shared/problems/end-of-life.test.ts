@@ -19,7 +19,7 @@ describe('the end of upstream support', () => {
     expect(checkEndOfLife(version, new Date('2040-01-01'))).toBeUndefined();
   });
 
-  it('does not recommend the default version once that has ended too', () => {
+  it('does not recommend the default version once its support has ended too', () => {
     expect(checkEndOfLife('1.34.4', new Date('2040-01-01'))?.params).toEqual({ version: '1.34.4', ended: '2026-10-27' });
   });
 });

@@ -53,7 +53,7 @@ describe('the report', () => {
     expect(reportText(report, 'en')).not.toContain('Practice');
   });
 
-  test('is the same for the same content, whatever the order of certificates', () => {
+  test('is deterministic, whatever the order of certificates', () => {
     const reversed = { ...report, certificates: [...report.certificates].reverse() };
     expect(reportText(reversed, 'en')).toBe(reportText(report, 'en'));
   });

@@ -53,7 +53,7 @@ test.each([lvsSpec(3, 4), specWithDirectorLogin])('the wizard keeps the director
   expect(clusterSpec.parse(draftToDocument(specToDraft(spec)).document)).toEqual(spec);
 });
 
-test('directors that were typed count only while LVS is chosen', () => {
+test('directors entered in the form are used only while LVS is selected', () => {
   const draft = specToDraft(lvsSpec(3));
   const typed = (kind: 'lvs' | 'keepalived') =>
     draftToDocument({ ...draft, endpoint: { ...draft.endpoint, kind, directors: '１０.０.０.３， 10.0.0.4' } }).document[

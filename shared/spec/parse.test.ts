@@ -295,7 +295,7 @@ describe('contradictions between settings', () => {
     const problems = parseProblems(base.replace(from, to));
     expect(problems.map((p) => p.code)).toEqual([code]);
   });
-  test('only an external etcd can have the classic file names', () => {
+  test('`etcd.files: classic` is allowed only with an external etcd', () => {
     const text = (topology: string) => `${base}\netcd: { topology: ${topology}, files: classic }\n`;
     expect(parseSpec(text('external'))).toHaveProperty('spec.etcd.files', 'classic');
     expect(singleProblem(text('stacked'))).toMatchObject({

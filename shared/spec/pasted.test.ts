@@ -60,7 +60,7 @@ describe('a pasted spec', () => {
     expect('problems' in parsed && parsed.problems[0]).toMatchObject({ code: 'spec.character', params });
   });
 
-  test('gets no problem for punctuation in Chinese comments', () => {
+  test('causes no error for punctuation in Chinese comments', () => {
     expect(parseSpec(`# 注意：“生产”\u3000环境\n${spec}colour: red\n`)).toMatchObject({
       problems: [{ code: 'spec.unknown-key' }],
     });

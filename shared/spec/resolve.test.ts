@@ -35,7 +35,7 @@ test('puts all data below `storage.root`', () => {
   });
 });
 
-test('a path takes precedence over a root directory, and the node over the cluster', () => {
+test('an explicit path takes precedence over `storage.root`, and a node setting over the cluster setting', () => {
   const cluster = spec(
     { storage: { root: '/data', etcd: '/fast/etcd', logs: '/logs' } },
     { storage: { root: '/big', kubelet: '/k' } },
@@ -66,13 +66,13 @@ test('a master that is also a worker counts as a master', () => {
   expect(firstMaster(spec())).toMatchObject({ master: true, worker: true });
 });
 
-test("the host name is that of the spec, else the host's own, in lower case", () => {
+test('the host name comes from the spec, or else from the host, in lower case', () => {
   const hostnameWith = (node: object) => withHostname(firstMaster(spec({}, node)), 'Node-1\n').hostname;
   expect(hostnameWith({})).toBe('node-1');
   expect(hostnameWith({ hostname: 'master01' })).toBe('master01');
 });
 
-test('with Keepalived the endpoint has the port of the API servers; another load balancer may use a different one', () => {
+test('with Keepalived the endpoint uses the API server port; another load balancer may use a different port', () => {
   expect(apiPort(spec())).toBe(8443);
   expect(apiPort(spec({ endpoint: { kind: 'external', address: 'api.example.com', port: 443 } }))).toBe(6443);
 });

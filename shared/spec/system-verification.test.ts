@@ -23,7 +23,7 @@ function hostsIgnoringVerification(version: string, kubeadm: Readonly<Record<str
 
 const kubelet = { failCgroupV1: false };
 
-test('failCgroupV1: false is enough for init and every join on the hosts with cgroup v1', () => {
+test('with failCgroupV1: false, init and every join ignore SystemVerification on cgroup v1 hosts', () => {
   expect(hostsIgnoringVerification('1.35.4', { kubelet })).toEqual(['m1', 'm2', 'w1']);
 });
 

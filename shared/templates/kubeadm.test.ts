@@ -42,7 +42,7 @@ describe("kubeadm's configuration", () => {
     });
   });
 
-  test('v1beta4 begins with 1.31', () => {
+  test('uses v1beta4 from Kubernetes 1.31 on', () => {
     const version = (v: string) => {
       const s = sampleCluster({ kubernetes: { version: v } });
       return pick(kubeadmInit(s, s.first), 'ClusterConfiguration')['apiVersion'];
@@ -84,7 +84,7 @@ describe("kubeadm's configuration", () => {
     ]);
   });
 
-  test('the controller manager signs the kubelets’ certificates for as long as all others are valid', () => {
+  test('the controller manager signs kubelet certificates with the same validity as other leaf certificates', () => {
     const render = (overrides: JsonObject) => {
       const s = sampleCluster(overrides);
       return pick(kubeadmInit(s, s.first), 'ClusterConfiguration')['controllerManager'];
@@ -104,7 +104,7 @@ describe("kubeadm's configuration", () => {
     });
   });
 
-  test("the API servers use etcd's classic file names", () => {
+  test("with `etcd.files: classic`, the API servers use etcd's .pem file names", () => {
     const s = sampleCluster({ etcd: { files: 'classic' } });
     const pki = '/etc/kubernetes/pki/etcd';
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
@@ -150,7 +150,7 @@ describe('node registration', () => {
   };
   const taint = { key: 'gpu', value: 'yes', effect: 'NoSchedule' };
 
-  test("a master has kubeadm's taint; one that is a worker too has none", () => {
+  test("a master has kubeadm's control plane taint, unless it is also a worker", () => {
     expect(registration({})).not.toHaveProperty('taints');
     expect(registration({ roles: ['master', 'worker'] })).toMatchObject({ taints: [] });
   });
@@ -243,7 +243,7 @@ describe('overrides in `merge`', () => {
   test.each([
     ['a list', lists],
     ['a map', { v: '4', 'feature-gates': ['A=true', 'B=true'] }],
-  ])('arguments given as %s are merged with the rendered ones', (_, extraArgs) => {
+  ])('arguments given as %s are merged with the rendered arguments', (_, extraArgs) => {
     const merged = {
       kubeadm: { cluster: { apiServer: { extraArgs } }, join: { nodeRegistration: { kubeletExtraArgs: { v: '2' } } } },
     };

@@ -69,14 +69,18 @@ test('a node’s details include its conditions and system pods; logs of an unkn
   await expect(log.next()).rejects.toMatchObject({ problems: [{ code: 'leave.unknown' }] });
 });
 
-test('a cluster is reported as shut down until it runs again; a later outage is reported as an outage', { timeout }, async () => {
-  await expectSuccess(engine.api['operations.begin']({ dir, order: { operation: 'shut-down' } }, signal));
-  expect(await readClusterState()).toBe('shut-down');
-  const host = { dir, host: 'master-1', fault: 'power-off' } as const;
-  await engine.api['practice.inject'](host, signal);
-  await engine.api['practice.mend'](host, signal);
-  await expect.poll(readClusterState, { timeout }).not.toBe('shut-down');
-  expect((await engine.api['clusters.open']({ dir }, signal)).condition).toBeUndefined();
-  await engine.api['practice.inject'](host, signal);
-  expect(await readClusterState()).toBe('silent');
-});
+test(
+  'a cluster is reported as shut down until it runs again; a later outage is not mistaken for a shutdown',
+  { timeout },
+  async () => {
+    await expectSuccess(engine.api['operations.begin']({ dir, order: { operation: 'shut-down' } }, signal));
+    expect(await readClusterState()).toBe('shut-down');
+    const host = { dir, host: 'master-1', fault: 'power-off' } as const;
+    await engine.api['practice.inject'](host, signal);
+    await engine.api['practice.mend'](host, signal);
+    await expect.poll(readClusterState, { timeout }).not.toBe('shut-down');
+    expect((await engine.api['clusters.open']({ dir }, signal)).condition).toBeUndefined();
+    await engine.api['practice.inject'](host, signal);
+    expect(await readClusterState()).toBe('silent');
+  },
+);

@@ -99,7 +99,7 @@ test('a lost workspace is recovered over SSH from one master', async () => {
   expect(await engine.api['clusters.open']({ dir: newDir }, noAbort)).toMatchObject({ name, stands: true });
 });
 
-test('reading the status can be cancelled, and the next attempt is complete', async () => {
+test('reading the status can be cancelled, and the next attempt returns the full status', async () => {
   const abort = new AbortController();
   const pending = readStatus(abort.signal);
   setTimeout(() => abort.abort(new Error('no longer wanted')), 20);

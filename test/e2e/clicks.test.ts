@@ -68,7 +68,7 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
     expect(await findSeriousA11yViolations(page)).toEqual([]);
   });
 
-  test('is 7 from an inventory file to Confirm, and 2 at most from a failure to its cause and the whole log', async () => {
+  test('is 7 from an inventory file to the Confirm page, and at most 2 from a failure to its cause and the whole log', async () => {
     const { page, api } = ui;
     const { dir } = await api['practice.start']({ masters: 1, workers: 1, speed: 50 }, signal);
     const draft = await api['clusters.draft']({ dir }, signal);

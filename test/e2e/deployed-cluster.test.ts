@@ -10,7 +10,7 @@ const browser = await provideBrowser();
 const { signal } = new AbortController();
 
 describe.skipIf(browser === undefined)('changing a deployed cluster (needs chromium)', () => {
-  test('a blocker found while planning can be accepted on Confirm, and Checks then shows it as accepted', async () => {
+  test('a blocker found while planning can be accepted on the Confirm page, and the Checks page then shows it as accepted', async () => {
     const { page, api, pageErrors, close } = await openUi(browser ?? '');
     try {
       const dir = await deployPracticeCluster(api, 1, 1);

@@ -133,7 +133,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
   });
 
   test(
-    'a wrong password is refused by one host and tried on no other; the right one can be typed on the card',
+    'a wrong password is refused by one host and tried on no other; the correct password can be entered on the problem card',
     async () => {
       const { page } = ui;
       await startPracticeCluster(page, practice);
@@ -248,7 +248,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
   );
 
   test(
-    'the failed-join exercise is repaired from its problem card, and finished steps stay done after the resume',
+    'the simulated join failure is repaired from its problem card, and finished steps stay done after the resume',
     async () => {
       const { page } = ui;
       await startPracticeCluster(page, practice);
@@ -267,7 +267,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
   );
 
   test(
-    'an optional step can be skipped from its problem card, and the matrix, the summary and the report show that',
+    'an optional step can be skipped from its problem card, and the progress matrix, the summary and the report show the skip',
     async () => {
       const { page } = ui;
       await startPracticeCluster(page, practice);

@@ -109,7 +109,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
   );
 
   test(
-    'a handbook search opens the section, and the back button returns to the previous one',
+    'a handbook search opens the section, and the back button returns to the previous section',
     async () => {
       await open({ page: 'handbook', chapter: 'security' });
       const title = page.locator('.chapter h2');

@@ -11,8 +11,8 @@ beforeEach(async () => {
 });
 afterEach(async () => rm(directory, { recursive: true }));
 
-describe('the key of a recipe', () => {
-  it('changes with each ingredient and its boundaries', () => {
+describe('the cache key of a build recipe', () => {
+  it('changes with each input and with the boundaries between inputs', () => {
     const keys = [recipeKey('a', 'b'), recipeKey('a', 'c'), recipeKey('ab'), recipeKey('ab', '')];
     expect(new Set(keys).size).toBe(keys.length);
     expect(recipeKey('a', 'b')).toBe(keys[0]);
@@ -28,7 +28,7 @@ describe('a cached directory', () => {
     expect(await readFile(join(path, 'count'), 'utf8')).toBe('1');
   });
 
-  it('does not exist after a failed build, and the next one starts with an empty directory', async () => {
+  it('does not exist after a failed build, and the next build starts with an empty directory', async () => {
     const path = join(directory, 'made');
     const failing = async (work: string): Promise<void> => {
       await writeFile(join(work, 'half'), '');

@@ -7,13 +7,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { covered, coveredBy, findOutdatedReason } from './covered.ts';
 import { scenarios } from './scenarios/all.ts';
 
-test('every scenario names the code that it covers, and that code exists', () => {
+test('every lab scenario names the code that it covers, and that code exists', () => {
   expect(scenarios.filter(({ name }) => coveredBy(name) === undefined)).toEqual([]);
   const paths = Object.values(covered).flat();
   expect(paths.filter((path) => !existsSync(join(import.meta.dirname, '../..', path.replace('/*.ts', ''))))).toEqual([]);
 });
 
-test('a result becomes outdated when covered code changes, but not when other code or a test does', async () => {
+test('a lab result becomes outdated when covered code changes, but not when other code or a test changes', async () => {
   const cwd = await mkdtemp(join(tmpdir(), 'barque-covered-'));
   onTestFinished(() => rm(cwd, { recursive: true, force: true }));
   const git = (...args: string[]) =>

@@ -27,11 +27,11 @@ const findRow = (results: Results, name: string): string | undefined =>
     .split('\n')
     .find((line) => line.startsWith(`| ${name}`));
 
-test.each(handbookPages)('the handbook (%s) shows the recorded figures', async (language, path) => {
+test.each(handbookPages)('the handbook (%s) shows the recorded lab measurements', async (language, path) => {
   await expect(fillFigures(readFileSync(path, 'utf8'), readResults(), language)).toMatchFileSnapshot(`../../${path}`);
 });
 
-test('each scenario that the table names exists, and has the expected line if it passed', () => {
+test("each lab scenario in the handbook's table exists, and recorded the expected measurement if it passed", () => {
   const results = readResults();
   const known = scenarios.map(({ name }) => name);
   const faulty = operationRows.flatMap(({ name, cases }) =>
@@ -46,7 +46,7 @@ test('each scenario that the table names exists, and has the expected line if it
   expect(faulty).toEqual([]);
 });
 
-test('a row has the range of its own times, and the longest of its own downtimes', () => {
+test('a handbook row shows the range of durations and the longest downtime of its own operation', () => {
   const measured = [
     ...written('replaced at the same address', 56, 380),
     ...written('3 to 5 masters', 200, 900),
@@ -56,17 +56,17 @@ test('a row has the range of its own times, and the longest of its own downtimes
   expect(findRow({ members: run('2026-01-02', measured) }, 'replace:')).toContain('| 56 to 83 s | 0.5 s |');
 });
 
-test('a failed run gives no figure', () => {
+test('a failed lab run contributes no measurement to the handbook', () => {
   const restore = run('2026-01-02', written('barque backup', 7, 200), false);
   expect(findRow({ restore }, 'backup:')).toContain('| not measured | not measured |');
 });
 
-test('a partial run gives its downtime and no time', () => {
+test('a resumed operation contributes its downtime to the handbook, but not its duration', () => {
   const hardening = run('2026-01-02', [...written('resumed', 20, 700), ...written('back to standard', 379, 260)]);
   expect(findRow({ hardening }, 'change `hardening`')).toContain('| 379 s | 0.7 s |');
 });
 
-test('a part replaces only what it has measured again, and only if it is newer and passed', () => {
+test('a sub-scenario replaces only the measurements that it repeated, and only if it is newer and passed', () => {
   const reconfigure = run('2026-01-02', [...written('time', 8, 200), ...written('network.nodePorts', 156, 900)]);
   const withPart = (date: string, passed?: boolean) =>
     findRow(
@@ -78,7 +78,7 @@ test('a part replaces only what it has measured again, and only if it is newer a
   expect(withPart('2026-01-03', false)).toContain('| 8 to 156 s | 0.9 s |');
 });
 
-test('a failover has the worse of the frozen etcd members, from the newest drill with that endpoint', () => {
+test('the failover row shows the worse downtime of the etcd faults, from the newest drill with that endpoint', () => {
   const fault = (what: string, writes: string, reused: string) =>
     `nginx, ${what}: writes ${writes} s (independent client none), reused ${reused}, DNS 0.00, Service 0.00, pod to pod 0.00`;
   const results = {
@@ -90,7 +90,7 @@ test('a failover has the worse of the frozen etcd members, from the newest drill
   );
 });
 
-test('a page without a row for its figures is refused', () => {
+test('a handbook page without a row for a measurement is refused', () => {
   expect(() => fillFigures(page.replace('| backup:', '| back up:'), {}, 'en')).toThrow(
     '0 rows of the handbook begin with "backup:"',
   );

@@ -7,7 +7,7 @@ import { scenarios } from './scenarios/all.ts';
 
 const passed = { commit: '0123abcd', date: '2026-01-02', seconds: 600, passed: true, measured: [] };
 
-test('the page shows the recorded results of scenarios that exist', async () => {
+test('the lab results page shows the recorded results of existing scenarios', async () => {
   const results = readResults();
   const names = scenarios.map(({ name }) => name);
   expect(Object.keys(results).filter((name) => !names.includes(name))).toEqual([]);
@@ -41,7 +41,7 @@ test('the table of reliability shows the longest downtime that a scenario measur
   expect(page).toContain('| `power` | not recorded |  |');
 });
 
-test('a scenario has a row with its last result, and what it measured is left to results.json', () => {
+test("the lab results page has a row with each scenario's last result, and leaves measurements to results.json", () => {
   const result = { commit: '0123abcd', date: '2026-01-02', seconds: 610, passed: false, measured: ['away for <547> ms'] };
   const page = pageOf({ smoke: result });
   expect(page).toMatch(/^\| smoke \| .* \| \*\*failed\*\*, 10 min \| 0123abcd \| 2026-01-02 \|$/m);
@@ -50,7 +50,7 @@ test('a scenario has a row with its last result, and what it measured is left to
   expect(page).not.toContain('547');
 });
 
-test('the table of reliability shows the parts that ran after their scenario, a failed one first', () => {
+test('the reliability table shows sub-scenarios that ran after their parent scenario, failures first', () => {
   const later = { ...passed, commit: '4567cdef', date: '2026-01-03' };
   const results = { members: passed, 'members/resize': later, 'members/replace': { ...later, passed: false } };
   expect(reliabilityOf(results)).toContain('| `members` | **failed** at 4567cdef (part replace) |');
@@ -59,7 +59,7 @@ test('the table of reliability shows the parts that ran after their scenario, a 
   );
 });
 
-test('the page shows the last round, and missed time budgets apart from failures', () => {
+test('the lab results page shows the last round of scenarios, and separates missed time budgets from failures', () => {
   const results = {
     renew: { ...passed, missed: ['downtime: 4000 ms, budget 3000 ms'] },
     smoke: passed,

@@ -27,7 +27,7 @@ const ran = (day: number, more: Partial<Result> = {}): Result => ({
 });
 const names = (some: readonly SharingScenario[]): string[] => some.map(({ name }) => name);
 
-describe('a round', () => {
+describe('a round of lab scenarios', () => {
   const variants: Areas<SharingScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
 
   test.each<[string, Results, string]>([
@@ -39,21 +39,21 @@ describe('a round', () => {
     ],
     ['that never ran', { a: ran(1), b: ran(1) }, 'c'],
     ['that failed', { a: ran(1), b: ran(9, { passed: false }) }, 'b'],
-  ])('has only the variant %s', (_, results, name) => {
+  ])('includes only the scenario variant %s', (_, results, name) => {
     expect(names(chooseRound(variants, results))).toEqual([name]);
   });
 
-  test('has every area, and then the oldest that fit', () => {
+  test('covers every feature area, then adds the least recently run scenarios that fit the time budget', () => {
     const two = { x: [[fake('a')], [fake('b')], [fake('c')]], y: [[fake('d')]] };
     expect(names(chooseRound(two, { a: ran(3), b: ran(1), c: ran(2), d: ran(9) }, 300))).toEqual(['b', 'c', 'd']);
   });
 
-  test('leaves time for the areas that come later', () => {
+  test('reserves time for the remaining feature areas', () => {
     const two = { x: [[fake('long', 500)], [fake('short')]], y: [[fake('other')]] };
     expect(names(chooseRound(two, { short: ran(1), other: ran(2) }, 550))).toEqual(['short', 'other']);
   });
 
-  test('is resumed with what has no result at its commit', () => {
+  test('resumes with the scenarios that have no result at its commit', () => {
     const results = { a: ran(1), b: ran(1, { passed: false }), c: ran(1, { commit: 'bbbb' }) };
     expect(
       names(
@@ -66,7 +66,7 @@ describe('a round', () => {
     ).toEqual(['c', 'd']);
   });
 
-  test('plays those that share a cluster together, and those that change it last', () => {
+  test('groups scenarios that share a cluster, and runs those that change the cluster last', () => {
     const some = [
       ...[fake('smoke'), fake('alone')],
       fake('breaks', 100, { etcd: 'external', leaves: 'changed' }),
@@ -78,12 +78,12 @@ describe('a round', () => {
   });
 });
 
-test('a part has run when its whole has', () => {
+test('a sub-scenario counts as run when its parent scenario has run', () => {
   const results = { whole: ran(2), 'whole/older': ran(1), 'whole/newer': ran(3) };
   expect(['older', 'newer', 'never'].map((part) => lastRun(`whole/${part}`, results))).toEqual([ran(2), ran(3), ran(2)]);
 });
 
-test('an estimate comes from the last pass, with a deployment', () => {
+test("a scenario's duration is estimated from its last passing run, including the deployment time", () => {
   const estimates = [ran(1), ran(1, { reusedCluster: true }), ran(1, { passed: false })].map((a) =>
     estimateSeconds(fake('a', 7), { a }),
   );
@@ -91,7 +91,7 @@ test('an estimate comes from the last pass, with a deployment', () => {
   expect(neededSeconds(fake('a'), { a: ran(1) })).toBe(150);
 });
 
-test('within a time limit: smoke, then what has changed and last passed unattended, shortest first', () => {
+test('a time-limited run picks the smoke test, then changed scenarios that last passed unattended, shortest first', () => {
   const all = ['smoke', 'long', 'short', 'same', 'failed', 'attended', 'new'].map((name) => fake(name));
   const finished = '2026-01-01T00:00:00.000Z';
   const results = {
@@ -108,25 +108,25 @@ test('within a time limit: smoke, then what has changed and last passed unattend
 });
 
 describe('the scenarios of the lab', () => {
-  test('have distinct names, and a part is named after its whole', () => {
+  test("have distinct names, and a sub-scenario is prefixed with its parent's name", () => {
     expect(new Set(names(scenarios)).size).toBe(scenarios.length);
     for (const { name, parts = [] } of scenarios)
       for (const part of parts) expect(part.name).toMatch(new RegExp(`^${name}/[\\w-]+$`));
   });
 
-  test('are found by their name, or by its beginning', () => {
+  test('are found by name or by name prefix', () => {
     expect(names(findScenarios(['power/4-5', 'upgrade']))).toEqual(['power/4-5', 'upgrade']);
     expect(names(findScenarios(['matrix']))).toEqual(['matrix-haproxy', 'matrix-nginx', 'matrix-node-local', 'matrix-external']);
     expect(() => findScenarios(['none'])).toThrow("no scenario 'none'");
   });
 
-  test('are in rounds, except virtual machines, conformance and classic', () => {
+  test('run in regular rounds, except the release-only scenarios (VMs, conformance, manual installation)', () => {
     expect(names(forRelease).join(' ')).toBe('readme selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded classic');
     expect(rotating[0]?.name).toBe('smoke');
   });
 });
 
-test('with the recorded durations, every round has every area and keeps its limit, and rounds reach every scenario', () => {
+test('with the recorded durations, every lab round covers every feature area within its time limit, and every scenario eventually runs', () => {
   const results: Record<string, Result> = { ...readResults() };
   const unplayed = new Set(rotating);
   for (let round = 1; round <= 12; round++) {

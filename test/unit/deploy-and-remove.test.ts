@@ -5,7 +5,7 @@ import { startPractice } from '../../electron/engine/simulator/practice.fixture.
 
 const success = { outcome: 'success', problems: [] };
 
-test('a cluster is deployed over SSH, a second apply changes nothing, and a removed worker is as it was before', async () => {
+test('a cluster is deployed over SSH, a second apply changes nothing, and a removed worker returns to its original state', async () => {
   const practice = await startPractice(3, 1);
   onTestFinished(() => practice.close());
   const nodes = async () => (await readClusterView(practice, 'master-1'))?.nodes.map(({ name }) => name).sort();

@@ -56,7 +56,7 @@ describe('the number of nodes', () => {
     ['a table', 'name,address,role', ({ name, address }) => `${name},${address},worker`],
     ['an inventory', '[workers]', ({ name, address }) => `${name} ansible_host=${address}`],
     ['an SSH configuration', '', ({ name, address }) => `Host ${name}\n  HostName ${address}`],
-  ])('has the same limit in %s, and in the draft', (_, head, line) => {
+  ])('has the same limit in %s and in the draft as in a spec', (_, head, line) => {
     const list = (count: number) => importText([head, ...hosts(count).map(line)].join('\n'));
     const { nodes, problems } = list(limits.nodes);
     expect([nodes.length, problems]).toEqual([limits.nodes, []]);
@@ -64,7 +64,7 @@ describe('the number of nodes', () => {
     expect(list(limits.nodes + 1).problems).toMatchObject([{ code: 'import.too-large', params: { limit: limits.nodes } }]);
   });
 
-  test('has the same limit in a workbook', async () => {
+  test('has the same limit in a workbook as in a spec', async () => {
     const rows = [['name', 'address'], ...hosts(limits.nodes).map(({ name, address }) => [name, address])];
     const { nodes, problems } = await readHostList(await writeInput(await writeWorkbook(rows).toBuffer()), signal);
     expect([nodes.length, problems]).toEqual([limits.nodes, []]);

@@ -94,7 +94,7 @@ describe('parsed arguments', () => {
     expect(parseTestArguments('-w', 'dir', 'status')).toMatchObject({ workspace: 'dir' });
   });
 
-  test('are the same with short and long names; repeated options become a list', () => {
+  test('are identical for short and long option names; repeated options become a list', () => {
     expect(parseTestArguments('plan', '-f', 'a', '-b', 'b', '-w', 'c')).toEqual(
       parseTestArguments('plan', '--file', 'a', '--bundle=b', '--workspace', 'c'),
     );

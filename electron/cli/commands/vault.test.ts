@@ -38,7 +38,7 @@ const readVaultStatus = async (...more: string[]): Promise<unknown> =>
   JSON.parse((await barque('vault', 'status', '-w', workspaceDir, '--json', ...more)).out);
 
 describe('barque vault', () => {
-  test('protect encrypts a plain vault, and passphrase changes the passphrase if the old one is known', async () => {
+  test('`protect` encrypts an unencrypted vault, and `passphrase` changes the passphrase given the old one', async () => {
     expect(await readVaultStatus()).toMatchObject({ type: 'vault', state: 'plain', handedOver: [] });
     expect((await barque('vault', 'status', '-w', workspaceDir)).out).toBe('not encrypted, 2 secrets\n');
     expect(await barque('vault', 'protect', '-w', workspaceDir, '--passphrase', ourPassphraseFile)).toMatchObject({
@@ -85,7 +85,7 @@ describe('barque vault', () => {
     expect(err.split('\n')[0]).toContain(missing);
   });
 
-  test('hand-over copies the keys under another passphrase, and forget erases them once the name is confirmed', async () => {
+  test('`hand-over` copies the keys under another passphrase, and `forget` erases them once the cluster name is confirmed', async () => {
     const to = join(dir, 'copy');
     const handover = await barque(
       'vault',

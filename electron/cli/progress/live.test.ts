@@ -25,7 +25,7 @@ describe('the live view of a run', () => {
     ]);
   });
 
-  test('prefers what a step waits for to what it printed', () => {
+  test('shows what a step is waiting for instead of its output', () => {
     const state = stateAfter(
       started,
       stepStarted(1000, 'nodes-ready/m1'),

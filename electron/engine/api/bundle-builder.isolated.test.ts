@@ -125,7 +125,7 @@ describe('building a bundle', () => {
     await killed.cancel();
   });
 
-  it('stores why it failed, but not the logins', async () => {
+  it('stores the failure reason, but not the registry credentials', async () => {
     const builder = new BundleBuilder(join(dir, 'config'));
     builder.logins.set('registry.example.com', { token: 'swordfish' });
     server.handler = (_, response) => (response.writeHead(404).end(), true);

@@ -52,7 +52,7 @@ describe('a workspace without a draft', () => {
     return { stage, stands, run, spec: 'spec' in parsed ? parsed.spec : parsed.problems };
   };
 
-  test("from a handover shows the cluster's settings and that it is deployed", async () => {
+  test("shows the cluster's settings and that it is deployed, if it came from a handover", async () => {
     const dir = join(folder, 'copy');
     await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
       cost,
@@ -73,7 +73,7 @@ describe('a workspace without a draft', () => {
     expect(await openSummary(dir)).toMatchObject({ stage: 'interrupted', stands: true });
   });
 
-  test('from a handover by an earlier version, which wrote no marker file, shows the same', async () => {
+  test('shows the settings and deployed state after a handover by an earlier version, which wrote no marker file', async () => {
     const dir = join(folder, 'copy');
     await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
       cost,
@@ -97,7 +97,7 @@ describe('a workspace without a draft', () => {
     expect(await openSummary(dir)).toMatchObject({ stage: 'draft', stands: false });
   });
 
-  test('with an invalid spec has empty fields', async () => {
+  test('has empty fields if its spec is invalid', async () => {
     const { dir } = await createDeployedWorkspace();
     await writeFile(join(dir, 'cluster.yaml'), 'name: demo\n', { mode: 0o600 });
     expect(await engine.api['clusters.draft']({ dir }, signal)).toEqual(emptyDraft('demo'));

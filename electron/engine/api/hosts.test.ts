@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openEngine } from './engine.ts';
 
-test('a survey prompts for all host keys before any is accepted, even with more hosts than parallel connections', async () => {
+test('a host survey prompts for all host keys before any is accepted, even with more hosts than parallel connections', async () => {
   const { signal } = new AbortController();
   const folder = await mkdtemp(join(tmpdir(), 'barque-api-hosts-'));
   const engine = openEngine({ host: 'web', version: '0.0.0', home: join(folder, 'home'), config: join(folder, 'config') });

@@ -27,7 +27,7 @@ const isFileOpen = async (path: string): Promise<boolean> => {
   return targets.includes(path);
 };
 
-test.runIf(process.platform === 'linux')('a preview closes its bundle even if it fails', async () => {
+test.runIf(process.platform === 'linux')('a plan preview closes its bundle even if planning fails', async () => {
   const bundle = join(folder, 'site.barque');
   await writeBundle(bundle, smallBundle(), { signal });
   const { dir } = await engine.api['clusters.create']({ name: 'demo' }, signal);

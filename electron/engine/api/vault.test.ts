@@ -52,7 +52,7 @@ const createProtectedCluster = async (api: Engine['api']) => {
 };
 
 describe('a vault that the operating system’s keyring can unlock', () => {
-  test('is unlocked without its passphrase, also after a restart, until that is revoked', async () => {
+  test('is unlocked without its passphrase, also after a restart, until keyring access is revoked', async () => {
     const keychain = fakeKeyring();
     const api = openApi(keychain);
     const dir = await createProtectedCluster(api);

@@ -71,7 +71,7 @@ describe('a bundle in one file', () => {
     expect((await readBundle(dir)).read).toEqual(intactDigests);
   });
 
-  it('has the same bytes for the same parts in any order', async () => {
+  it('is byte-identical whatever the order of its contents', async () => {
     await writeBundle(file, smallBundle(), { signal });
     const { parts } = (await readBundle(file)).manifest;
     await writeBundle(join(dir, 'again'), smallBundle(parts.toReversed()), { signal });
@@ -91,7 +91,7 @@ describe('a bundle in one file', () => {
     expect((await readBundle(join(dir, 'parts.001'))).signers).toEqual([key]);
   });
 
-  it('can be opened in parts by the name of the first part or of the whole, and signed in parts', async () => {
+  it("can be split into volumes, opened by the first volume's name or the base name, and signed while split", async () => {
     const paths = await writeBundle(file, smallBundle(), { signal, split: 700 });
     expect(paths[0]).toBe(`${file}.001`);
     for (const path of [file, `${file}.001`]) expect((await readBundle(path)).read).toEqual(intactDigests);
@@ -99,7 +99,7 @@ describe('a bundle in one file', () => {
     expect((await readBundle(file)).signers).toEqual([key]);
   });
 
-  it('is refused if a part is missing or is a link', async () => {
+  it('is refused if a volume is missing or is a symlink', async () => {
     await writeBundle(file, smallBundle(), { signal, split: 100_000 });
     await rename(`${file}.002`, join(dir, 'elsewhere'));
     expect(await codesOf(readBundle(file))).toEqual(['bundle.file-size']);

@@ -68,7 +68,7 @@ describe('a kubeconfig for a user', () => {
     expect(Object.values(saved?.secrets ?? {})).not.toContain(decoded(users[0].user['client-key-data']));
   });
 
-  test("cannot overwrite the administrator's or be written elsewhere, whatever the user's name is", async () => {
+  test('cannot overwrite the admin kubeconfig or escape its directory, whatever the user name', async () => {
     await createPki();
     const { path } = await writeUserKubeconfig(workspace, site.spec, { ...alice, user: 'system:admin' }, clock);
     expect(path).toBe(join(workspace.exports, 'users', 'system_admin.conf'));

@@ -61,7 +61,7 @@ async function receiveUpdates<T>(watch: Watch<T>, times: number, onUpdate: () =>
     });
 }
 
-test('a watch polls over the same connections, and closes them when the last subscriber leaves', async () => {
+test('a status watch reuses its connections, and closes them when the last subscriber leaves', async () => {
   const { watch, log, next } = createWatch(statusWith);
   await receiveUpdates(watch, 3, next);
   expect(log).toEqual(['poll', 'poll', 'poll', 'close']);
@@ -88,13 +88,13 @@ test('a polling error reaches every subscriber', async () => {
   expect(all.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
 });
 
-test('the pause is at least ten times the duration of a poll, and longer during a run', () => {
+test('the poll interval is at least ten times the duration of a poll, and longer during a run', () => {
   expect([pauseAfter(100, false), pauseAfter(2_000, false), pauseAfter(100, true), pauseAfter(90_000, false)]).toEqual([
     5_000, 20_000, 30_000, 300_000,
   ]);
 });
 
-test('waiting for an unreachable host does not lengthen the pause', async () => {
+test('waiting for an unreachable host does not lengthen the poll interval', async () => {
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
   onTestFinished(() => clock.mockRestore());

@@ -100,7 +100,7 @@ describe('connecting to all hosts', () => {
     await Promise.all([one.allClosed(), two.allClosed()]);
   });
 
-  it('reports every unreachable host, not only the first, and closes the others', async () => {
+  it('reports every unreachable host, not only the first, and closes the other connections', async () => {
     const reachable = await server();
     const { reach, closed } = await buildOptions(['m4']);
     const spec = buildSpec(await deadPort(), reachable.port, await deadPort(), undefined);
@@ -110,7 +110,7 @@ describe('connecting to all hosts', () => {
     await reachable.allClosed();
   });
 
-  it('does not retry a refused password, on the same host or on others', async () => {
+  it('does not retry a refused password on any host', async () => {
     const servers: FakeServer[] = [];
     for (let i = 0; i < 4; i++) servers.push(await server({ login: byPassword('changed') }));
     const { reach } = await buildOptions();

@@ -67,7 +67,7 @@ describe('a backup', () => {
   );
 });
 
-test('takes a backup before an irreversible step, unless a recent one exists', async () => {
+test('is taken before an irreversible step, unless a recent backup exists', async () => {
   await setUpCluster();
   const firstSteps: (string | undefined)[] = [];
   const onPlanned = ({ plan }: Deployment) => void firstSteps.push(plan.steps[0]?.title);
@@ -83,7 +83,7 @@ test('takes a backup before an irreversible step, unless a recent one exists', a
   expect([firstSteps[0], firstSteps[1] === firstSteps[0]]).toEqual(['take-snapshot', false]);
 });
 
-test('does not count a recent backup of an earlier cluster on the same hosts', async () => {
+test('of an earlier cluster on the same hosts does not count as a recent backup', async () => {
   await setUpCluster();
   const reset: OperationRequest = { operation: 'reset', cluster: 'practice' };
   expect((await practice.operate(reset)).outcome).toBe('success');
@@ -94,7 +94,7 @@ test('does not count a recent backup of an earlier cluster on the same hosts', a
   expect(titles).toContain('keep-backup');
 });
 
-test('backs up a cluster that has no etcdutl', async () => {
+test('works on a cluster that has no etcdutl', async () => {
   await setUpCluster();
   for (const master of masters) await practice.run(master, 'rm', '-rf', `${layout.bin}/etcdutl`);
   expect(await practice.operate({ operation: 'back-up', name })).toMatchObject({ outcome: 'success', problems: [] });
@@ -145,7 +145,7 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     expect((await practice.deploy({ spec })).changes).toBe(0);
   });
 
-  test('can be started over after an interrupted restore, even with different masters', async () => {
+  test('can be restarted after an interruption, even with different masters', async () => {
     const spec = await setUpCluster(topology);
     const before = await readClusterView(practice, 'master-2');
     expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);

@@ -149,7 +149,7 @@ describe('a run', () => {
     expect(await latestDeployRequest(workspace)).toBeUndefined();
   });
 
-  it('ignores acceptances in the intent.json of an older release', async () => {
+  it('ignores accepted findings in the intent.json of an older release', async () => {
     const intent = {
       schema: 'barque-intent/v1',
       bundle: practice.hosts.bundle,

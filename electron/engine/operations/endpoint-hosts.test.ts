@@ -6,7 +6,7 @@ import { startPractice } from '../simulator/practice.fixture.ts';
 
 const { signal } = new AbortController();
 
-test('connects to and probes an endpoint host, even if only an earlier spec lists it', async () => {
+test('connects to and probes a load balancer host, even if only an earlier spec lists it', async () => {
   const practice = await startPractice(1, 1);
   try {
     const [master, { address, port, nodeAddress } = {}] = practice.spec.nodes;

@@ -70,10 +70,13 @@ it("reads the quota from the metrics if a member's status has none", async () =>
   expect(await quotas(spec)).toEqual([8 * gibibyte, 2 * gibibyte, 8 * gibibyte]);
 });
 
-it.each(topologies)('gives joining masters the new quota that the same apply sets on the others: %s', async (topology) => {
-  const saved = await savedCluster(3, 0, { topology, spare: ['master-2', 'master-3'] });
-  practice = saved.practice;
-  const spec = { ...practice.spec, etcd: { ...saved.spec.etcd, quota: '4Gi' } };
-  expect((await practice.deploy({ spec })).result).toMatchObject(success);
-  expect(await quotas(spec)).toEqual(Array(3).fill(4 * gibibyte));
-});
+it.each(topologies)(
+  'gives joining masters the new etcd quota that the same apply sets on existing masters: %s',
+  async (topology) => {
+    const saved = await savedCluster(3, 0, { topology, spare: ['master-2', 'master-3'] });
+    practice = saved.practice;
+    const spec = { ...practice.spec, etcd: { ...saved.spec.etcd, quota: '4Gi' } };
+    expect((await practice.deploy({ spec })).result).toMatchObject(success);
+    expect(await quotas(spec)).toEqual(Array(3).fill(4 * gibibyte));
+  },
+);

@@ -49,7 +49,7 @@ test('recovers from the loss of all masters by resetting the workers and restori
   expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
 });
 
-test('deletes the keys of a lost master, and issues new ones to its replacement at the same address', async () => {
+test('deletes the keys of a lost master, and issues new keys to its replacement at the same address', async () => {
   await setUpCluster('external');
   const { pki, vault } = practice.workspace;
   const readServerKey = () => practice.onHost('master-2').readFile('/etc/kubernetes/pki/apiserver.key');

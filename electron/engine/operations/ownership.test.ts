@@ -102,7 +102,7 @@ it('a reset leaves nothing of strict hardening, the registry or the systemd time
   expect(practice.onHost('master-1').listDiskContents()).toEqual(saved.before.get('master-1'));
 });
 
-it('a reset moves scheduled backups to where the next cluster does not pick them up', async () => {
+it('a reset moves scheduled backups aside, so that the next cluster does not use them', async () => {
   ({ practice } = await savedCluster(1, 0));
   writeForeignFiles('master-1', [`${layout.backups}/20260131-000000.db`]);
   const collected: Problem[] = [];

@@ -183,7 +183,7 @@ describe('replacing a master', () => {
     expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
   });
 
-  it('joins another host instead, and stays healthy when the old one comes back', async () => {
+  it('joins a different host as the replacement, and stays healthy when the old host comes back', async () => {
     ({ practice } = await savedCluster(4, 0, { spare: ['master-4'] }));
     const except = (name: string) => ({ ...practice.spec, nodes: practice.spec.nodes.filter((row) => row.name !== name) });
     practice.onHost('master-3').cutPower();
@@ -235,7 +235,7 @@ describe('replacing a master', () => {
 });
 
 describe('a reset', () => {
-  it('deletes the cluster only if its name is typed, and leaves the hosts ready for a new one', async () => {
+  it('deletes the cluster only if its name is typed, and leaves the hosts ready for a new cluster', async () => {
     const before = await setUpCluster(3, 1);
     expect(await refusals(practice.operate({ operation: 'reset', cluster: 'prod' }))).toEqual(['reset.not-named ']);
     const { name } = practice.spec;

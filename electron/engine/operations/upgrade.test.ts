@@ -177,7 +177,7 @@ it('rolls back a master whose API server cannot start, stops there, and still al
   expect(await upgrade('1.35.12')).toMatchObject(success);
 });
 
-it('resumes a paused upgrade with corrected settings, after a master lost during it was removed as the error advises', async () => {
+it('resumes a paused upgrade with corrected settings, after removing a master that was lost mid-upgrade', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const stop = new AbortController();
   const observer = (event: RunEvent) => {

@@ -57,7 +57,7 @@ describe('a stale copy of a workspace', () => {
     expect(await b.sync()).toMatchObject({ changed: false });
   });
 
-  it('is refused by every operation after nodes were added, and learns of them in a sync', async () => {
+  it('is refused by every operation after another copy added nodes, and receives those nodes in a sync', async () => {
     const spec = await twoCopies(3, 2, { spare: ['master-2', 'master-3', 'worker-2'] });
     await b.operate({ operation: 'back-up', name: backup }, { spec });
     expect((await a.deploy()).result).toMatchObject(succeeded);
@@ -90,7 +90,7 @@ describe('a stale copy of a workspace', () => {
     expect((await readClusterView(a, 'master-1'))?.nodes.map(({ name }) => name)).toEqual(['master-1', 'worker-1']);
   });
 
-  it('receives renewed certificates in a sync, and does not resume requests from before it', async () => {
+  it('receives renewed certificates in a sync, and does not resume runs requested before the sync', async () => {
     await twoCopies(1, 1);
     const cancel = new AbortController();
     const observer = ({ type }: { type: string }) => {

@@ -119,7 +119,7 @@ describe('a command', () => {
       expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     });
 
-    it('continues after an interrupted attempt, which may have stored something, but never on a completed cluster', async () => {
+    it('continues after an interrupted attempt that may have written data, but never on a fully deployed cluster', async () => {
       setGuardResult({ status: 0, output: '/registry/a\n' });
       const interrupted = { argv: ['earlier'], state: 'lost', script: succeeding, cluster: 'cluster-1' } as const;
       node.commands.set('kubeadm', { ...interrupted });
@@ -162,7 +162,7 @@ describe('a command', () => {
       node.commands.set('kubeadm', { argv: [], state: 'finished', script: failing, cluster: 'cluster-1' });
     const starts = () => node.trips.flat().filter((verb) => verb === 'start').length;
 
-    it('is retried with that resume command if it was itself a retry', async () => {
+    it('is retried with the resume command if the failed attempt was already a retry', async () => {
       failedBefore();
       node.script = (argv) => (argv.includes('--rest') ? succeeding : becomingReady());
       expect(await reconcile([command], context)).toBe('changed');
@@ -178,7 +178,7 @@ describe('a command', () => {
       expect(starts()).toBe(2);
     });
 
-    it('is not repeated if it was the first attempt: the Ready node is then another host', async () => {
+    it('is not repeated after a first attempt, because the Ready node must then be another host', async () => {
       node.script = becomingReady;
       expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(1);
@@ -278,7 +278,7 @@ describe('a command', () => {
   });
 });
 
-it('no-command stops a command that still runs, and leaves others alone', async () => {
+it('a `no-command` resource stops the named command if it still runs, and leaves others alone', async () => {
   for (const unit of ['snapshot', 'other'])
     node.commands.set(unit, { argv: [unit], state: 'running', script: { output: '', status: undefined }, cluster: 'cluster-1' });
   expect(await reconcile([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('changed');

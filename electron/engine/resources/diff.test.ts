@@ -105,20 +105,20 @@ describe('swap', () => {
     ]),
   });
 
-  it('is off if no area is on and fstab has no entry', () => {
+  it('is off if no swap device is active and fstab has no entry', () => {
     expect(differences({ kind: 'swap-off' }, stateWith(heading, '# /dev/b none swap sw 0 0\n/dev/a /swap ext4 x 0 0\n'))).toEqual(
       [],
     );
     expect(differences({ kind: 'swap-off' }, stateWith('', ''))).toEqual([]);
   });
 
-  it('is not off if an area is on, or will be after a reboot', () => {
+  it('is not off if a swap device is active, or will be after a reboot', () => {
     expect(
       differences({ kind: 'swap-off' }, stateWith(`${heading}/dev/b partition 1 0 -2\n`, 'UUID=1\tnone\tswap\tsw 0 0\n')),
     ).toEqual(['swap areas: 1 -> 0', 'swap lines in /etc/fstab: 1 -> 0']);
   });
 
-  it('is not off if a unit will turn it on after a reboot: one with its own file, not from fstab and not masked', () => {
+  it('is not off if an unmasked swap unit with its own unit file will activate it after a reboot', () => {
     const unit = (id: string, load: string, fragment: string, source = '') =>
       `SourcePath=${source}\nFragmentPath=${fragment}\nId=${id}\nLoadState=${load}\n`;
     const output = [
@@ -181,7 +181,7 @@ describe('a service', () => {
   });
 });
 
-describe('a service that is not wanted', () => {
+describe('a service that should be absent', () => {
   const resource: Resource = { kind: 'no-service', unit: 'x.service' };
   const unit = (active: string) => ({
     units: new Map([['x.service', { load: 'x', active, sub: '', enabled: '', job: false, since: undefined, stamp: undefined }]]),

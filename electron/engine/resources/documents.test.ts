@@ -15,7 +15,7 @@ const specs: readonly (readonly [string, ClusterSpec])[] = [
 ];
 
 describe("a backup copy of a host's original file", () => {
-  test.each(specs)('is never made of a file that gets a secret: %s', (_, spec) => {
+  test.each(specs)('is never created for a file that receives a secret: %s', (_, spec) => {
     const files = buildTestPlan(spec).steps.flatMap(({ resources }) =>
       resources.flatMap((resource) => (resource.kind === 'file' && containsSecret(resource.content) ? [resource.path] : [])),
     );
@@ -31,12 +31,12 @@ describe("a backup copy of a host's original file", () => {
     '/etc/etcd/pki/ca.key',
     '/var/lib/kubelet/pki/kubelet.key',
     '/root/.ssh/barque_ed25519',
-  ])('is never made of %s', (path) => {
+  ])('is never created for %s', (path) => {
     expect(classifyOwnership(path)).toBe('secret');
   });
 
   test.each(['/etc/hosts', '/etc/fstab', '/etc/kubernetes/manifests/keepalived.yaml', '/etc/etcd.env', '/root/.ssh/config'])(
-    'is made of %s, which Barque does not own and which holds no key',
+    'is created for %s, which Barque does not own and which holds no key',
     (path) => {
       expect(classifyOwnership(path)).toBe('keep');
     },

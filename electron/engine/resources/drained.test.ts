@@ -112,7 +112,7 @@ describe('after a drain', () => {
   const [other, starting] = [pod('db-1', 'w2'), pod('db-0', '', { ready: false, uid: 'new' })];
   const short = ['fewer-ready: StatefulSet shop/db 1/2'];
 
-  test('a workload is waited for until it has as many Ready pods as before, or was scaled down', async () => {
+  test('a workload is awaited until it has as many Ready pods as before, or was scaled down', async () => {
     const { drained, waitsFor, state } = clusterWith([pod('db-0', 'w1'), other], () => ({ pods: [starting, other] }));
     await drained();
     expect([await waitsFor(), await waitsFor(['w1', 'w2']), await waitsFor(['w1', 'w3'])]).toEqual([short, short, []]);

@@ -28,7 +28,7 @@ describe('images', () => {
     };
   };
 
-  it('that are missing are imported in one archive without the blobs that containerd has; present ones are only pinned', async () => {
+  it('that are missing are imported in one archive without the blobs that containerd has; present images are only pinned', async () => {
     const [pinnedImage, unpinnedImage, missing, outdated] = [
       image('r/a:1', ['base']),
       image('r/b:1', ['b']),

@@ -7,7 +7,7 @@ it('shows changed lines with a few lines around them', () => {
   );
 });
 
-it('shows a new file and an emptied one', () => {
+it('shows a new file and an emptied file', () => {
   expect(lineDiff('', 'a\nb\n')).toBe('@@ line 1 @@\n+a\n+b');
   expect(lineDiff('a\n', '')).toBe('@@ line 1 @@\n-a');
 });

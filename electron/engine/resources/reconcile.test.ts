@@ -51,7 +51,7 @@ describe('reconciling a host', () => {
     node.sysctls.set('net/ipv4/ip_forward', '0').set('kernel/hostname', 'old');
   });
 
-  it('changes it once, and afterwards needs one round trip to find no differences', async () => {
+  it('applies changes once, and then needs one round trip to confirm that nothing differs', async () => {
     const resources = allResources(binary());
     expect(await states(resources)).toEqual(resources.map(() => 'unsatisfied'));
     expect(await reconcile(resources, context)).toBe('changed');

@@ -44,7 +44,7 @@ const startUnresponsive = async () => {
   starts.length = 0;
 };
 
-describe('a service that runs', () => {
+describe('a running service', () => {
   it('is satisfied only if its probe succeeds too', async () => {
     await startUnresponsive();
     expect(await states([service()])).toEqual(['unsatisfied']);
@@ -70,7 +70,7 @@ describe('a service that runs', () => {
     expect(await states([printing('cri', 'grpc.v1')])).toEqual(['unsatisfied']);
   });
 
-  it('but fails its probe is restarted once', async () => {
+  it('that fails its probe is restarted once', async () => {
     await startUnresponsive();
     node.starts = () => {
       starts.push(unit);
@@ -81,7 +81,7 @@ describe('a service that runs', () => {
     expect(starts).toEqual([unit]);
   });
 
-  it("and still fails its probe after a restart is reported with the probe's output and its log", async () => {
+  it("that still fails its probe after a restart is reported with the probe's output and its log", async () => {
     await startUnresponsive();
     log =
       'level=info starting\nlevel=warning failed to load plugin: too many open files\nlevel=error no network\nlevel=info ready\n';
@@ -94,7 +94,7 @@ describe('a service that runs', () => {
     expect(starts).toEqual([unit]);
   });
 
-  it('and has just started is not started again', async () => {
+  it('that has just started is not started again', async () => {
     expect(await firstProblemOf(reconcile([service()], context))).toMatchObject({ code: 'service.silent' });
     expect(starts).toEqual([unit]);
   });
@@ -190,7 +190,7 @@ describe('the start of a service', () => {
   });
 });
 
-it('a service without watched files is not restarted, even if a renewal started it with some', async () => {
+it('a service without watched files is not restarted, even if a certificate renewal started it with watched files', async () => {
   node.units.set(unit, { active: 'active', enabled: 'enabled', stamp: 'sha256:of-a-renewal' });
   answering.add('x');
   expect(await states([{ ...service(), watch: [] }])).toEqual(['satisfied']);

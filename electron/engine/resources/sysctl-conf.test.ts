@@ -24,7 +24,7 @@ const harmless = [
 const before = [...conflicting, ...harmless].join('\n');
 const after = [...conflicting.map((line) => `# off for Kubernetes (Barque): ${line}`), ...harmless].join('\n');
 
-test('comments out only the lines that set a conflicting value, once', async () => {
+test('comments out only the sysctl lines that set a conflicting value, and is idempotent', async () => {
   const { node, context } = createReconcileFixture();
   expect(await reconcile([resource], context)).toBe('satisfied');
   node.put(resource.path, before);
@@ -34,17 +34,20 @@ test('comments out only the lines that set a conflicting value, once', async () 
   expect(await reconcile([resource], context)).toBe('satisfied');
 });
 
-test.skipIf(process.platform !== 'linux')("the runbook's script changes the same lines", () => {
-  const directory = mkdtempSync(join(tmpdir(), 'barque-sysctl-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const path = join(directory, 'sysctl.conf');
-  writeFileSync(path, before);
-  expect(spawnSync('sh', ['-c', `put() { cat; }\n${sysctlConf.shell({ ...resource, path })}`], { encoding: 'utf8' }).stdout).toBe(
-    after,
-  );
-});
+test.skipIf(process.platform !== 'linux')(
+  "the runbook's script comments out the same conflicting sysctl lines as a deployment",
+  () => {
+    const directory = mkdtempSync(join(tmpdir(), 'barque-sysctl-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const path = join(directory, 'sysctl.conf');
+    writeFileSync(path, before);
+    expect(
+      spawnSync('sh', ['-c', `put() { cat; }\n${sysctlConf.shell({ ...resource, path })}`], { encoding: 'utf8' }).stdout,
+    ).toBe(after);
+  },
+);
 
-test("a deployment corrects the files that are applied after Barque's own", () => {
+test("a deployment corrects sysctl files that load after Barque's own", () => {
   const sysctlFiles = ['10-network.conf', '99-sysctl.conf', '99-zz-barque.conf', 'hardening.conf'];
   const paths = planSite(buildTestSite({ facts: { w1: { sysctlFiles } } }))
     .steps.filter(({ host }) => host === 'w1')

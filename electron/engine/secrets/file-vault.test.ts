@@ -120,7 +120,7 @@ describe.each(['plain', 'encrypted'] as const)('a vault that is %s', (kind) => {
   });
 });
 
-describe('the plain vault', () => {
+describe('the unencrypted vault', () => {
   it('does not show its content in error messages', async () => {
     await writeFile(path, '{"schema":"barque-vault/plain-v1","secrets":{"a":"hunter22"', { mode: 0o600 });
     expect(JSON.stringify(await problemOf(newVault().get('a')))).not.toContain('hunter');
@@ -196,7 +196,7 @@ describe('the encrypted vault', () => {
     expect(await costs(), 'never cheaper').toBe('"scrypt":{"N":32,"r":2,"p":1}');
   });
 
-  it('refuses a plain vault that replaced it', async () => {
+  it('refuses an unencrypted vault file that replaced it', async () => {
     const vault = await encrypted();
     await rm(path);
     expect(await codeOf(vault.set('b', 'x'))).toBe('vault.tampered');
@@ -204,7 +204,7 @@ describe('the encrypted vault', () => {
     expect(await codeOf(vault.get('a'))).toBe('vault.tampered');
   });
 
-  it('can be unlocked by a trusted protector', async () => {
+  it('can be unlocked by a trusted key protector, such as the OS keyring', async () => {
     const mask = (bytes: Uint8Array) => Promise.resolve(bytes.map((byte) => byte ^ 0x5a));
     const keychain: KeyProtector = { name: 'keychain', protect: mask, recover: mask };
     const vault = await encrypted();

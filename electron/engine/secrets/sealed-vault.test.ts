@@ -75,7 +75,7 @@ describe('the file of an encrypted vault', () => {
     expect(await refusal(open(intact + intact))).toMatch(/^(vault.damaged|workspace.broken)$/);
   });
 
-  it('is refused with the header of another vault, even with the same passphrase, or of an earlier file', async () => {
+  it('is refused with the header of another vault, even with the same passphrase, or the header of an earlier file', async () => {
     const first = await sealNew({ a: '1' }, passphrase, cost);
     const other = await sealNew({ a: '2' }, passphrase, cost);
     const swapped = { ...first.sealed, header: other.sealed.header };

@@ -6,7 +6,7 @@ const signal = new AbortController().signal;
 const vault = (content: Record<string, string>) => ({ get: (name: string) => Promise.resolve(content[name]) });
 
 describe('Secrets', () => {
-  it('prefers provided secrets to those in the vault, and prompts for neither', async () => {
+  it('prefers provided secrets to those in the vault, and does not prompt if either exists', async () => {
     const ask = () => Promise.reject(new Error('asked'));
     const secrets = new Secrets(new Map([['a', 'given-a']]), vault({ a: 'kept-a', b: 'kept-b' }), ask, signal);
     expect([await secrets.get('a'), await secrets.get('b')]).toEqual(['given-a', 'kept-b']);

@@ -42,7 +42,7 @@ describe('deploying to practice hosts', () => {
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('finds every program that kubeadm needs', async () => {
+  it('finds every binary that kubeadm needs', async () => {
     practice = await startPractice(1, 1, 1000, 'memory');
     const fleet = await practice.connect();
     const facts = await survey(practice.spec, fleet, signal);

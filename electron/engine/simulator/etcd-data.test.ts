@@ -35,7 +35,7 @@ afterEach(async () => {
 describe('a practice cluster with an external etcd', () => {
   beforeEach(() => deployCluster('external'));
 
-  it('reports the same on every master: uid, namespaces and nodes', async () => {
+  it('reports the same uid, namespaces and nodes on every master', async () => {
     const [one, two] = [await waitForView('master-1'), await waitForView('master-2')];
     expect(two).toEqual(one);
     expect(one.uid).toMatch(/^[0-9a-f-]{36}$/);
@@ -50,7 +50,7 @@ describe('a practice cluster with an external etcd', () => {
     expect(new Set(one.nodes.map(({ uid }) => uid)).size).toBe(4);
   });
 
-  it('is empty after all members restart with a new data directory, and has its data again with the old one', async () => {
+  it('is empty after all members restart with a new data directory, and has its data again with the old directory', async () => {
     const before = await waitForView('master-1');
     const moveTo = async (from: string, to: string) => {
       for (const host of masters) onHost(host).stopUnit(layout.etcdUnit);

@@ -179,7 +179,7 @@ describe('a partly deployed practice cluster', () => {
     expect((await readRecord(practice.workspace.dir))?.spec.network.podSubnet).toBe('10.60.0.0/16');
   });
 
-  it('refuses a different pod subnet after kubeadm init, and resumes with the original one', async () => {
+  it('refuses a different pod subnet after kubeadm init, and resumes with the original subnet', async () => {
     practice = await startPractice(3, 1, 1000, 'memory');
     ({ spec } = practice);
     await cancelAfter('init/master-1');

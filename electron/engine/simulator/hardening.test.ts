@@ -76,7 +76,7 @@ it('new masters do not encrypt Secrets before the existing masters can decrypt t
   expect([state, listEncryptionModes()]).toEqual([{ secrets: 'encrypted', unsafe: [] }, ['encrypts']]);
 });
 
-it('keeps the masters’ encryption key when the vault has a different one', async () => {
+it('keeps the masters’ encryption key when the vault has a different key', async () => {
   practice = await startPractice(1, 0, 1000, 'memory');
   await practice.deploy({ spec: specWith('strict') });
   const key = await practice.workspace.vault.get(encryptionKey);

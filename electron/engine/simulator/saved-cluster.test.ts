@@ -18,7 +18,7 @@ test('a saved cluster is restored without the changes of an earlier test', async
   expect(await practice.deploy({ spec })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
 });
 
-test('a cluster is deployed again if another program has taken a port of the saved one', async () => {
+test('a saved test cluster is deployed again if another process has taken one of its ports', async () => {
   const { practice: first } = await savedCluster(1, 1);
   await first.close();
   const other = createServer().listen(first.hosts.all[0]?.port, '127.0.0.1');

@@ -18,7 +18,7 @@ const timer = unitPath(scheduledBackups.timer);
 const listHostsWithTimer = () =>
   ['master-1', 'master-2', 'master-3'].filter((host) => practice.onHost(host).readFile(timer) !== undefined);
 
-it('apply enables scheduled backups, backup fetches the newest, and a later apply disables them', async () => {
+it('apply enables scheduled backups, `backup` fetches the newest snapshot, and a later apply disables them', async () => {
   ({ practice } = await savedCluster(3, 1));
   const { spec, workspace } = practice;
   const scheduled = { ...spec, backup: { interval: '6h', retention: 14 } } as const;

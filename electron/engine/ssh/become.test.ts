@@ -163,7 +163,7 @@ describe('starting a shell for a user who is already root', () => {
 });
 
 describe('becoming root with sudo', () => {
-  it('passes the password to sudo, and nothing of it to the script', async () => {
+  it('passes the password to sudo, and never to the script', async () => {
     const { login, attempts } = await host({ become: sudoWithSecret });
     const transport = await login();
     const stream = await transport.startRoot(oneLine, neverAborted);
@@ -180,7 +180,7 @@ describe('becoming root with sudo', () => {
     expect(await attempts()).toBe('');
   });
 
-  it('opens shells in parallel once a host needed no password, and still sends it to a host that prompts', async () => {
+  it('opens shells in parallel once a host needed no password, and still sends the password to a host that prompts', async () => {
     const passwordless = await host({ become: sudoWithSecret, mode: 'nopasswd' });
     const first = await passwordless.login();
     await collect(await first.startRoot(rootScript('printf fine'), neverAborted));

@@ -6,7 +6,7 @@ const credential: Credential = { use: 'login', user: 'ops', kind: 'password', se
 const neverAborted = new AbortController().signal;
 
 describe('CredentialGate', () => {
-  it('lets one host try, and the others continue together once it was accepted', async () => {
+  it('lets one host try a credential, and the others continue together once it was accepted', async () => {
     const gate = new CredentialGate();
     const order: string[] = [];
     const first = await gate.enter(credential, 'm1', neverAborted);
@@ -17,7 +17,7 @@ describe('CredentialGate', () => {
     expect(order[0]).toBe('m1 accepted');
   });
 
-  it('refuses all others if the first was refused, and names that host', async () => {
+  it('blocks all other hosts if the first refused the credential, and names that host', async () => {
     const gate = new CredentialGate();
     const first = await gate.enter(credential, 'm1', neverAborted);
     const others = ['m2', 'm3'].map((host) => problemOf(gate.enter(credential, host, neverAborted)));

@@ -26,7 +26,7 @@ describe('openHostKeys', () => {
     expect(reopened.types('[10.0.0.2]:2222')).toEqual(['ssh-rsa']);
   });
 
-  it('reports a changed key, also of another type, with the fingerprint of the stored one', async () => {
+  it('reports a changed key, also of another type, with the fingerprint of the stored key', async () => {
     const keys = await openHostKeys(file);
     await keys.pin('[10.0.0.1]:22', 'ssh-ed25519', 'AAAA');
     expect(keys.check('[10.0.0.1]:22', 'ssh-ed25519', 'BBBB')).toEqual({ changed: fingerprint('AAAA') });

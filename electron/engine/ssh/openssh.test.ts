@@ -99,7 +99,7 @@ describeWithSshd(`OpenSSH${skipReason === undefined ? '' : ` (skipped: ${skipRea
     expect(failed).toMatchObject({ code: 'ssh.method-not-offered', params: { offered: ['publickey'] } });
   });
 
-  it('allows one session with MaxSessions 1, and another one after it', async () => {
+  it('allows one session at a time with MaxSessions 1', async () => {
     const transport = await login(await sshd('MaxSessions=1'));
     const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
     expect((await problemOf(transport.startRoot(rootScript('echo'), neverAborted))).code).toBe('ssh.no-more-sessions');

@@ -40,7 +40,7 @@ function connections() {
 }
 const script = { text: '', ready: '', begin: '' };
 
-it('uses the new connection after a loss, and closes the old one', async () => {
+it('uses the new connection after a connection loss, and closes the old connection', async () => {
   const fake = connections();
   const transport = await openReconnecting(fake.open, neverAborted);
   await transport.startRoot(script, neverAborted);

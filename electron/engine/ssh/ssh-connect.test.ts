@@ -81,7 +81,7 @@ describe('logging in', () => {
     });
   });
 
-  it('answers a single hidden prompt with the password, if the host accepts passwords only in that way', async () => {
+  it('answers a single hidden prompt with the password if the host offers only keyboard-interactive', async () => {
     const host = await server({
       login: (context) => {
         byPrompt({ prompt: 'Geheim? ', echo: false }, 'lab')(context);

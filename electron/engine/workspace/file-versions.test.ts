@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { supportedSchemaIfNewer } from '../../../shared/model/file-versions.ts';
 
-test('a stored file counts as too new only if its schema version is above the latest known one', () => {
+test('a stored file counts as too new only if its schema version is above the latest known version', () => {
   expect(supportedSchemaIfNewer('barque-run/v5')).toBe('barque-run/v4');
   for (const schema of ['barque-run/v2', 'barque-run/v1', 'barque-other/v9', 'barque-run', 'constructor/v9', '']) {
     expect(supportedSchemaIfNewer(schema)).toBeUndefined();

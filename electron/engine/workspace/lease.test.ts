@@ -106,7 +106,7 @@ describe('the lease of a workspace', () => {
     }
   });
 
-  it('never removes the lock file of another holder, after somebody removed the first one by hand', async () => {
+  it("never removes another holder's lock file after its own was deleted manually", async () => {
     const path = join(dir, 'lease.json');
     const first = await takeLease(dir, 'first');
     await rm(path);

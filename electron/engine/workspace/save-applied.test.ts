@@ -31,14 +31,14 @@ async function applyWithDraft(draft: Draft | undefined) {
   return stored.draft;
 }
 
-test('a draft without changes follows a spec that the command line applies', async () => {
+test('an unedited draft is updated to the spec that the CLI applies', async () => {
   const draft = await applyWithDraft({ ...specToDraft(before), bundle: '/media/old.barque' });
   expect(draft && draftToSpec(draft)).toMatchObject({ spec: after });
   expect(draft?.bundle).toBe('/media/new.barque');
   expect(await applyWithDraft(undefined)).toBeUndefined();
 });
 
-test('a draft with changes keeps them, and does not offer to undo what the command line applied', async () => {
+test('an edited draft keeps its edits, and does not offer to undo what the CLI applied', async () => {
   const draft = specToDraft(before);
   const unfinishedNode = { ...emptyNode('n7'), name: 'half typed' };
   const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), unfinishedNode];

@@ -94,7 +94,7 @@ describe('a workspace', () => {
     expect(() => workspace.journalOf('../../etc')).toThrow(RangeError);
   });
 
-  it('is beside the spec by default', () => {
+  it('is stored next to the spec file by default', () => {
     expect(defaultWorkspace('/home/ops/site/cluster.yaml', 'prod')).toBe('/home/ops/site/prod.barque');
   });
 });

@@ -34,7 +34,7 @@ test('the form is converted into a request, with one list entry for each line', 
   });
 });
 
-test('a request is converted back into the same form', () => {
+test('a bundle build request round-trips through the form', () => {
   const dvd = { ...debian, repositories: '/media/debian-12-DVD-1.iso', isoSums: '/media/SHA256SUMS' };
   for (const systems of [[debian], [dvd]]) {
     const result = formToRequest({ ...filled, systems });

@@ -41,7 +41,7 @@ test('groups by check, with no empty groups and no finding dropped', () => {
   expect(groupFindings([], 'check', [], ['m1'])).toEqual([]);
 });
 
-test('the same finding on several hosts is one card, except when grouped by host', () => {
+test('a finding shared by several hosts is shown as one card, except when grouped by host', () => {
   const both = [firewall('m1'), selinux('m1'), firewall('w1')];
   expect(summariseGroups(both, 'severity', [], ['m1', 'w1'])).toEqual([
     ['blocker', ['check.firewall m1 w1']],

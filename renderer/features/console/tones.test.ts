@@ -77,7 +77,7 @@ test.each(['login', 'host-key'] as const)('a Ready node does not count as lost w
   expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, faults: { severity: 'unknown' } }]);
 });
 
-test('an unfinished deployment that may have left data is distinguished from one that has not', () => {
+test('an unfinished deployment is shown differently depending on whether it may have left data', () => {
   expect(deriveDisplayState(inState({ kind: 'begun', founded: false }))).toBe('begun');
   expect(deriveDisplayState(inState({ kind: 'begun', founded: true }))).toBe('founded');
 });

@@ -11,7 +11,7 @@ const stepEvents = (id: string, outcome: 'changed' | 'failed'): RunEvent[] => [
   { at: 2, type: 'step-finished', step: id, outcome, problems: [] },
 ];
 
-test('a host is good when all its steps are done, and bad as soon as one failed', () => {
+test('a host is shown as succeeded when all its steps are done, and as failed as soon as one step fails', () => {
   const events: readonly RunEvent[] = [
     { at: 0, type: 'run-started', run: 'r', cluster: 'c', steps },
     ...stepEvents('a', 'changed'),

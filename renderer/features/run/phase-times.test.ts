@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { phaseTimes } from './phase-times.ts';
 
-test('a phase lasts from its first step to its last, or until now, and has the worst of their states', () => {
+test('a phase lasts from its first step to its last, or until now, and takes the worst state of its steps', () => {
   const steps = [
     { phase: 'prepare', status: 'failed', startedAt: 20, finishedAt: 50 },
     { phase: 'prepare', status: 'changed', startedAt: 10, finishedAt: 30 },

@@ -51,7 +51,7 @@ function simulateChain(shipment: BlobDistribution, { links }: Chain): Map<string
   return after;
 }
 
-test('each host receives exactly what the previous one sends, in the same order, and sends only what it has', () => {
+test('each host in a relay chain receives exactly what its predecessor sends, in order, and sends only blobs that it has', () => {
   fc.assert(
     fc.property(anyShipment, anyTopology, (shipment, topology) => {
       const chain = buildChain(shipment, topology);
@@ -60,7 +60,7 @@ test('each host receives exactly what the previous one sends, in the same order,
   );
 });
 
-test('if every host can forward, one chain is enough, and the operator sends each missing blob once', () => {
+test('if every host can forward, one relay chain is enough, and the operator’s machine sends each missing blob once', () => {
   fc.assert(
     fc.property(anyShipment, (shipment) => {
       const chain = buildChain(shipment, fullMesh);
@@ -116,7 +116,7 @@ test('the first master comes first, and its first blobs are sent first', () => {
   ]);
 });
 
-test('after a host in the middle failed, the hosts before it send its blobs, and the operator sends nothing again', () => {
+test('if a host in the middle of a relay chain fails, its predecessors send its blobs, and nothing is uploaded again', () => {
   const all = new Map(
     digests.map((digest): [string, BlobProgress] => [digest, { bytes: sizes.get(digest) ?? 0, complete: true }]),
   );

@@ -96,7 +96,7 @@ const requires = (...entries: string[]) =>
 const rpmPackages = (xml: string) => rpmPackageReader()(xml);
 
 describe('RPM packages', () => {
-  it('are parsed the same for any chunk size, each as soon as its element ends', () => {
+  it('are parsed identically for any chunk size, each as soon as its XML element ends', () => {
     const xml = metadata(rpm('a', '<packager>&lt;/package&gt;</packager>'), rpm('b', requires('name="a"')));
     const whole = rpmPackages(xml);
     expect(whole.map(({ name }) => name)).toEqual(['a', 'b']);

@@ -108,7 +108,7 @@ describe('the certificate inventory', () => {
       expect(needsAttention(entry(parsedCertificate(), match), at, 30)).toBe(false);
   });
 
-  test('sorts certificates by expiry, missing ones first', () => {
+  test('sorts certificates by expiry, missing certificates first', () => {
     const [late, soon, none] = [
       entry(parsedCertificate()),
       entry(parsedCertificate({ notAfter: '2026-06-02T00:00:00.000Z' })),

@@ -100,7 +100,7 @@ describe('exporting certificates', () => {
     expect(new Set(files).size).toBe(files.length);
   });
 
-  test('uses cfssl’s file names for etcd in the classic layout', () => {
+  test('uses cfssl’s .pem file names for etcd in the `classic` layout', () => {
     const names = ['ca', 'client', 'server', 'peer'].flatMap((name) => [`${name}-key.pem`, `${name}.pem`]).sort();
     const files = cfsslLayout(clusterOf())
       .filter((file) => file.host === 'm3')

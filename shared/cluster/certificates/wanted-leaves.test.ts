@@ -18,7 +18,7 @@ const namesMatching = (policies: Readonly<Record<string, string>>, pattern: RegE
   Object.keys(policies).filter((name) => pattern.test(name));
 
 describe('choosing the leaf certificates that a deployment issues', () => {
-  test('on a first run, includes those of the masters, the kubelets of joining masters, and the operator', () => {
+  test('on a first run, includes the certificates of the masters, the kubelets of joining masters, and the operator', () => {
     const all = reissuePolicies('external', ['m2', 'm3', 'w1'], 'preparing');
     expect(namesMatching(all, /^(apiserver|front-proxy)/)).toHaveLength(9);
     expect(namesMatching(all, /^kubelet/)).toEqual(['kubelet.m2', 'kubelet.m3']);
@@ -35,7 +35,7 @@ describe('choosing the leaf certificates that a deployment issues', () => {
     expect(namesMatching(reissuePolicies('external', [], 'founding'), /^kubelet/)).toEqual([]);
   });
 
-  test('includes those that kubeadm and the kubelets would generate if the validity is not one year', () => {
+  test('includes the certificates that kubeadm and the kubelets would generate if the validity is not one year', () => {
     const certificates = { ...buildTestSpec().certificates, validity: { authorities: 3650, leaves: 3650 } };
     const selfIssued = (joining: readonly string[], stage: LeafStage) => {
       const all = reissuePolicies('external', joining, stage, certificates);
@@ -46,7 +46,7 @@ describe('choosing the leaf certificates that a deployment issues', () => {
     expect(selfIssued(['m2'], 'founding')).toContain('scheduler.m1 never');
   });
 
-  test('reissues those of an external etcd only after expiry, and treats a stacked etcd like the rest of the master', () => {
+  test('reissues external etcd certificates only after expiry, and treats stacked etcd certificates like the master’s others', () => {
     const external = reissuePolicies('external', ['m2'], 'preparing');
     expect(namesMatching(external, /^etcd\./)).toHaveLength(7);
     expect(namesMatching(external, /^etcd\./).every((name) => external[name] === 'when-ended')).toBe(true);

@@ -97,7 +97,7 @@ describe('reconciling etcd membership', () => {
   });
 });
 
-test('reports the stage of an etcd member, and whether it is the desired one', () => {
+test('reports the membership stage of an etcd member, and whether that is the desired stage', () => {
   const { members } = buildMembership({ ...three, m4: learner, m5: unstarted });
   const stages = ['m3', 'm4', 'm5', 'm6'].map((name) => findMemberStage(members, desired(name, 'listed')));
   expect(stages.map(({ stage, isWanted }) => [stage, isWanted])).toEqual([

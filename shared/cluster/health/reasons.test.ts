@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { filterReasons } from './reasons.ts';
 
-test('keeps the reasons of the named nodes, without duplicates or empty ones', () => {
+test('keeps the NotReady reasons of the named nodes, without duplicate or empty reasons', () => {
   const lines = [
     'm1: KubeletReady: kubelet is posting ready status',
     'w1: NodeStatusUnknown: Kubelet stopped posting node status.',

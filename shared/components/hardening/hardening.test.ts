@@ -73,7 +73,7 @@ test('a strict cluster logs who read a secret, and never what is in it', () => {
   expect(rules.indexOf(first ?? { level: '' })).toBeLessThan(general);
 });
 
-test('the key that Secrets are encrypted with is a secret of the vault, and no document shows it', () => {
+test('the Secrets encryption key is stored in the vault, and appears in no rendered document', () => {
   const files = hardenings.strict.masters({ minor: 34, namespaces: [] }).resources;
   const withSecrets = files.flatMap((file) => ('content' in file && containsSecret(file.content) ? [file] : []));
   expect(withSecrets).toMatchObject([{ path: '/etc/kubernetes/hardening/encryption.yaml', mode: 0o600 }]);

@@ -26,7 +26,7 @@ describe.each([
 ])('the VXLAN port of %s', (kind, defaultPort, inManifest) => {
   const [before, spec] = [specWith({ kind }), specWith({ kind, port: 4790 })];
 
-  test('is in the manifest, and is the one that firewalls and the connectivity check use', () => {
+  test('is consistent across the manifest, the firewall rules and the connectivity check', () => {
     const udp = (candidate: ClusterSpec) =>
       flowsToRole('worker', candidate, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
     expect([udp(before), udp(spec)]).toEqual([[defaultPort], [4790]]);
@@ -56,7 +56,7 @@ describe.each([
   });
 });
 
-test('Flannel gets the default port explicitly, or it would keep a device with the previous one', () => {
+test('Flannel gets the default port explicitly, or it would keep a VXLAN device with the previous port', () => {
   expect(cniManifest(buildTestPlan(specWith({ kind: 'flannel' })))).toContain('"Port": 8472');
 });
 
@@ -77,7 +77,7 @@ test('a new port is refused if another process uses it, but not if an earlier at
   ]);
 });
 
-test('a NodePort, or a port of an add-on, cannot be used', () => {
+test('the VXLAN port cannot be a NodePort or a port of an add-on', () => {
   const applications = [{ kind: 'metallb', addresses: ['10.0.0.200-10.0.0.220'] }];
   const refused = (port: number) => validateSpec(specWith({ kind: 'flannel', port }, { applications }));
   for (const port of [30_000, 7946])

@@ -27,7 +27,7 @@ function planFetch(...answers: readonly HostQueryResult[]) {
 }
 
 describe('fetching a scheduled backup', () => {
-  test('takes the newest, and ignores names in the future', () => {
+  test('takes the newest snapshot, and ignores file names with future timestamps', () => {
     expect(planFetch(listing(7, -9000), listing(1), noDirectory)).toEqual({ refused: [], warnings: [], kept: [nameHoursAgo(1)] });
     expect(planFetch(listing(-9000), listing(), noDirectory).refused).toEqual(['backup.none-scheduled']);
   });

@@ -58,7 +58,7 @@ describe('the plan of a drill', () => {
     expect([intent.backup, planDrill().backup]).toEqual(['if-possible', 'none']);
   });
 
-  test('heals every host that a fault may have hit if the drill is cancelled', () => {
+  test('restores every host that a fault may have hit if the drill is cancelled', () => {
     const healSteps = planDrill().cleanup?.filter(({ kind }) => kind.title === 'heal-fault');
     expect(healSteps?.map(({ node }) => node.name)).toEqual(['m1', 'm2', 'm3', 'w2']);
   });
@@ -147,7 +147,7 @@ describe('with LVS', () => {
     endpointHosts: reachable.map((host) => runningDirector(host)),
   });
 
-  test('freezes Keepalived on a director, and heals it there after a cancel', () => {
+  test('freezes Keepalived on a director, and unfreezes it after cancellation', () => {
     const { refused, steps, cleanup = [] } = planDrill({}, { faults: ['keepalived'] }, withDirectors([3, 4]));
     const names = ['lvs-10-0-0-3', 'lvs-10-0-0-4'];
     expect(refused).toEqual([]);
@@ -155,7 +155,7 @@ describe('with LVS', () => {
     expect(cleanup.slice(0, -1).map(({ node }) => node.name)).toEqual(names);
   });
 
-  test('refuses a drill with a single director, or with an unreachable one', () => {
+  test('refuses a drill with a single director, or with an unreachable director', () => {
     expect(refusals({}, {}, withDirectors([3]))).toEqual(['check.one-director']);
     expect(refusals({}, {}, withDirectors([3, 4], [3]))).toEqual(['drill.degraded']);
   });

@@ -20,7 +20,7 @@ test('an outage passes up to its budget, and fails beyond it', () => {
   expect(findingCodes((probe, seconds) => probe === 'dns' && seconds <= 5.1)).toEqual(['drill.over-budget']);
 });
 
-test('persistent partial failures are attributed to the load balancer only if there is one', () => {
+test('persistent partial failures are attributed to the load balancer only if the cluster has one', () => {
   expect(findingCodes(everyThird)).toEqual(['drill.no-health-check']);
   expect(findingCodes(everyThird, { isBalanced: false })).toEqual(['drill.keeps-failing']);
   expect(findingCodes((probe, seconds, n) => seconds < 6 && everyThird(probe, seconds, n))).toEqual([]);

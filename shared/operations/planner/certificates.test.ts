@@ -52,7 +52,7 @@ describe('the certificates installed on a master for kubeadm', () => {
       expect([path, mode]).toEqual([path, path.endsWith('.key') ? 0o600 : 0o644]);
   });
 
-  test("include the self-signed CA certificate if the company's CA signed the cluster's", () => {
+  test("include the self-signed CA certificate if the company's CA signed the cluster CA", () => {
     const certificate = '-----BEGIN CERTIFICATE-----\nTUlJ\n-----END CERTIFICATE-----\n';
     const spec = { certificates: { ...buildTestSpec().certificates, parent: { certificate, secret: 'company-ca' } } };
     expect(planFiles({ spec }).map((f) => f.path)).toContain(`${pki}/ca-self-signed.crt`);
@@ -65,7 +65,7 @@ describe('the files of an external etcd member', () => {
     return { site, paths: etcdMemberPki(site, site.first).map((file) => file.path) };
   };
 
-  test("use kubeadm's file names, or the classic .pem names if the spec selects them", () => {
+  test("use kubeadm's file names, or .pem names with `etcd.files: classic`", () => {
     expect(planMemberFiles('standard').paths).toEqual(
       ['ca.crt', ...pairs('server', 'peer', 'client')].map((name) => `/etc/etcd/pki/${name}`),
     );

@@ -14,10 +14,10 @@ test('a resumed replacement removes only nodes that are still members, whatever 
   expect(findPendingRemovals(['m3'], renamed, recordWithoutNodes(record, ['m3']), ['m3'])).toEqual([]);
 });
 
-test('keeps an unknown name, so that it is refused later, if no node is waiting to join', () => {
+test('keeps an unknown node name, so that the removal is refused later, if no node is waiting to join', () => {
   expect(findPendingRemovals(['m9'], spec, record, [])).toEqual(['m9']);
 });
 
-test('keeps a mistyped name, so that it is refused later, even if another node is waiting to join', () => {
+test('keeps a mistyped node name, so that the removal is refused later, even if another node is waiting to join', () => {
   expect(findPendingRemovals(['mastr-2'], spec, recordWithoutNodes(record, ['w1']), ['m3'])).toEqual(['mastr-2']);
 });

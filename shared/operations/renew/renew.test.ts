@@ -56,7 +56,7 @@ describe('the plan of a renewal', () => {
       expect(findStep({ cluster: '', kubernetes: '', steps }, `take-part/${step.host}`).needs).toEqual([step.id]);
   });
 
-  test('changes no file until the other masters are ready and this one has released the VIP and the etcd leadership', () => {
+  test('changes no file on a master until the others are ready and it has released the VIP and the etcd leadership', () => {
     const order = resourceNames(findStep(plan(), 'renew/m2'));
     const first = order.findIndex((name) => name.startsWith('/'));
     expect(order.slice(0, first)).toEqual(['api-servers-ready', 'stands-aside', 'etcd-quorum', 'follows']);

@@ -96,7 +96,7 @@ describe('the plan of a restore', () => {
     ]);
   });
 
-  test('continues with the masters that are not restored, and stops nothing if all are', () => {
+  test('resumes on the masters that are not yet restored, and stops nothing if all are restored', () => {
     const cluster = buildCluster();
     const some = stepIds(cluster, planWith(restore, cluster, request, respondRestored(true, false, true)));
     expect(some.filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
@@ -135,7 +135,7 @@ describe('the plan of a restore', () => {
     );
   });
 
-  test('registers nodes again that joined since, and removes those that the cluster no longer has', () => {
+  test('re-registers nodes that joined after the backup, and deletes nodes that were removed after it', () => {
     const cluster = buildCluster();
     const { record } = cluster;
     const joinedAt = parseBackupTime(name) + 1000;
@@ -193,7 +193,7 @@ describe('the plan of a restore', () => {
       ]);
   });
 
-  test("is refused if immutable settings differ from the backup's, and leaves mutable ones to the next apply", () => {
+  test("is refused if immutable settings differ from the backup's, and leaves mutable settings to the next apply", () => {
     const { spec } = buildCluster();
     const withNetwork = (network: Partial<typeof spec.network>) =>
       buildCluster({}, { backup: { record: buildTestRecord({ ...spec, network: { ...spec.network, ...network } }) } });

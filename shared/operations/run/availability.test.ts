@@ -32,6 +32,6 @@ it('keeps only the longest outages, and finds the longest within an interval', (
   ]);
 });
 
-it('never reports what was not measured as available', () => {
+it('never reports unmeasured availability as available', () => {
   expect(availabilityLines([tallySamples('????')], 'en')[0]).toContain('not measured');
 });

@@ -121,7 +121,7 @@ describe('reduce', () => {
     expect(state.problems.map((one) => findStepWithProblem(state, one)?.id)).toEqual(['etcd/m1', undefined]);
   });
 
-  it('tracks how long a step has been waiting for the same thing', () => {
+  it('tracks how long a step has been waiting for an unchanged condition', () => {
     const waiting = (at: number, what: string): RunEvent => ({ at, type: 'step-waiting', step: 'etcd/m1', what });
     const state = stateAfter(start(1100, 'etcd/m1'), waiting(1200, 'm2'), waiting(1300, 'm2'));
     expect(stepOf(state, 'etcd/m1')).toMatchObject({ waitingFor: 'm2', since: 1200, lastEventAt: 1300 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Vector } from './vector.ts';
 
-it('changing an item leaves earlier versions unchanged', () => {
+it('changing an item of a persistent vector leaves earlier versions unchanged', () => {
   const sizes = fc.oneof(fc.integer({ min: 0, max: 40 }), fc.constantFrom(1023, 1024, 1025, 2048, 33_000));
   fc.assert(
     fc.property(sizes, fc.array(fc.tuple(fc.nat({ max: 33_100 }), fc.integer())), (size, changes) => {

@@ -61,7 +61,7 @@ describe('a removed or locked feature gate', () => {
     ['SidecarContainers=false,SidecarContainers=true', []],
     ['AllowServiceLBStatusOnNonLB=True', ['locked-gate AllowServiceLBStatusOnNonLB 32']],
     ['AllowServiceLBStatusOnNonLB=false', []],
-  ])('is reported as locked only if it is set to the other value: %s', (value, expected) => {
+  ])('is reported as locked only if it is set to the opposite of its locked value: %s', (value, expected) => {
     expect(removedApiServerArgs([{ name: 'feature-gates', value }], 31, 33)).toEqual(expected);
   });
 

@@ -227,7 +227,7 @@ describe('on an existing cluster', () => {
     expect([isAccepted('1.34.1'), isAccepted('1.33.4')]).toEqual([true, false]);
   });
 
-  test('the same spec is refused when the cluster is rebuilt', () => {
+  test('a spec with a Barque-managed key is refused when the cluster is rebuilt', () => {
     expect(findings(text, {}, { known: { record } })).toEqual([expect.stringMatching(/^refuses owned/)]);
   });
 });

@@ -40,8 +40,8 @@ kubeProxy:
 kubernetesVersion: v1.10.3
 `;
 
-describe('the kubeadm configuration', () => {
-  test('equals the original, and only advertiseAddress differs between masters', () => {
+describe('the kubeadm configuration for a manual installation', () => {
+  test('matches the reference configuration, and only advertiseAddress differs between masters', () => {
     const [first, second] = site.masters.map((master) => masterConfiguration(site, master));
     expect(first).toBe(original);
     expect(second).toBe(original.replace('Address: 192.168.2.11', 'Address: 192.168.2.12'));

@@ -42,7 +42,7 @@ test('with LVS, the API is reached through the director that has the VIP, and ea
   expect(text.match(/wire held/g)).toHaveLength(4);
 });
 
-test('draws the unhealthy nodes of a large cluster in preference to healthy ones', () => {
+test('draws the unhealthy nodes of a large cluster in preference to healthy nodes', () => {
   const all = nodes(60).map((node) => (node.name === 'n59' ? { ...node, state: 'bad' as const } : node));
   expect(render(all)).toContain('>n59<');
   expect(render(all)).toContain('and 44 more');

@@ -206,7 +206,7 @@ describe('converting a spec to a draft', () => {
     expect(specFrom(specToDraft(spec))).toEqual(spec);
   });
 
-  test('turns the spec of a draft into a draft with the same spec', () => {
+  test('round-trips a spec that was generated from a draft', () => {
     fc.assert(
       fc.property(anyDraft, (typed) => {
         const result = draftToSpec(typed);

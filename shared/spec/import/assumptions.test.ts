@@ -49,7 +49,7 @@ test.each([
     'apiVersion: apps.sealos.io/v1beta1\nkind: Cluster\nspec: { hosts: [{ ips: ["2001:db8::a:11"], roles: [master] }] }',
     'master01',
   ],
-])('a host with an IPv6 address keeps its role, and the cause is named: %j', (text, name) => {
+])('a host with only an IPv6 address is imported with its role, and its address is reported as unsupported: %j', (text, name) => {
   expect(summarizeImport(text).slice(1)).toEqual([
     `${name} master`,
     `left host ${name} (2001:db8::a:11): ipv6`,
@@ -57,7 +57,7 @@ test.each([
   ]);
 });
 
-test('a host with both kinds of address is reached by IPv4', () => {
+test('a host with both IPv4 and IPv6 addresses is imported with the IPv4 address', () => {
   expect(summarizeImport('[masters]\nm1 ansible_host=2001:db8::11 ip=192.0.2.11').slice(1)).toEqual([
     'm1 master address=192.0.2.11',
     'left host m1 (2001:db8::11): ipv6',

@@ -39,7 +39,7 @@ test.each([
   expect(summarizeImport(text).filter((one) => one === line)).toEqual([line]);
 });
 
-test('a password in a ProxyCommand is a secret, and no part of the address', () => {
+test('a password in a ProxyCommand is treated as a secret, not as part of the address', () => {
   const command = 'sshpass -p hunter2 ssh -W %h:%p jump@203.0.113.9';
   const { secrets, ...rest } = importText(`Host m1\n  HostName 192.0.2.11\n  ProxyCommand ${command}`);
   expect(secrets.map(({ value }) => value)).toContain('hunter2');

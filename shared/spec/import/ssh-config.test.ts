@@ -48,7 +48,7 @@ test.each([
   ['Host 10.0.0.* !10.0.0.9\n  ProxyJump bastion\n  User root', ['left host 10.0.0.*: pattern']],
   ['Host web-?\n  ProxyCommand ssh -W %h:%p bastion', ['left host web-?: pattern']],
   ['Host * !bastion\n  ProxyJump bastion', []],
-])('a jump host is no node, even if the hosts behind it are not listed: %j', (pattern, skippedLines) => {
+])('a jump host is not imported as a node, even if the hosts behind it are not listed: %j', (pattern, skippedLines) => {
   expect(summarizeImport(`Host bastion\n  HostName 1.2.3.4\n  User jump\n${pattern}`)).toEqual([
     'ssh-config',
     'bastion 1.2.3.4 jump by password',
@@ -66,7 +66,7 @@ test('a pattern that only sets options is not listed, and the jump host of other
   ]);
 });
 
-test('a jump host of unlisted hosts is no node, and no bastion for the listed ones', () => {
+test('a jump host of unlisted hosts is imported neither as a node nor as the bastion', () => {
   const text = 'Host gate\n  HostName 1.2.3.4\nHost *.corp\n  ProxyJump gate\nHost m1\n  HostName 192.0.2.11';
   expect(summarizeImport(text)).toEqual(['ssh-config', 'm1 worker address=192.0.2.11', 'left host *.corp: pattern']);
 });
@@ -82,7 +82,7 @@ test.each([
 test.each([
   ['"~/keys #2/id"', '~/keys #2/id'],
   ['~/id#2', '~/id#2'],
-])('a # in quotes or inside a word begins no comment: %s', (typed, path) => {
+])('a # in quotes or inside a word does not start a comment: %s', (typed, path) => {
   expect(summarizeImport(`Host w1\n  HostName 192.0.2.21\n  User ops\n  IdentityFile ${typed}`)).toContain(
     `left setting ${path}: key-file`,
   );

@@ -29,7 +29,7 @@ describe('blobs', () => {
     expect(await readdir(directory)).toEqual(['blobs']);
   });
 
-  it('stores the same content as the same blob', async () => {
+  it('deduplicates identical content', async () => {
     const blobs = new Blobs(directory);
     await blobs.prepare();
     expect(await blobs.pack(source('one ', 'two'))).toEqual(await blobs.pack(source('one two')));

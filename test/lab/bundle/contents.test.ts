@@ -6,7 +6,7 @@ import { binariesFor, imagesFor } from './contents.ts';
 describe.each(releases.map(latestPatchVersion))('the content of a bundle for %s', (version) => {
   const programs = new Set([kubernetes(version), ...recipesFor(version)].flatMap((recipe) => Object.keys(recipe.programs)));
 
-  it('is built by the kit', () => {
+  it('contains only binaries that the lab builds from source', () => {
     const layers = imagesFor(version).flatMap((image) => image.layers);
     const inImages = layers.flatMap((layer) => ('files' in layer ? Object.values(layer.files) : []));
     const onDisks = binariesFor(version).map((binary) => binary.name);
@@ -18,7 +18,7 @@ describe.each(releases.map(latestPatchVersion))('the content of a bundle for %s'
     expect(names).toEqual([...new Set(names)]);
   });
 
-  it('includes every program that a node runs', () => {
+  it('includes every binary that a node runs', () => {
     expect(binariesFor(version).map((binary) => binary.name)).toEqual(
       expect.arrayContaining([
         ...[

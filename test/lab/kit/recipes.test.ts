@@ -3,14 +3,14 @@ import { binaryDownloads } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { catalogued, goBuild, goMod, kubernetes, recipesFor, unserved } from './recipes.ts';
 
-describe('a recipe', () => {
+describe('a build recipe', () => {
   it("pins Kubernetes' staging modules to the matching version", () => {
     const lines = goMod(kubernetes('1.35.4')).split('\n');
     expect(lines).toContain('require k8s.io/kubernetes v1.35.4');
     expect(lines).toContain('replace k8s.io/kubelet => k8s.io/kubelet v0.35.4');
   });
 
-  it('sets the version of the program', () => {
+  it('sets the version of the binary', () => {
     expect(goBuild(kubernetes('1.34.4'), 'kubelet', '/out/kubelet').join(' ')).toContain(
       '-X k8s.io/component-base/version.gitVersion=v1.34.4',
     );

@@ -130,7 +130,7 @@ describe('a manifest', () => {
     ]);
   });
 
-  it('may be given twice, but no other may have its name', async () => {
+  it('may be listed twice, but two different manifests may not share a name', async () => {
     await mkdir(join(dir, 'other'));
     const [one, other] = [await writeInput('shop.yaml', deployment()), await writeInput('other/shop.yaml', service)];
     expect(await buildProblems({ files: [one, other] })).toMatchObject([
@@ -225,7 +225,7 @@ describe.skipIf(process.platform === 'win32')('a chart', () => {
   }
   const printCommand = (text: string) => `printf %s "---\n# Source: shop/templates/all.yaml\n${text}"`;
 
-  it('has the images that Helm renders with the values beside it, and the nodes get them', async () => {
+  it('is bundled with the images that Helm renders from its values file, and the nodes receive them', async () => {
     await writeInput('shop.values.yaml', `${image('web')}\n`);
     const rendered = printCommand(`${service}${deployment(`args: ['--image=${image('engine')}']`, '$image')}`);
     const { unread, doubts, onWorker } = await build(await chart(`for last; do :; done; read -r image <"$last"; ${rendered}`));

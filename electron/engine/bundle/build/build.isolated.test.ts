@@ -79,7 +79,7 @@ const verifiedManifest = async (path = join(dir, 'site.barque')) => {
 };
 
 describe('building a bundle', () => {
-  it('gives a valid bundle with everything that a spec needs', async () => {
+  it('produces a valid bundle with everything that a spec needs', async () => {
     await build();
     const manifest = await verifiedManifest();
     for (const topology of ['external', 'stacked'] as const)
@@ -114,13 +114,13 @@ describe('building a bundle', () => {
       expect(await problemsOf(build({ from }))).toMatchObject([{ code: 'build.no-upgrade-path' }]);
   });
 
-  it('gives the same bytes each time, from another cache and with more downloads in parallel', async () => {
+  it('is reproducible with another cache and with more parallel downloads', async () => {
     await build();
     await build({ cache: join(dir, 'other'), out: join(dir, 'again'), parallel: 1 });
     expect((await readFile(join(dir, 'site.barque'))).equals(await readFile(join(dir, 'again')))).toBe(true);
   });
 
-  it('downloads nothing twice: neither a layer of several images nor in another build', async () => {
+  it('never repeats a download, for a layer shared by several images or in a later build', async () => {
     await build();
     const layers = [...server.sent].filter(([path, bytes]) => path.includes('/blobs/') && bytes >= 50_000);
     expect(layers).toHaveLength(1);

@@ -92,7 +92,7 @@ describe('an .xz file', () => {
       await expect(unxz(file.subarray(0, length), 1 << 20)).rejects.toThrow(SyntaxError);
   });
 
-  it('that is damaged is refused, or yields no more than the limit', async () => {
+  it('that is damaged is refused, or decompresses to no more than the size limit', async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), async (at, mask) => {
         const damaged = Uint8Array.from(file, (byte, i) => (i === at ? byte ^ mask : byte));

@@ -86,7 +86,7 @@ describe('the download cache', () => {
     expect(await readdir(join(dir, 'partial'))).toEqual([]);
   });
 
-  it('refuses a wrong or too long file, and keeps nothing of it', async () => {
+  it('refuses a file with a wrong digest or excess length, and discards it', async () => {
     server.files.set('/a', Buffer.concat([content, Buffer.alloc(1)]));
     for (const size of [content.length, undefined])
       expect(await problemsOf(openCache(dir).provide({ url: url('/a'), digest, size }, client()))).toMatchObject([
@@ -95,7 +95,7 @@ describe('the download cache', () => {
     expect([...(await readdir(join(dir, 'partial'))), ...(await readdir(join(dir, 'sha256')))]).toEqual([]);
   });
 
-  it("adds no retries to the client's own if no data arrives", async () => {
+  it("does not retry on top of the HTTP client's retries if no data arrives", async () => {
     let requests = 0;
     const blocked = clientFromFetch((address) => {
       requests++;
@@ -239,7 +239,7 @@ describe('downloading', () => {
 });
 
 describe('mirrors', () => {
-  it('replace a host, or a path on it; the most specific rule counts', () => {
+  it('replace a host or a path prefix; the most specific rule wins', () => {
     const mirrors = ['registry.k8s.io=mirror.example.com:5000/k8s', 'registry.k8s.io/coredns=http://10.0.0.1/dns/'].map(
       readMirror,
     );
@@ -288,7 +288,7 @@ describe('the proxy', () => {
     ['socks4://ops:secret@proxy:1080', 'socks4://proxy:1080'],
     ['http://ops:se#cret@proxy:3128', 'http://proxy:3128'],
     ['proxy:port', 'http://proxy:port'],
-  ])('%s is refused at once, and shown without its login', async (configured, proxy) => {
+  ])('%s is refused at once, and shown without its credentials', async (configured, proxy) => {
     expect(await problemsOf(httpClient(new Map(), signal, configured).fetch(new URL('https://files.invalid/a')))).toEqual([
       { code: 'build.proxy-invalid', params: { proxy } },
     ]);

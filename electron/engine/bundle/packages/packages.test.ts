@@ -172,7 +172,7 @@ describe('packages', () => {
     expect(await codesOf(provide(debs())), 'mirrors may be some days behind').toEqual([]);
   });
 
-  it('are refused if a signed rpm index is much older than one seen before', async () => {
+  it('are refused if a signed rpm index is much older than a previously seen index', async () => {
     const publishAged = (daysAgo: number) =>
       publishRpms(undefined, `<timestamp>${Math.floor(Date.now() / 1000) - daysAgo * 86_400}</timestamp>`);
     await publishAged(0);
@@ -231,7 +231,7 @@ const reasonOf = (work: Promise<unknown>) =>
 const flipped = (bytes: Buffer, at: number) => Buffer.from(bytes).fill((bytes.at(at) ?? 0) ^ 1, at, at + 1);
 const invalid = 'no valid signature of a key that is given';
 
-describe('metadata with a signature of version 3, as CentOS 7 has', () => {
+describe('repository metadata with an OpenPGP v3 signature, as in CentOS 7', () => {
   async function publish(signatureOf: (index: Buffer) => Buffer, app?: Buffer): Promise<void> {
     await publishRpms(undefined, '', app);
     const text = signatureOf(server.files.get('/x86_64/repodata/repomd.xml') ?? expect.unreachable()).toString('base64');
@@ -240,7 +240,7 @@ describe('metadata with a signature of version 3, as CentOS 7 has', () => {
   }
   const trustV3Key = () => writeFile(join(dir, 'keys.asc'), v3Signer.publicKey);
 
-  it('is accepted only with its key, and unchanged', async () => {
+  it("is accepted only with the signer's key, and only if unmodified", async () => {
     await publish(v3Signer.sign);
     expect(await reasonOf(provide(rpms()))).toBe(invalid);
     await trustV3Key();

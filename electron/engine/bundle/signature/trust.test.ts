@@ -16,7 +16,7 @@ afterEach(async () => {
   await rm(dir, { recursive: true });
 });
 
-it('creates a private key for its owner and a public one, and never overwrites a key', async () => {
+it('creates a signing key pair whose private key only the owner can read, and never overwrites a key', async () => {
   const { publicKey, files } = await createSigningKeys(join(dir, 'site'));
   expect(files.map((file) => file.slice(dir.length + 1))).toEqual(['site.key', 'site.pub']);
   expect((await stat(join(dir, 'site.key'))).mode & 0o777).toBe(0o600);
@@ -79,7 +79,7 @@ it('waives the signature only for a practice bundle on a practice cluster', asyn
   expect(await found(true, '1.34.4', '0+practice')).toEqual(['bundle.unsigned']);
 });
 
-it('reports bundles without a signature, or without a trusted one; both can be accepted', async () => {
+it('reports an unsigned bundle and an untrusted signature; both findings can be accepted', async () => {
   const { publicKey } = await createSigningKeys(join(dir, 'a'));
   await trustKeysFromFile(join(dir, 'a.pub'), join(dir, 'list'));
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(dir, 'list'));

@@ -21,13 +21,13 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-it('a delta omits the blobs of its base, and joining them restores the signed bundle byte for byte', async () => {
+it('a delta bundle omits the blobs of its base, and joining both restores the signed bundle byte for byte', async () => {
   expect((await stat(at('delta'))).size).toBeLessThan(contents.layer.length / 10);
   await joinDelta(at('delta'), at('old'), at('joined'), options);
   expect((await readFile(at('joined'))).equals(await readFile(at('new')))).toBe(true);
 });
 
-it('joining refuses a wrong base, a full bundle and a damaged delta, and leaves no file', async () => {
+it('joining a delta bundle refuses a wrong base, a full bundle and a damaged delta, and leaves no file', async () => {
   await writeBundle(at('other'), smallBundle(parts.slice(0, 1)), options);
   await writeFile(
     at('damaged'),

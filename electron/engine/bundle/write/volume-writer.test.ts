@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { volumeWriter } from './volume-writer.ts';
 
-test('removes leftover parts of an earlier, longer bundle', async () => {
+test('removes leftover volumes of an earlier, larger bundle', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'barque-volumes-'));
   try {
     const written = async (bytes: number, split: number) => {

@@ -48,7 +48,7 @@ const findEntry = (entries: readonly InventoryEntry[], path: string) =>
   entries.find((entry) => entry.host === 'm1' && entry.path === path);
 
 describe('the certificate inventory', () => {
-  test("compares a host's certificates with the stored ones in one round trip, and reads no private key", async () => {
+  test("compares a host's certificates with the stored copies in one round trip, and reads no private key", async () => {
     const server = pkiNames.etcdServer('m1');
     const node = fakeMaster({
       '/etc/etcd/pki/server.crt': pki.certificates[server.certificate] ?? '',

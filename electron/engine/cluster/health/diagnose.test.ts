@@ -88,7 +88,7 @@ describe('a failed health check', () => {
     expect(await remedies({ ...routed, vxlanPort: 8472 })).not.toContain('VXLAN');
   });
 
-  test('still reports its own problem if the diagnostic commands fail too', async () => {
+  test('still reports the original failure if the diagnostic commands fail too', async () => {
     host.node.run = () => ({ status: 1, errors: 'refused' });
     expect(await runToFailure({ name: 'nodes-ready', nodes: hosts('m1') })).toMatchObject({
       code: 'proof.failed',

@@ -99,7 +99,7 @@ describe("Keepalived's check script", () => {
     expect(await passes()).toBe(false);
   });
 
-  test('starts one curl however often it runs, and a new one when that has exited', async () => {
+  test('starts a single curl poller however often it runs, and a new poller after that exits', async () => {
     for (let i = 0; i < 5; i++) await passes();
     await respond('api', '200');
     expect(await read('started')).toBe('api\n');

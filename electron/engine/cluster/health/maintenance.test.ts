@@ -114,7 +114,7 @@ describe('the serving certificate check', () => {
     }
   });
 
-  test('sends a dummy token, because kubectl would prompt for a user name without one', () => {
+  test('sends a dummy token, because kubectl would otherwise prompt for a user name', () => {
     expect(kubeletServes(barqueLayout, '10.0.0.11').query).toContain('--token=none');
   });
 

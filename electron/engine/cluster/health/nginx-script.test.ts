@@ -51,7 +51,7 @@ next
   return stdout.split('\n').slice(0, -1);
 }
 
-test("runs one NGINX per ready master, and stops only a failed master's, which closes only its connections", async () => {
+test("runs one NGINX per ready master, and stops only a failed master's NGINX, so other connections stay open", async () => {
   expect(await runScript([true, '1 2 3 4'], [true, '1 2 3'], [true, '1 3'], [true, '1 2 3'])).toEqual([
     '+11 +12 +13',
     '',

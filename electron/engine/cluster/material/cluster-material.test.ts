@@ -42,13 +42,13 @@ describe('the certificates and keys of a cluster', () => {
     expect(await loadClusterPki(workspace)).toBeUndefined();
   });
 
-  test('are saved before they are returned, and stay the same afterwards', async () => {
+  test('are saved before they are returned, and do not change afterwards', async () => {
     const material = await ensure();
     expect(await loadClusterPki(workspace)).toEqual(material);
     expect(await ensure()).toEqual(material);
   });
 
-  test('are stored apart: keys only in the vault, and certificates in files that only their owner can read', async () => {
+  test('are stored separately: keys only in the vault, and certificates in files that only their owner can read', async () => {
     const material = await ensure();
     const files = await readdir(workspace.pki);
     expect(files.sort()).toEqual(Object.keys(material.certificates).sort());
@@ -101,7 +101,7 @@ describe('the certificates and keys of a cluster', () => {
     expect(error instanceof ProblemError && error.problems[0].code).toBe('pki.authority-unusable');
   });
 
-  test('are completed if saving one was interrupted, with the same CA', async () => {
+  test('are completed with the existing CA after an interrupted save', async () => {
     const first = await ensure();
     await startDeployment();
     await rm(join(workspace.pki, pkiNames.etcdClient.certificate));
@@ -110,7 +110,7 @@ describe('the certificates and keys of a cluster', () => {
     expect(second.certificates[pkiNames.etcdAuthority.certificate]).toBe(first.certificates[pkiNames.etcdAuthority.certificate]);
   });
 
-  test('do not include other files in the directory', async () => {
+  test('are loaded without unrelated files in the PKI directory', async () => {
     const material = await ensure();
     await writeFile(join(workspace.pki, `${authority.certificate}.0123456789ab.tmp`), 'half');
     await writeFile(join(workspace.pki, '.DS_Store'), '');
@@ -147,7 +147,7 @@ describe("with a company's CA", () => {
     expect(describeCertificate(material.certificates[authority.certificate] ?? '').issuer).toBe('CN=Acme Root');
   });
 
-  test("warns if the CA expires early, and not without a company's CA", async () => {
+  test("warns if that CA expires early, and gives no such warning without a company's CA", async () => {
     const material = await ensureClusterPki({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
     expect(checkParentCaExpiry(siteWithParent.spec, material).map((f) => f.problem.code)).toEqual(['pki.parent-ends']);
     expect(checkParentCaExpiry(site.spec, material)).toEqual([]);

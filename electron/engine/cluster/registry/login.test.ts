@@ -17,8 +17,8 @@ const secretSource = (values: readonly (readonly [string, string])[]) => {
   return { secrets: secrets.get, conceal: secrets.conceal, hide: createLiveMask(secrets.valuesToMask) };
 };
 
-describe("the external registry's login", () => {
-  test('is masked in the journal, including the HTTP header derived from its password', async () => {
+describe("the external registry's credentials", () => {
+  test('are masked in the journal, including the HTTP header derived from the password', async () => {
     const { hide, ...source } = secretSource([['harbor', 'Hx7']]);
     const found = await readRegistryLogin(spec, source);
     const authorization = found?.deferredValues[registryAuthorization] ?? '';
@@ -37,7 +37,7 @@ describe("the external registry's login", () => {
     }
   });
 
-  test('is undefined for an in-cluster registry or none', async () => {
+  test('are undefined for an in-cluster registry or no registry', async () => {
     const cluster = { registry: registrySpec.parse({ kind: 'cluster' }) };
     for (const none of [{ registry: undefined }, cluster]) {
       expect(await readRegistryLogin(none, secretSource([]))).toBeUndefined();
@@ -45,7 +45,7 @@ describe("the external registry's login", () => {
     }
   });
 
-  test('fails a deployment if its password is missing, while a survey only reports that', async () => {
+  test('fail a deployment if the password is missing, while a host survey only reports it', async () => {
     await expect(readRegistryLogin(spec, secretSource([]))).rejects.toMatchObject({ problems: [{ code: 'secrets.missing' }] });
     const probe = await createRegistryProbe(spec, secretSource([]));
     expect(await probe?.({ dial: undefined }, signal)).toEqual({ outcome: 'no-secret', detail: '' });

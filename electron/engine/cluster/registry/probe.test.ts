@@ -147,7 +147,7 @@ describe('probeRegistry', () => {
     });
   });
 
-  test('never reveals the login, even if the registry repeats it', async () => {
+  test('never reveals the credentials, even if the registry echoes them', async () => {
     const server = createServer(({ headers }, response) => {
       const { authorization = '' } = headers;
       response
@@ -222,7 +222,7 @@ describe('probeRegistry', () => {
     return { found: await probeRegistry(spec({ port, login }), recordingDial, 'secret', signal), dialled: [...dialled] };
   };
 
-  test('sends the login to no other host', async () => {
+  test('sends the credentials to no other host', async () => {
     const token = { 'www-authenticate': 'Bearer realm="http://elsewhere.example/token"' };
     expect(await probeHostileRegistry((response) => response.writeHead(401, token).end())).toMatchObject({
       found: { outcome: 'login' },

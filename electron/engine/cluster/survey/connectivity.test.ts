@@ -27,7 +27,7 @@ test('a host tests only the traffic that it will send: only masters test etcd an
   expect([toM2('m2'), missed('m1')]).toEqual(['', []]);
 });
 
-test('an unreachable host is no target, because that failure would say nothing about the network', async () => {
+test('an unreachable host is not probed, because that failure would say nothing about the network', async () => {
   const facts = buildAllFacts(spec);
   facts.delete('m2');
   expect(String((await runCheck(facts)).sent['w1'])).toMatch(/^([^,]+:10.0.0.11,?)+$/);
@@ -55,7 +55,7 @@ test('a missing VRRP reply from a host that runs another Keepalived is not a fai
   expect([missed('m1'), missed('m2')]).toEqual([['VRRP m2 listens'], ['VRRP m1 failed']]);
 });
 
-test('attempts that a host did not get to run do not count as passed', async () => {
+test('connection tests that a host never ran do not count as passed', async () => {
   const { sent, missed } = await runCheck(buildAllFacts(spec), {
     w1: ['done 4\ndone 8\nmtu:1500:10.0.0.12 failed\n', 124],
     m1: ['', 127],

@@ -26,7 +26,7 @@ const inject = (...parts: FaultCommands[]) =>
 const readLog = async () => (await readFile(join(dir, 'log'), 'utf8')).split('\n').filter(Boolean);
 const hasFaultMarker = () => existsSync(join(dir, 'fault'));
 
-test('arms the heal timer before injecting, and the heal script undoes the breakages in reverse order', async () => {
+test('arms the recovery timer before injecting a fault, and the recovery script undoes the changes in reverse order', async () => {
   expect([inject(breakage('a'), breakage('b')), hasFaultMarker()]).toEqual([0, true]);
   sh('fault/heal');
   expect(await readLog()).toEqual(['armed --on-active=15', 'a', 'b', 'undo b', 'undo a']);
@@ -36,24 +36,24 @@ test('arms the heal timer before injecting, and the heal script undoes the break
 test.each([
   ['systemd-run', 'exit 1'],
   ['systemctl', '[ "$2" != is-active ]'],
-])('injects nothing if the heal timer cannot be armed: %s fails', async (name, body) => {
+])('injects no fault if the recovery timer cannot be armed: %s fails', async (name, body) => {
   await stubCommand(name, body);
   expect([inject(breakage('a')), hasFaultMarker()]).toEqual([1, false]);
   expect(await readLog()).not.toContain('a');
 });
 
-test('undoes the earlier breakages if one fails', async () => {
+test('undoes the earlier parts of a fault if injecting a later part fails', async () => {
   expect([inject(breakage('a', 'false'), breakage('b')), hasFaultMarker()]).toEqual([1, false]);
   expect(await readLog()).toEqual(['armed --on-active=15', 'a', 'undo b', 'undo a']);
 });
 
-test('undoes a fault at once if its heal timer has already fired', async () => {
+test('undoes a fault at once if its recovery timer has already fired', async () => {
   await stubCommand('systemd-run', 'sh fault/heal');
   expect(inject(breakage('a'))).toBe(1);
   expect(await readLog()).toEqual(['undo a', 'a', 'undo a']);
 });
 
-test('refuses a second fault and leaves the first one alone', async () => {
+test('refuses a second fault and leaves the first fault active', async () => {
   await mkdir(join(dir, 'fault'));
   expect([inject(breakage('a')), hasFaultMarker(), await readLog()]).toEqual([1, true, []]);
 });

@@ -68,7 +68,7 @@ describe('renewed certificates', () => {
     expect(after.secrets[pkiNames.etcdServer('m1').key]).not.toBe(before.secrets[pkiNames.etcdServer('m1').key]);
   });
 
-  test('match what apply expects, so that the next apply issues none', async () => {
+  test('match what apply expects, so that the next apply issues no certificates', async () => {
     expect(await ensurePki(after, wanted, renewedAt)).toEqual(after);
   });
 

@@ -242,7 +242,7 @@ test('nothing in a template is executed', () => {
   expect(extractText(deliveryDocument(report, 'en', { name: 'own.docx', content })).trim()).toBe('');
 });
 
-test('the same content gives the same template', () => {
+test('the built-in Word template is reproducible', () => {
   expect(wordTemplate('delivery', 'zh').equals(wordTemplate('delivery', 'zh'))).toBe(true);
 });
 

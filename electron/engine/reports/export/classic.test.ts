@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('writes a master’s certificates under the classic file names, with keys readable only by the owner', () => {
+test('writes a master’s etcd certificates as .pem files, with keys readable only by the owner', () => {
   const pki = join(written, 'hosts/master02/etc/kubernetes/pki');
   const ca = new X509Certificate(readFileSync(join(pki, 'etcd/ca.pem')));
   for (const name of ['server', 'peer', 'client'])

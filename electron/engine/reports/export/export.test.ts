@@ -141,7 +141,7 @@ describe('an export', () => {
       ).toBe(sum);
   });
 
-  test('with a passphrase can be opened only with it, and includes the administrator’s PKCS#12 file', async () => {
+  test('with a passphrase cannot be opened without it, and includes the administrator’s PKCS#12 file', async () => {
     const { path } = await runExport({ keys: true, passphrase: 'three masts' }, 'sealed.zip');
     expect((await unzip(path, 'three masts')).has('kubeconfig/admin.p12')).toBe(true);
     await expect(unzip(path, 'other')).rejects.toThrow();

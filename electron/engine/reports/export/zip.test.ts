@@ -23,7 +23,7 @@ async function archive(passphrase?: string): Promise<{ directory: string; path: 
 const sevenZip = (args: readonly string[]) => execFileSync('7z', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 
 describe('an archive', () => {
-  test('of the same files has the same bytes, and is compressed', async () => {
+  test('is reproducible and compressed', async () => {
     const [one, two] = [await buildZip(files, undefined, signal), await buildZip(files, undefined, signal)];
     expect(Buffer.from(one).equals(Buffer.from(two))).toBe(true);
     expect(one.length).toBeLessThan(1500);

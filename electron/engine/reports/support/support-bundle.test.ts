@@ -186,7 +186,7 @@ test('redacts keys, tokens and credentials by pattern, and nothing else', () => 
   expect(redactSecretLike(harmless)).toBe(harmless);
 });
 
-test('gives the same address the same alias in all texts', () => {
+test('pseudonymises an address consistently across all texts', () => {
   const hide = addressMask();
   expect(hide('10.0.0.11 to 10.0.0.12, 10.0.0.11:6443')).toBe('address-1 to address-2, address-1:6443');
   expect(hide('from 10.0.0.12 fe80::1 52:54:00:12:34:56')).toBe('from address-2 address-3 address-4');

@@ -55,7 +55,7 @@ describe('a new PKI', () => {
     expect(Object.values(pki.certificates).join()).not.toContain('PRIVATE');
   });
 
-  test("signs etcd's certificates with etcd's own CA, and users' with that of Kubernetes", () => {
+  test("signs etcd's certificates with the etcd CA, and user certificates with the Kubernetes CA", () => {
     for (const [name, pem] of Object.entries(pki.certificates)) {
       if (name.endsWith('.pub')) continue;
       const etcd = name.startsWith('pki.etcd');
@@ -66,7 +66,7 @@ describe('a new PKI', () => {
     }
   });
 
-  test('has CAs for ten years, and leaf certificates for one', () => {
+  test('has CAs valid for ten years, and leaf certificates valid for one year', () => {
     const lifetimeMs = (name: string) => inspect(pki.certificates[name] ?? '').notAfter.getTime() - now.getTime();
     expect(authorityNames.map((name) => lifetimeMs(`${name}.crt`))).toEqual(authorityNames.map(() => 3650 * DAY));
     expect(lifetimeMs('pki.etcd.m1.peer.crt')).toBe(365 * DAY);
@@ -84,7 +84,7 @@ describe('a new PKI', () => {
 });
 
 describe('an existing PKI', () => {
-  test('stays the same byte by byte, also after it was saved and loaded', async () => {
+  test('stays byte-identical, also after it was saved and loaded', async () => {
     const loaded = clusterPki.parse(JSON.parse(JSON.stringify(pki)));
     expect(await ensurePki(loaded, wanted, after(0.4 * HOUR))).toEqual(pki);
   });
@@ -119,7 +119,7 @@ describe('an existing PKI', () => {
     expect(inspect(moved.certificates[pkiNames.etcdServer('m2').certificate] ?? '').sans).toContain('IP Address:10.0.0.22');
   });
 
-  test('keeps certificates of existing masters, even shortly before they expire; a new master gets new ones', async () => {
+  test('keeps certificates of existing masters, even shortly before they expire, and issues certificates for a new master', async () => {
     const apiServer = (source: ClusterPki, master: string) => source.certificates[pkiNames.apiServer(master).certificate];
     const later = await ensurePki(pki, resumed, after(350 * DAY));
     expect(apiServer(later, 'm1')).toBe(apiServer(pki, 'm1'));

@@ -37,7 +37,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe('a leaf certificate', () => {
-  test('is signed by its CA, and not by another one with the same name', () => {
+  test('is signed by its CA, and not by another CA with the same name', () => {
     const certificate = new X509Certificate(member.certificate);
     const [own, other] = [new X509Certificate(authority.certificate), new X509Certificate(otherCa.certificate)];
     expect(certificate.checkIssued(own) && certificate.verify(own.publicKey)).toBe(true);
@@ -117,7 +117,7 @@ describe.skipIf(opensslMissing)('openssl, given the issued certificates', () => 
     expect(identifier(member.certificate, 'Subject')).toMatch(/^([0-9A-F]{2}:){19}[0-9A-F]{2}$/);
   });
 
-  test('reads dates from 2050 on, and earlier ones as UTCTime', async () => {
+  test('reads dates from 2050 on, and earlier dates as UTCTime', async () => {
     const late = new Date('2049-06-01T12:00:00Z');
     const ca = await createAuthority({ commonName: 'late', validity: validFor(3650 * DAY, late) });
     const leaf = await issue(ca, etcdMember(host), late);

@@ -52,7 +52,7 @@ describe("a CA that the company's CA signed", () => {
     expect(inspect(clusterCa.certificate)).toMatchObject({ subject: 'CN=kubernetes', issuer: 'CN=Acme Root' });
   });
 
-  test("expires at the latest with the company's CA, and a leaf certificate with its own CA", async () => {
+  test('expires no later than its issuer, as do its leaf certificates', async () => {
     const short = await createCa('kubernetes', 3650, await createCa('Acme', 100));
     expect(new X509Certificate(short.certificate).validTo).toBe(
       new X509Certificate((await createCa('x', 100)).certificate).validTo,
@@ -64,7 +64,7 @@ describe("a CA that the company's CA signed", () => {
     expect(isCurrent(leaf, short, member, after(101))).toBe(false);
   });
 
-  test('has a self-signed version that is valid for the same leaf certificates and does not mention the company', async () => {
+  test('has a self-signed version that validates the same leaf certificates and does not name the company', async () => {
     const selfSignedCopy = selfSigned(clusterCa);
     const leaf = await issue(clusterCa, member, now, 'ecdsa-p256');
     expect(isCurrent(leaf, { certificate: selfSignedCopy }, member, now)).toBe(true);
@@ -213,7 +213,7 @@ describe("the certificates of a cluster with a company's CA", () => {
     expect(all).not.toContain(company.certificate.split('\n')[1]);
   });
 
-  test('joining nodes trust the same CA as the masters, other programs the self-signed version', async () => {
+  test('joining nodes trust the company-signed cluster CA, and the admin kubeconfig trusts its self-signed version', async () => {
     const embedded = (conf: string | undefined) =>
       Buffer.from(/certificate-authority-data: (\S+)/.exec(conf ?? '')?.[1] ?? '', 'base64').toString();
     expect(embedded(await joinCredential(pki, buildTestSpec(), joinIdentity('w1'), now))).toBe(
@@ -222,7 +222,7 @@ describe("the certificates of a cluster with a company's CA", () => {
     expect(embedded(pki.secrets[pkiNames.admin.kubeconfig])).toBe(pki.certificates[kubernetesAnchor]);
   });
 
-  test("renewing the company's CA certificate changes nothing; another CA, or none, is refused", async () => {
+  test("renewing the company's CA certificate changes nothing; switching or removing that CA is refused", async () => {
     const key = createPrivateKey(company.key);
     expect(key.asymmetricKeyType).toBe('ec');
     const renewed = { certificate: selfSigned(company), key: company.key };

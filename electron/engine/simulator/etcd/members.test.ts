@@ -101,7 +101,7 @@ describe('members that bootstrap an etcd cluster', () => {
 });
 
 describe('members that restart', () => {
-  it('use the identity in their data, whatever their settings are', async () => {
+  it('use the identity in their data directory, whatever their settings are', async () => {
     const members = await startThreeMembers();
     const before = [findEtcdKey(members, 'm1'), (await readStatus(members, 'm1')).Status.header];
     write(members, 'm1');
@@ -146,7 +146,7 @@ describe('members that restart', () => {
     expect(members.machine('m1').files.at('/var/lib/etcd/member')).toBeUndefined();
   });
 
-  it('create a separate etcd if they have another token, even if the first one runs', async () => {
+  it('create a separate etcd cluster if their cluster token differs, even while the original cluster runs', async () => {
     const members = await startThreeMembers();
     members.eraseData('m1');
     members.configure('m1', { initial: ['m1'], token: 'other' });

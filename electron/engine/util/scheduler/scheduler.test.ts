@@ -125,7 +125,7 @@ describe('runSteps', () => {
     );
   });
 
-  it('starts nothing after a failure, lets running steps finish, and never runs steps that need the failed one', async () => {
+  it('starts nothing after a failure, lets running steps finish, and never runs dependents of the failed step', async () => {
     await fc.assert(
       fc.asyncProperty(graph, limits, fc.scheduler(), fc.nat({ max: 29 }), async (steps, limits, scheduler, failing) => {
         const checked = new CheckedRun(steps, limits);
@@ -185,7 +185,7 @@ describe('runSteps', () => {
     });
   });
 
-  it('continues after a skipped step as after a finished one, and lists it', async () => {
+  it('treats a skipped step as finished for its dependents, and lists it', async () => {
     const done: string[] = [];
     const perform = (s: Step): Promise<Outcome> => {
       if (s.id === 'a') return Promise.resolve('skipped');

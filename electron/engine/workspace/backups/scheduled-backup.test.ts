@@ -81,7 +81,7 @@ describe('the scheduled etcd snapshot', () => {
     expect(await listSnapshots()).toEqual(['20260131-000005.db']);
   });
 
-  test('can be read by root only, and replaces the oldest', async () => {
+  test('can be read by root only, and replaces the oldest snapshot', async () => {
     await mkdir(backupDir);
     await writeFile(join(backupDir, '20260131-000005.db.part'), '');
     for (const hour of [0, 2, 4]) await runOn('2', { hour });

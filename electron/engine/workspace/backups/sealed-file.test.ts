@@ -81,7 +81,7 @@ describe('an encrypted backup file', () => {
   });
 });
 
-test('a snapshot is accepted if its digest and the hash at its end are right', () => {
+test('a snapshot is accepted if its digest and its trailing hash match', () => {
   const body = randomBytes(1000);
   const isValid = (content: Buffer, chunks: readonly number[]) => {
     const sums = new SnapshotChecksums(content.length);

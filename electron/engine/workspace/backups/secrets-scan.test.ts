@@ -24,6 +24,6 @@ test('finds every encryption-at-rest key name in an etcd snapshot, at any chunk 
   );
 });
 
-test('does not take text that only mentions k8s:enc: for an encryption key', () => {
+test('does not mistake text that only mentions k8s:enc: for an encryption key', () => {
   expect(findKeys(Buffer.from('values begin with k8s:enc: and a provider'), 10)).toEqual([]);
 });

@@ -130,7 +130,7 @@ describe('a workspace of an earlier version', () => {
     });
   });
 
-  it('resumes what the command line applied after that', async () => {
+  it('resumes a CLI apply that came after the wizard’s run', async () => {
     await earlierRequest(await createRun('success'), 'window');
     await createRun('failed');
     await earlierIntent({ local: 'm1', skipped: [{ step: 'helm/m1', by: 'ops', at: 1 }] });

@@ -68,7 +68,7 @@ describe('deciding to skip steps', () => {
     expect(await trySkip('helm/m1')).toEqual([refusal('helm/m1', 'unknown', [])]);
   });
 
-  it('is remembered; a later decision about the same step replaces the earlier one', () => {
+  it('is stored; a later decision about a step replaces the earlier decision', () => {
     const skip = (step: string, at: number) => ({ step, by: 'ops@laptop', at });
     expect(mergeSkips([skip('a', 1), skip('b', 1)], [skip('b', 2), skip('c', 2)])).toEqual([
       skip('a', 1),

@@ -80,7 +80,7 @@ describe('following a journal', () => {
     await follower.close();
   });
 
-  test('leaves out only events that a later one in the same batch replaces', async () => {
+  test('omits only events that a later event in the same batch supersedes', async () => {
     const changing: RunEvent = { at: 1, type: 'resource-changing', step: 'a', what: 'file /etc/hosts' };
     const waiting = (what: string): RunEvent => ({ at: 1, type: 'step-waiting', step: 'a', what });
     await write([waiting('x'), changing, waiting('y'), changing]);

@@ -22,7 +22,7 @@ test("renders HAProxy's configuration and pod, and Keepalived's health check", a
   );
 });
 
-test('a master that is listed twice is one server', () => {
+test('a master that is listed twice becomes one HAProxy backend server', () => {
   const servers = balancerConfiguration(settings, [...cluster.masters, cluster.first], cluster.first).text.match(
     /^ {4}server .*$/gm,
   );
@@ -31,7 +31,7 @@ test('a master that is listed twice is one server', () => {
   expect(servers).toEqual(expected.map((one) => `    server ${one} ${one}:6443`));
 });
 
-test('a master that was removed gets no connections, though Keepalived still knows it', () => {
+test('a removed master gets no HAProxy connections, although it is still a Keepalived peer', () => {
   const configuration = balancerConfiguration(
     settings,
     [...cluster.masters, { nodeAddress: '10.0.0.14', gone: true }],

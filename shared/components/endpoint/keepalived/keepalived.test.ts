@@ -15,12 +15,12 @@ test("renders Keepalived's configuration, health check and pod", async () => {
   await expect(keepalivedPod(image)).toMatchFileSnapshot(golden('keepalived-pod.yaml'));
 });
 
-test('the other masters are the peers, one on each line', () => {
+test('Keepalived lists the other masters as peers, one per line', () => {
   const peers = /unicast_peer \{\n([^}]*)\}/.exec(renderConfig(cluster.second))?.[1];
   expect(peers?.trim().split(/\n\s*/)).toEqual(['10.0.0.11', '10.0.0.13']);
 });
 
-test('all masters start with the same priority, so none takes the VIP from a healthy one', () => {
+test('all masters start with the same VRRP priority, so none preempts a healthy VIP holder', () => {
   const priorityLines = (master: typeof cluster.first) => renderConfig(master).match(/^ +(state|priority|weight|nopreempt).*$/gm);
   expect(priorityLines(cluster.second)).toEqual(priorityLines(cluster.first));
   expect(renderConfig(cluster.first)).not.toContain('nopreempt');
@@ -34,7 +34,7 @@ test('a single master has no peers', () => {
   expect(keepalivedConfig(settings, [cluster.first], cluster.first)).not.toContain('unicast');
 });
 
-test('the address, router id and port are those of the spec, the NIC and its prefix those of the host', () => {
+test('Keepalived takes the VIP, router id and port from the spec, and the NIC and its prefix from the host', () => {
   const other = { ...settings, port: 8443, virtualRouterId: 77 };
   const config = keepalivedConfig(other, cluster.masters, { ...cluster.first, card: { name: 'bond0.20' }, prefix: 20 });
   expect(config).toContain('virtual_router_id 77\n');
@@ -43,7 +43,7 @@ test('the address, router id and port are those of the spec, the NIC and its pre
   expect(keepalivedCheck(other, cluster.first)).toContain('https://10.0.0.11:8443/readyz ');
 });
 
-test('another peer changes the revision, which the check gets as its argument; the pod stays the same', () => {
+test('a new peer changes the configuration revision passed to the check script, but not the Keepalived pod', () => {
   const more = [...cluster.masters, { ...cluster.first, name: 'm4', hostname: 'm4', nodeAddress: '10.0.0.14' }];
   const [before, after] = [
     keepalivedRevision(settings, cluster.masters, cluster.first),

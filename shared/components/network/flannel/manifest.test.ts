@@ -25,7 +25,7 @@ test("flanneld reaches the API at the endpoint's address or name, not at the ser
     );
   }
 });
-test("the pod network and the backend are the spec's", () => {
+test('Flannel takes the pod network and the backend from the spec', () => {
   const settings = loadAll(flannelManifest({ ...context, podSubnet: '172.30.0.0/16' }, 'host-gw', images)).find((d) =>
     JSON.stringify(d).includes('net-conf.json'),
   );

@@ -29,7 +29,7 @@ test('a percent sign in a path is escaped for systemd', () => {
   expect(containerdUnit('/data/50%')).toContain('\nRequiresMountsFor=/data/50%%\n');
 });
 
-test('a runtime class is a runtime beside runc, with the same cgroup driver, and cannot take its place', () => {
+test('a runtime class is added next to runc with the same cgroup driver, and cannot replace runc', () => {
   const config = containerdConfig({ ...input, classes: { nvidia: '/usr/bin/nvidia-container-runtime', runc: '/bin/false' } });
   const options = (BinaryName: string) => ({ options: { BinaryName, SystemdCgroup: true } });
   const runtimes = { nvidia: options('/usr/bin/nvidia-container-runtime'), runc: options('/opt/barque/bin/runc') };

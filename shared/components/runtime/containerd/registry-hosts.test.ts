@@ -40,13 +40,13 @@ describe('containerd', () => {
     });
   });
 
-  test("finds the cluster's registry by the endpoint's name, and tries no other", () => {
+  test("finds the cluster's registry by the endpoint's name, and tries no other registry", () => {
     const hosts = toml(hostsToml(cluster, '10.0.0.5:5000'));
     expect(Object.keys(hosts)).toEqual(['host']);
     expect(hosts).toMatchObject({ host: { 'https://10.0.0.11:5000': {}, 'https://10.0.0.12:5000': {} } });
   });
 
-  test('uses an external registry with its project, its CA, and the login as a secret', () => {
+  test('uses an external registry with its project, its CA, and its credentials as a secret', () => {
     const ca = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
     const content = hostsToml({ ...harbor, ca, login: { user: 'robot$barque', secret: 'harbor' } }, 'docker.io');
     expect(containsSecret(content)).toBe(true);

@@ -136,7 +136,7 @@ describe('the plan for an existing cluster with LVS', () => {
     ]);
   });
 
-  test('cleans the directors in a reset, and warns about an unreachable one', () => {
+  test('cleans the directors in a reset, and warns about an unreachable director', () => {
     const cluster = { ...buildFoundCluster(lvsSpec(3, 4)), endpointHosts: [runningDirector(3)] };
     const { steps, warnings } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
     expect(describePeers(buildPlan(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);

@@ -113,7 +113,7 @@ g1 ansible_host=192.0.2.21 node_labels='{"node-pool":"gpu"}' node_taints='["gpu=
   expect(summarizeImport(text)).toContain('g1 worker address=192.0.2.21 labels=node-pool=gpu taints=gpu=true:NoSchedule');
 });
 
-test('skips a templated address, and does not substitute another one', () => {
+test('skips a templated address, and does not substitute another address', () => {
   const text = `[kube_control_plane]
 m1 ansible_host="{{ m1_ip }}" ip=10.0.0.11 ansible_password="{{ lookup('env','PW') }}"
 m2 ansible_host=\${M2_IP}

@@ -27,7 +27,7 @@ test("reads the cluster's settings from the variables of an inventory", () => {
   expect(summarizeImport(text)).toEqual(['kubespray', 'm1 master address=192.0.2.11', ...settings, ...trailingLines]);
 });
 
-test('reads the same settings from a group_vars file alone', () => {
+test("reads the cluster's settings from a group_vars file alone", () => {
   expect(summarizeImport(`---\n${variables}`)).toEqual(['ansible-variables', ...settings, ...trailingLines]);
 });
 

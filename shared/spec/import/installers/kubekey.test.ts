@@ -53,7 +53,7 @@ test('passwords keep the text that was written, even if YAML reads a number', ()
   expect(all).toContain('left host n9: not-listed');
 });
 
-test('reads the Cluster document and lists the other one, and takes IPv4 from a dual-stack value', () => {
+test('reads the Cluster document, lists the other document as skipped, and takes IPv4 from a dual-stack value', () => {
   const text = `${cluster(`
   hosts: [{name: m1, address: 192.0.2.11, internalAddress: "10.0.0.11,2001:db8::11"}]
   roleGroups: { control-plane: [m1], worker: [m1] }
@@ -89,7 +89,7 @@ test('skips hosts that only run a registry or etcd', () => {
   ]);
 });
 
-test("the cluster's name is its DNS domain only in earlier versions", () => {
+test("KubeKey's clusterName is read as the DNS domain only for earlier KubeKey versions", () => {
   const domain = (kubernetes: string) =>
     summarizeImport(cluster(`  hosts: []\n  kubernetes: { version: v1.34.4, ${kubernetes} }\n`)).filter((line) =>
       /dnsDomain|clusterName/.test(line),

@@ -31,7 +31,7 @@ networking: { podSubnet: 100.64.0.0/10 }
   ]);
 });
 
-test("a host's own login replaces the common one", () => {
+test("a host's own login replaces the shared login", () => {
   const text = `
 apiVersion: sealer.cloud/v2
 kind: Cluster

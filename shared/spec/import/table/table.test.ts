@@ -18,7 +18,7 @@ test.each([
   expect(summarizeImport(text)).toEqual(['table', 'm1 master address=10.0.0.11', 'w-1 worker address=10.0.0.21']);
 });
 
-test('passwords are kept apart from the rows; the most frequent one becomes the common one', () => {
+test('passwords are stored separately from the rows; the most frequent password becomes the shared password', () => {
   expect(summarizeImport('m1 10.0.0.11 root hunter2\nm2 10.0.0.12 root hunter2\nm3 10.0.0.13 ops 012345')).toEqual([
     'table',
     'm1 worker address=10.0.0.11',
@@ -112,7 +112,7 @@ test('an invalid value is reported with its cell, and its row is imported anyway
   ]);
 });
 
-test('in a workbook, the sheet with the nodes is read, even if a cover comes first', () => {
+test('in a workbook, the sheet with the nodes is read, even if a cover sheet comes first', () => {
   const sheets = [
     { name: 'Cover', rows: [['Servers of the site'], ['2026-01-02']] },
     {
@@ -127,7 +127,7 @@ test('in a workbook, the sheet with the nodes is read, even if a cover comes fir
   expect(summaryLines(importWorkbook(sheets))).toEqual(['workbook', 'm1 worker address=10.0.0.11', 'left sheet Cover: sheet']);
 });
 
-test('a sheet that explains the columns may have more rows than the one with the nodes', () => {
+test('the node sheet is found even if a sheet that explains the columns has more rows', () => {
   const about = { name: 'About', rows: [['Name'], ['Address'], ['Port'], ['Role']] };
   const nodes = {
     name: 'Nodes',
@@ -288,7 +288,7 @@ describe('column headers', () => {
     expect(summarizeImport(text).slice(1)).toEqual(expected);
   });
 
-  test("root's password is that of the login, unless another user logs in", () => {
+  test('a root password column is the SSH password for root, and the become password for any other user', () => {
     const login = ['login root by password, none', 'ssh.password: Passw0rd!'];
     expect(summarizeImport('主机名,IP地址,root密码,角色\nm1,10.0.0.11,Passw0rd!,master').slice(2)).toEqual(login);
     expect(summarizeImport('主机名,IP地址,用户名,root密码\nm1,10.0.0.11,root,Passw0rd!').slice(2)).toEqual(login);
@@ -299,7 +299,7 @@ describe('column headers', () => {
   });
 });
 
-test('a host with several addresses is one node; without a name, each address is one', () => {
+test('a named host with several addresses is one node; without a name, each address is a separate node', () => {
   const several = 'name,ip,role\nm1,"10.0.0.11, 192.168.1.11",master\nm2,"10.0.0.12\nfe80::250:56ff:fe01:1",master';
   expect(summarizeImport(several)).toEqual([
     'table',
@@ -316,7 +316,7 @@ test('a host with several addresses is one node; without a name, each address is
   expect(summarizeImport('name,ip\n"a,b","10.0.0.11, 10.0.0.12"').slice(1)).toEqual([`a worker ${two[0]}`, `b worker ${two[1]}`]);
 });
 
-test('a host without a role is a master if it is named so', () => {
+test('a host without a role becomes a master if its name indicates a master', () => {
   expect(summarizeImport('name,ip,role\nmaster1,10.0.0.11,master\nmaster2,10.0.0.12,\nw1,10.0.0.21,worker').slice(1)).toEqual([
     'master1 master address=10.0.0.11',
     'master2 master address=10.0.0.12',

@@ -7,7 +7,7 @@ test('every mutable setting has a test case here or in another scenario', () => 
   expect(mutableSettings.filter((setting) => !cases.has(setting) && coveredElsewhere[setting] === undefined)).toEqual([]);
 });
 
-test('each setting is in exactly one part of the scenario', () => {
+test('each setting is tested in exactly one sub-scenario', () => {
   const parts = (name: string) => Object.values(fieldGroups).filter((pattern) => pattern.test(name));
   expect(fields.filter(({ name }) => parts(name).length !== 1)).toEqual([]);
 });

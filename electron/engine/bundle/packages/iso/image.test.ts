@@ -54,8 +54,8 @@ describe.each<[string, Naming]>([
   ['Rock Ridge', {}],
   ['Joliet', { rockRidge: false, joliet: true }],
   ['both', { joliet: true }],
-])('an image with %s names', (_, naming) => {
-  it('can be read by paths', async () => {
+])('an ISO image with %s names', (_, naming) => {
+  it('can be read by file path', async () => {
     await withImage(isoImage(files, naming), async (image) => {
       for (const [path, leaf] of Object.entries(files))
         // Joliet does not support names of that length
@@ -76,7 +76,7 @@ describe.each<[string, Naming]>([
   });
 });
 
-it('an image without Rock Ridge or Joliet has the names that mount shows', async () => {
+it('an ISO image without Rock Ridge or Joliet has the file names that mount shows', async () => {
   await withImage(isoImage({ 'a/readme': Buffer.from('x') }, { rockRidge: false }), async (image) => {
     expect([...(await image.list('')).keys()]).toEqual(['d0']);
     expect([...(await image.list('d0')).keys()]).toEqual(['readme.x']);
@@ -94,7 +94,7 @@ it('reads a file that spans several extents', async () => {
   });
 });
 
-describe('an invalid image', () => {
+describe('an invalid ISO image', () => {
   const intact = isoImage({ 'a/b': Buffer.from('b') });
   const changed = (change: (bytes: Buffer) => void) => {
     const bytes = Buffer.from(intact);

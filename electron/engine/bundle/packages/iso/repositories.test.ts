@@ -98,7 +98,7 @@ const codesOf = (work: Promise<unknown>) =>
   );
 const unsigned = { isoSums: [], keys: undefined };
 
-describe('an image with a known checksum', () => {
+describe('an ISO image with a known checksum', () => {
   it('provides debs with their dependencies, and records their source', async () => {
     const parts = await provideFromIso(debs());
     expect(parts.map(({ name, file, needs, source }) => [name, file, needs, source])).toEqual([
@@ -141,7 +141,7 @@ describe('an image with a known checksum', () => {
   });
 });
 
-describe('an image without a known checksum', () => {
+describe('an ISO image without a known checksum', () => {
   it('is refused if nothing in it is signed', async () => {
     for (const files of [debs(), rpms()]) {
       expect(await codesOf(provideFromIso(files, unsigned))).toEqual(['build.iso-unproven']);
@@ -176,7 +176,7 @@ describe('an image without a known checksum', () => {
   });
 });
 
-describe('an image', () => {
+describe('an ISO image', () => {
   it.each<[string, Record<string, Buffer>, string]>([
     ['no packages', { 'boot/vmlinuz': Buffer.from('x') }, 'build.iso-no-repository'],
     ['a missing Packages index', without(debs(), /Packages/), 'build.iso-lacks'],
@@ -190,7 +190,7 @@ describe('an image', () => {
     expect(await codesOf(provideFromIso(files))).toEqual([code]);
   });
 
-  it('for another architecture has no packages for this one', async () => {
+  it('for another architecture provides no packages for the target architecture', async () => {
     expect(await codesOf(provideFromIso(debs(), { arch: 'arm64' }))).toEqual(['build.packages-missing']);
   });
 });
