@@ -121,6 +121,7 @@ class RpcClient {
         if (message.type === 'problems') throw toProblemError(message.problems);
         if (message.type !== 'item') throw engineFault(name, message.type);
         yield parseOutput(name, message.output);
+        // acknowledge the item, so that the engine sends more
         this.#send({ type: 'took', id: request.id });
       }
     } finally {

@@ -4,6 +4,7 @@ import { openDesktopPort } from '../api/desktop-port.ts';
 import { openWebPort } from '../api/web-port.ts';
 import { startUi, startWithoutAccess } from './start.tsx';
 
+// the root element of the UI
 const element = document.getElementById('face');
 if (element !== null) {
   const rawPort = (await openDesktopPort()) ?? (await openWebPort());

@@ -77,7 +77,7 @@ function CompareKeys({
     onAccepted();
   });
   const close = () => {
-    // too late to cancel: a run or survey continues with the answer
+    // too late to cancel: the new key is already being accepted
     if (accept.busy) return;
     setOpened(false);
     setCompared(false);

@@ -13,6 +13,7 @@ export function KnownCause({
   readonly recognised: RecognisedCause;
   readonly renderName?: ((name: string) => ReactNode) | undefined;
 }) {
+  // `todo` has the remedies; 'window' selects their wording for the UI instead of the CLI
   const { what, todo } = cause.messages[useLanguage()](...captures);
   const commands = cause.commands?.(...captures) ?? [];
   return (

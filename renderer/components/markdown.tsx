@@ -32,7 +32,7 @@ const Blocks = ({ blocks }: { readonly blocks: readonly Block[] }) =>
 function BlockView({ block }: { readonly block: Block }) {
   switch (block.kind) {
     case 'heading': {
-      // the page's own title and those of its panels come first
+      // h1 and h2 are taken by the titles of the page and its panels
       const Heading = block.level < 3 ? 'h3' : 'h4';
       return (
         <Heading className={block.level === 1 ? 'first' : undefined}>

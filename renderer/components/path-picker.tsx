@@ -76,7 +76,7 @@ function Folders({ target, onSelect }: { readonly target: PickerTarget; readonly
   };
   const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    // the picker may be opened from another form, which is to stay open
+    // the picker may be opened from another form, which must not be submitted
     event.stopPropagation();
     if (pathInput !== undefined && pathInput.trim() !== '') navigate(pathInput.trim());
   };

@@ -29,6 +29,7 @@ export function PracticeRepair({ node, onRepaired }: { readonly node: string | u
     return (await engine['practice.faults']({ dir }, signal)).filter((fault) => fault.host === host?.name);
   });
   const activeFaults = faults.state === 'answered' ? faults.answer : [];
+  // `practice.mend` clears a simulated fault
   const repair = useAction(async (engine, signal) => {
     for (const { host, fault } of activeFaults) await engine['practice.mend']({ dir, host, fault }, signal);
     refetch();

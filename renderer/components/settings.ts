@@ -63,7 +63,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     networkField('endpoint.name', endpoint, network.name),
     ...declaredHosts.map(({ words }) => networkField(`endpoint.${endpointHostsKey}`, endpoint, words.field.label[language])),
     networkField('endpoint.port', endpoint, network.port),
-    // the field is shown if there is a choice
+    // the field is only shown if there are several CNI plugins
     ...(networkChoices.length > 1 ? [networkField('podNetwork', network.podNetwork)] : []),
     networkField('parent', network.parent),
     networkField('volumes', network.applications),

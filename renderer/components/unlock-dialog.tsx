@@ -11,7 +11,7 @@ export function UnlockDialog({
   close,
 }: {
   readonly dir: string;
-  /** @param unlocked whether it is open now */
+  /** @param unlocked whether the vault was unlocked */
   readonly close: (unlocked: boolean) => void;
 }) {
   const messages = useMessages(clusterMessages);

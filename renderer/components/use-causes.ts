@@ -12,7 +12,7 @@ export function useCauses(problem: Problem): readonly RecognisedCause[] {
     if (causeModule !== undefined) return;
     import('../../shared/problems/find-causes.ts').then(
       (module) => setCauseModule((cachedModule = module)),
-      // the server is gone, which has a notice of its own; the problem is shown without a cause
+      // the server is unreachable, which is reported elsewhere; the problem is shown without a cause
       () => undefined,
     );
   }, [causeModule]);

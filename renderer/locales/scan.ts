@@ -1,6 +1,6 @@
 import { dictionary } from './dictionary.ts';
 
-/** The comparison of a cluster with the benchmark. */
+/** The comparison of a cluster with the CIS benchmark. */
 export const scanPanelMessages = dictionary({
   en: {
     title: 'Security scan',

@@ -2,7 +2,7 @@ import type { Answer } from '../../shared/cluster/health-report.ts';
 import type { ApiStatus, HostStatus, DisplayState, MemberStatus } from '../../shared/cluster/status.ts';
 import { dictionary } from './dictionary.ts';
 
-/** The meaning of each state, and what can be done next. */
+/** The meaning of a cluster state, and what can be done next. */
 type StateExplanation = readonly [means: string, next: string];
 
 const says: Readonly<Record<DisplayState, StateExplanation>> = {

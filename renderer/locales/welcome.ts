@@ -39,7 +39,7 @@ const en = {
     failed: 'failed',
     finished: 'deployed',
   } satisfies Record<Stage | 'paused' | 'cancelled', string>,
-  /** For a finished cluster. */
+  /** The state of the latest run of a deployed cluster. */
   laterRun: {
     running: 'run in progress',
     paused: 'a run is paused',

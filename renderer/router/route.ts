@@ -5,6 +5,7 @@ export const deploymentSteps = ['package', 'nodes', 'network', 'checks', 'confir
 /** The steps of a site survey. */
 export const surveySteps = ['nodes', 'survey'] as const;
 export const stepNames = [...deploymentSteps, 'survey'] as const;
+/** 'package' is the step that selects the bundle. */
 export type StepName = (typeof stepNames)[number];
 
 /** The screens of a cluster. */

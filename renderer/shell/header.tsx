@@ -39,6 +39,7 @@ export function Header({ cluster }: HeaderProps) {
             <a className="name" href={routeToHash({ page: 'cluster', dir: cluster.summary.dir })}>
               {cluster.summary.name}
             </a>
+            {/* `stands`: the cluster has been deployed, so saved changes are only a draft */}
             <span className="saving" data-state={cluster.saving.state} role="status">
               {cluster.saving.state === 'saved' && cluster.summary.stands
                 ? cluster.isPending && messages.savedAsDraft

@@ -132,7 +132,7 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
         sidebar={<Sidebar dir={dir} current={run === undefined ? step : 'history'} />}
       >
         {saving.state === 'failed' && <ProblemList problems={saving.problems} />}
-        {/* Security has its own button, and the status names the locked vault itself */}
+        {/* the Security page has its own unlock button, and status pages report a locked vault themselves */}
         {step !== 'security' && !(isLive && hasDeploymentStarted(summary)) && (
           <VaultLocked dir={dir} screen={step ?? run ?? ''} />
         )}

@@ -42,6 +42,7 @@ function Faults() {
   const host = selectedHost ?? names[0] ?? '';
   const [fault, setFault] = useState<PracticeFault>('join-fails');
   const [list, refetch] = useCall(dir, (engine, signal) => engine['practice.faults']({ dir }, signal));
+  // `practice.mend` clears a fault. An active fault's `shows` is the host's new password or key fingerprint.
   const change = useAction(
     async (engine, signal, call: 'practice.inject' | 'practice.mend', hostName: string, faultKind: PracticeFault) => {
       await engine[call]({ dir, host: hostName, fault: faultKind }, signal);

@@ -55,7 +55,7 @@ function useStillConnecting(questions: readonly Trust[]): number {
 function Fingerprints({ pending }: { readonly pending: readonly Trust[] }) {
   const messages = useMessages(questionMessages);
   const answerOne = useAnswer();
-  // the status and a run may ask about the same key
+  // status polling and a run may both prompt for the same host key
   const questionKey = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
   const questions = [...new Map(pending.map((question) => [questionKey(question), question])).values()];
   const answer = (question: Trust, answers: readonly string[] | null) =>

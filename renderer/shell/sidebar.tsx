@@ -20,7 +20,8 @@ export function Sidebar(props: Props) {
   const messages = useMessages(shellMessages);
   const summary = useCluster((state) => state.summary);
   const isSurvey = useCluster(({ draft }) => draft.purpose === 'survey');
-  if (summary.stands) return <ConsolePages {...props} />;
+  const isDeployed = summary.stands;
+  if (isDeployed) return <ConsolePages {...props} />;
   const hasHistory = hasDeploymentStarted(summary) || summary.condition !== undefined;
   const extraPages = isSurvey
     ? []

@@ -72,7 +72,7 @@ function bundleState(cluster: WizardState): StepState {
   }
 }
 
-/** Whether a deployment has reached and checked the hosts, or does so now. One that failed may not have. */
+/** Whether a deployment has checked the hosts or is checking them. A failed deployment may not have got that far. */
 const wasChecked = ({ stands: isDeployed, stage }: WizardState['summary']): boolean =>
   isDeployed || stage === 'running' || stage === 'interrupted';
 

@@ -12,8 +12,9 @@ export function hasChangedSinceRun({
   bundle,
   summary: { run },
 }: Pick<ClusterState, 'draft' | 'bundle' | 'summary'>): boolean {
-  if (run?.ordered === undefined || bundle.state !== 'open') return false;
-  const { settings, manifest } = run.ordered;
+  const runRequest = run?.ordered;
+  if (runRequest === undefined || bundle.state !== 'open') return false;
+  const { settings, manifest } = runRequest;
   if (manifest !== bundle.digest) return true;
   const draftSpec = cachedSpec(draft);
   return 'problems' in draftSpec || settingsRevision(draftSpec.spec, currentAcceptances({ draft, bundle })) !== settings;

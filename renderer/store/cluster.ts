@@ -41,7 +41,7 @@ export interface ChangedKey {
   readonly found: string;
 }
 
-/** The dialog that starts an operation. */
+/** A request to open the dialog that starts an operation, with its initial values. */
 export type Flow =
   | OperationRequest
   | { readonly operation: 'add-nodes' }
@@ -64,6 +64,7 @@ export interface ClusterState {
   readonly saving: Saving;
   /** The saved draft's pending changes, as computed by the engine; undefined until loaded. */
   readonly pending: Output<'clusters.pending'> | undefined;
+  /** The open operation dialog. */
   readonly flow: Flow | undefined;
   /** The screens that were shown since the cluster was opened. */
   readonly visited: ReadonlySet<ScreenName>;
@@ -132,6 +133,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
       (surveyedBefore) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, surveyedBefore) }),
       (error: unknown) => store.setState({ surveyProblems: toProblems(error) }),
     );
+  // `stands`: the cluster has been deployed
   if (summary.stands) await store.getState().loadPendingChanges();
   if (draft.bundle !== '') store.getState().selectBundle(draft.bundle);
   // the content of a locked vault is unknown
@@ -232,7 +234,7 @@ export function createClusterStore(
       if (get().draft.kubernetes !== manifest.kubernetes)
         get().edit((previous) => {
           const next = { ...previous, kubernetes: manifest.kubernetes };
-          // a wrong bundle must not change a setting of a running cluster
+          // selecting the wrong bundle must not turn off automatic renewal in a deployed cluster
           return get().summary.stands ? next : withoutImpossibleRenewal(next);
         });
       const setVerified = (verified: BundleVerification) => updateBundle({ verified }, abortSignal);

@@ -1,7 +1,7 @@
 import type { PendingChange } from '../../shared/cluster/pending.ts';
 import type { ClusterState } from './cluster.ts';
 
-/** The changes that wait for an apply. The host of an unfinished replacement is not among them: that is a state of the cluster. */
+/** Lists the changes that are not applied yet, except the new host of an unfinished replacement, which the status reports. */
 export function listUnappliedChanges({
   pending,
   summary: { condition, stands: isDeployed },

@@ -38,10 +38,10 @@ export function createPreferences(
       overrides = { ...overrides, ...to };
       set(effective());
       // wait for the engine's settings, because all are saved together
-      void readySelector.then(() => save({ ...base, ...overrides }));
+      void settingsLoaded.then(() => save({ ...base, ...overrides }));
     },
   }));
-  const readySelector = loaded.then((settings) => {
+  const settingsLoaded = loaded.then((settings) => {
     base = settings;
     store.setState(effective());
   });

@@ -39,6 +39,7 @@ export function useStatusPolling(dir: string, isShown: boolean): LiveStatus {
   const [problems, setProblems] = useState<readonly Problem[]>([]);
   const [polling, setPolling] = useState({ attempt: 0, isEnabled: true, isAwaited: true, failures: 0 });
   const { attempt, isEnabled, isAwaited, failures } = polling;
+  // `status.look` streams the polled status
   const stream = useStream(
     isShown && isEnabled && (isVisible || hasOpenPrompt) ? `${dir} ${attempt}` : '',
     (engine, signal) => engine['status.look']({ dir }, signal),

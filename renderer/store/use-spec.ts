@@ -76,6 +76,7 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
   if (bundle.state !== 'open' || !spec.nodes.some(({ name, roles }) => facts.has(name) && roles.includes('master')))
     return { findings: [], uncheckedHosts, missingHosts: uncheckedHosts, details: () => ({ skippedChecks: [], autoFixes: [] }) };
   // if all hosts were reinstalled, a new cluster is created
+  // 'standing': the recorded cluster has been deployed
   const record =
     storedRecord?.stage === 'standing' && [...facts.values()].some((one) => isJoined(one, summary.uid))
       ? storedRecord

@@ -23,6 +23,7 @@ export function BuildBundlePage() {
   const messages = useMessages(buildBundleMessages);
   const [attempt, setAttempt] = useState(1);
   const [build, setBuild] = useState<BuildProgress | undefined>(undefined);
+  // the engine's `making.*` calls control bundle builds
   const stream = useStream(`making ${attempt}`, (engine, signal) => engine['making.follow']({}, signal), setBuild);
   const resubscribe = () => setAttempt((n) => n + 1);
   const [isBuildingAnother, setBuildingAnother] = useState(false);
@@ -43,6 +44,7 @@ export function BuildBundlePage() {
         <Loading />
       </Screen>
     );
+  // 'going-on': the build is in progress
   if (build.state === 'going-on') return <RunningBuild build={build} />;
   if (build.state === 'finished' && build.built && !isBuildingAnother)
     return (
@@ -101,6 +103,7 @@ const estimate = { bytes: 600e6, mbits: 20 };
 
 function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readonly onStarted: () => void }) {
   const messages = useMessages(buildBundleMessages);
+  // `build.order` is the request of the latest build
   const form = useStore(formStore, (state) => state.form) ?? (build.order ? requestToForm(build.order) : emptyForm);
   const change = (patch: Partial<RequestForm>) =>
     formStore.setState(({ form: before = form }) => ({ form: { ...before, ...patch } }));

@@ -64,6 +64,7 @@ export function DownloadSettings({ form, change }: FormSectionProps) {
 
 function Logins() {
   const messages = useMessages(buildBundleMessages);
+  // the engine's `making.*` calls control bundle builds
   const [hosts, refetch] = useCall('logins', (engine, signal) => engine['making.logins']({}, signal));
   const [fields, setFields] = useState({ host: '', user: '', secret: '' });
   const saveLogin = useAction(async (engine, signal) => {

@@ -12,12 +12,12 @@ import { buildBundleMessages } from '../../locales/build-bundle.ts';
 export function BuildInProgress({ build }: { readonly build: BuildProgress }) {
   const messages = useMessages(buildBundleMessages);
   const language = useLanguage();
-  const { stage = 'resolve', done, total, rate, left: secondsLeft } = build;
+  const { stage = 'resolve', done, total, rate, left: secondsLeft, order: request } = build;
   const hasTotal = total > 0;
   return (
     <div className="banner run verification" role="status">
       <strong>{messages.stages[stage]}</strong>
-      <span className="mono quiet">{build.order?.out}</span>
+      <span className="mono quiet">{request?.out}</span>
       <span className="number">
         {[
           ...(hasTotal ? [messages.progress(formatByteSize(done, language), formatByteSize(total, language))] : []),
@@ -34,7 +34,7 @@ export function BuildInProgress({ build }: { readonly build: BuildProgress }) {
 export function BuildResult({ built }: { readonly built: NonNullable<BuildProgress['built']> }) {
   const messages = useMessages(buildBundleMessages);
   const language = useLanguage();
-  // an earlier Barque stored only the unread charts
+  // older releases stored no warnings, only the charts that could not be rendered without Helm (`unread`)
   const { contents = [], doubts: warnings = (built.unread ?? []).map(({ chart }) => problem('build.helm-missing', { chart })) } =
     built;
   const facts: readonly (readonly [string, string])[] = [

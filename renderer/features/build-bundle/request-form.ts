@@ -24,16 +24,18 @@ export const emptySystem = (system: string): SystemForm => ({ system, repositori
 /** The content of the form, valid or not. Lists have one entry on each line. */
 export interface RequestForm {
   readonly kubernetes: string;
-  /** Empty for a bundle that only deploys. */
+  /** The version to upgrade from; empty for a bundle that only deploys. */
   readonly from: string;
   readonly network: BundleRequest['network'];
   readonly registry: boolean;
   readonly addOns: NonNullable<BundleRequest['addOns']>;
   readonly archs: readonly Arch[];
+  /** The path of the output file. */
   readonly out: string;
   readonly split: keyof typeof splitSizes;
   readonly key: string;
   readonly mirrors: string;
+  /** Checksums of binaries. */
   readonly programSums: string;
   readonly proxy: string;
   readonly images: string;

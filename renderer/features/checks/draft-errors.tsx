@@ -32,10 +32,10 @@ export function DraftErrors({ problems: allProblems }: { readonly problems: read
           {visibleRows.map((line, index) => (
             <tr key={index}>
               <td className="whole">
-                {distinctPlaces(line).map((place) => (
-                  <div key={`${place.field} ${place.node ?? ''}`}>
-                    <FieldLink place={place} />
-                    {place.node !== undefined && <span className="mono"> {nodeLabel(place.node)}</span>}
+                {distinctFields(line).map((location) => (
+                  <div key={`${location.field} ${location.node ?? ''}`}>
+                    <FieldLink place={location} />
+                    {location.node !== undefined && <span className="mono"> {nodeLabel(location.node)}</span>}
                   </div>
                 ))}
               </td>
@@ -52,11 +52,11 @@ export function DraftErrors({ problems: allProblems }: { readonly problems: read
 }
 
 /** The distinct fields of a table row. */
-const distinctPlaces = (line: readonly FieldProblem[]): readonly FieldLocation[] =>
+const distinctFields = (line: readonly FieldProblem[]): readonly FieldLocation[] =>
   groupByKey(
     line.flatMap(({ places }) => places),
     ({ field, node }) => [field, node],
-  ).map(([place]) => place);
+  ).map(([location]) => location);
 
 /** An empty node list is reported like a missing field. */
 const isMissing = ({ code, params }: Problem): boolean =>

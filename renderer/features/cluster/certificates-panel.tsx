@@ -113,6 +113,7 @@ function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificat
           {visibleRows.map((entry) => {
             const { host, path, name = path, match, certificate } = entry;
             const days = certificate === undefined ? undefined : daysUntil(certificate.notAfter, now);
+            // `match` compares the node's certificate with the workspace's copy; 'other' means that they differ
             const isMismatch = match === 'other' || match === 'missing' || match === 'unreadable';
             return (
               <tr key={`${host ?? ''} ${path}`}>

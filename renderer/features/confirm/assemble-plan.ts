@@ -1,7 +1,7 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { PlannedStep, Preview } from '../../../shared/contract/plans.ts';
 
-/** A plan: its steps, and the same as documents. */
+/** A plan: its steps, and its runbook as Markdown and as a shell script. */
 export interface Plan {
   readonly type: 'plan';
   readonly steps: readonly PlannedStep[];
@@ -15,6 +15,7 @@ export interface Plan {
 export async function* assemblePlan(
   preview: AsyncIterable<Preview>,
 ): AsyncGenerator<Plan | Extract<Preview, { type: 'doing' | 'question' | 'blocked' }>> {
+  // progress ('doing'), prompts and blockers are passed through
   const steps: PlannedStep[] = [];
   const runbook = { markdown: '', shell: '' };
   for await (const item of preview) {

@@ -85,6 +85,7 @@ function PlanPreview() {
   const mayDiscard = useCluster(hasPending);
   useEffect(() => void store.getState().loadPendingChanges(), [store, specText]);
   const [attempt, setAttempt] = useState(0);
+  // the engine's current activity; it starts by connecting to the hosts ('reach')
   const [activity, setActivity] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
   const [plan, setPlan] = useState<(Plan & { readonly requestKey: string }) | undefined>(undefined);
   const [confirmation, setConfirmation] = useState('');

@@ -9,14 +9,14 @@ import { wizardMessages } from '../../locales/wizard.ts';
 import { countChanges } from './host-plan.tsx';
 
 /** A summary of the deployment: version, endpoint, nodes, number of changes and estimated duration. */
-export const PlanSummary = memo(function InShort({
+export const PlanSummary = memo(function PlanSummary({
   spec: { kubernetes, endpoint, nodes },
   steps,
   practice,
 }: {
   readonly spec: ClusterSpec;
   readonly steps: readonly PlannedStep[];
-  /** Whether the hosts are practice hosts, which have their own pace. */
+  /** Whether the hosts are simulated, in which case no duration is estimated. */
   readonly practice: boolean;
 }) {
   const messages = useMessages(wizardMessages);

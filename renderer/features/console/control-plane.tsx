@@ -64,6 +64,7 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
       rows={etcd}
     >
       {(member) => {
+        // a healthy API server is in the state 'answers'
         const api = apiServers.find(({ host }) => host === member.host)?.state ?? 'unknown';
         return (
           <tr key={member.host}>

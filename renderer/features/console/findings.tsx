@@ -19,7 +19,7 @@ import { endpointHostStatuses } from '../../../shared/cluster/status.ts';
 const findingKey = ({ severity, problem: { code, params, evidence } }: HealthFinding) => [severity, code, params, evidence];
 const affectedHosts = (group: readonly HealthFinding[]): string[] => group.flatMap(({ problem }) => problem.host ?? []);
 
-/** The findings of the health check, the most severe first, with one row for all hosts that have the same. */
+/** The findings of the health check, the most severe first, with one row for identical findings on several hosts. */
 export function Findings({ findings }: { readonly findings: readonly HealthFinding[] }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
@@ -50,6 +50,7 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
   const [{ severity, problem }] = group;
   const { what, found, expected, remedies } = explainForUi(problem, language);
   const [recognised] = useCauses(problem);
+  // a cause's `todo` has its remedies; 'window' below selects their wording for the UI instead of the CLI
   const cause = recognised?.cause.messages[language](...recognised.named);
   // etcd's problems state the consequence in `found`
   const [observed, consequence] = problem.code.startsWith('etcd.') ? ['', found] : [found, expected];
@@ -85,7 +86,7 @@ function Hosts({ names }: { readonly names: readonly string[] }) {
   const dir = useCluster(({ summary }) => summary.dir);
   const status = useLiveStatus().snapshot?.status;
   const { visibleRows, filter, showMore } = useLongList(names, { first: 3 });
-  // an endpoint host has no page
+  // a host that only serves the endpoint is not a node, so it has no details page
   const hasPage = (host: string): boolean =>
     status === undefined || endpointHostStatuses(status).every((one) => one.host !== host);
   return (

@@ -18,7 +18,8 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
   const questions = healthLabels[language];
-  const survives = allOf(masters.map((master) => master.survives));
+  // for each master: whether the cluster `survives` its loss, and which components would then be missing
+  const survivesMasterLoss = allOf(masters.map((master) => master.survives));
   // masters that are already lost are not listed
   const lostHostNames = lostHosts(status);
   const remainingMasters = masters.filter(({ host }) => !lostHostNames.has(host));
@@ -30,9 +31,9 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
   return (
     <>
       <HealthAnswer question={questions.works} answer={works} failureTone="bad" />
-      <HealthAnswer question={questions.redundancy} answer={survives}>
+      <HealthAnswer question={questions.redundancy} answer={survivesMasterLoss}>
         {isWorking(status.state) && (tolerates > 0 || eachStopsApi) && formatFailureTolerance(tolerates, language)}
-        {survives !== 'yes' && (
+        {survivesMasterLoss !== 'yes' && (
           <ul>
             {remainingMasters.map(({ host, survives: answer, lacks: missingParts }) => (
               <li key={host}>

@@ -18,18 +18,19 @@ export interface NodeRow extends HostStatus {
 export function buildNodeRows(status: ClusterStatus): NodeRow[] {
   const { hosts, nodes, condition } = status;
   const nodeObjects = new Map(nodes?.map((node) => [node.name, node]));
-  const [lost, faults] = [lostHosts(status), faultsByHost(status)];
+  const [lostHostNames, findingsByHost] = [lostHosts(status), faultsByHost(status)];
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   const isShutDown = deriveDisplayState(status) === 'shut-down';
   return hosts.map((host) => {
     const nodeObject = nodeObjects.get(host.hostname ?? host.name);
-    const hostFindings = faults.get(host.name) ?? [];
+    const hostFindings = findingsByHost.get(host.name) ?? [];
     const isOnlyLoginRefused =
       nodeObject !== undefined && hostFindings.some(({ problem }) => problem.code === 'health.login-refused');
     const deriveState = (): NodeState => {
       if (isShutDown) return 'stopped';
       if (replaced.includes(host.name)) return 'not-joined';
       if (!host.reached && !isOnlyLoginRefused) return 'unreachable';
+      // a host belongs to this cluster, to another one ('elsewhere') or to none ('nowhere')
       if (host.belongs === 'elsewhere') return 'foreign';
       if (nodes === undefined) return 'unknown';
       if (nodeObject === undefined || host.belongs === 'nowhere') return 'not-joined';
@@ -41,7 +42,7 @@ export function buildNodeRows(status: ClusterStatus): NodeRow[] {
       state: deriveState(),
       version: nodeObject?.version,
       isCordoned: nodeObject?.cordoned === true,
-      isLost: lost.has(host.name),
+      isLost: lostHostNames.has(host.name),
       faults: worst && { severity: worst.severity, count: hostFindings.length },
     };
   });

@@ -63,7 +63,7 @@ function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: {
           </OperationButton>
         </>
       )}
-      {/* an unreachable node can only be removed without cleaning its host; the dialog explains that */}
+      {/* 'leave' removes the node; with `gone`, its unreachable host is not cleaned, as the dialog explains */}
       <OperationButton variant="outline" flow={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
         {operationButtonLabel('leave', language)}
       </OperationButton>
@@ -75,6 +75,7 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
   const messages = useMessages(consoleMessages).nodes;
   const { refresh, isLoading } = useLiveStatus();
   const { name, hostname, address, nodeAddress = address, roles = [], version, usage, reached } = row;
+  // the first master with a healthy API server
   const via = status.apiServers.find(({ state }) => state === 'answers')?.host;
   return (
     <>

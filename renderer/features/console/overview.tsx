@@ -112,7 +112,7 @@ function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
   if (run === undefined || stage === 'finished') return null;
   const { operation } = run;
   const restoresHealth = operation !== undefined && operationOf({ operation }).display?.restoresHealth;
-  // its title would contradict the health below
+  // hide the failure of a run that was to restore health, if the cluster is healthy by now
   if (restoresHealth && stage !== 'running' && status && isHealthy(status)) return null;
   const { name, running, failed } = runTitles(run, language);
   const stoppedTitle = run.outcome === 'cancelled' ? runLabels.cancelled(name) : runLabels.interrupted(name);

@@ -16,7 +16,7 @@ const maxListedHosts = 3;
 
 const isWeak = ({ protocol, old: outdated }: ScannedListener): boolean => protocol === undefined || outdated.length > 0;
 
-/** Compares the nodes with the benchmark, and lists what differs. */
+/** Compares the nodes with the CIS benchmark, and lists what differs. */
 export function ScanPanel() {
   const messages = useMessages(scanPanelMessages);
   const common = useMessages(commonMessages);

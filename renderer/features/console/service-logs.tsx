@@ -23,7 +23,7 @@ export function ServiceLogs({ node, isMaster }: { readonly node: string; readonl
   );
   const logRef = useRef<HTMLPreElement>(null);
   useEffect(() => {
-    // not returned: in newer browsers it returns a promise, which React would call as a cleanup function
+    // do not return this: in newer browsers `scrollTo` returns a promise, which React would call as a cleanup function
     logRef.current?.scrollTo(0, logRef.current.scrollHeight);
   }, [lines, stream.state]);
   const refetch = () => setAttempt(attempt + 1);

@@ -49,7 +49,7 @@ export function StatePanel({ live }: { readonly live: LiveStatus }) {
   );
 }
 
-/** Advice that resolves no fault. */
+/** Routine maintenance advice, which does not address a failure. */
 const routineAdvice: readonly Advice['kind'][] = ['uncordon', 'back-up', 'upgrade'];
 
 function ObservedState({
@@ -61,8 +61,9 @@ function ObservedState({
 }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  const meaning = deriveDisplayState(status);
-  const [explanation, nextAction] = messages.says[meaning];
+  // 'standing' means running; 'begun' and 'founded' are an unfinished deployment, before and after `kubeadm init` started
+  const displayState = deriveDisplayState(status);
+  const [explanation, nextAction] = messages.says[displayState];
   const { health } = status;
   const { word: label, tone } = statusHeadline(status, language);
   const now = useNow(true);
@@ -74,13 +75,13 @@ function ObservedState({
   const advice = isStale || running ? [] : recommendActions(status);
   // in these states the advice replaces the generic hint
   const isExplained =
-    advice.some(({ kind }) => meaning === 'standing' || !routineAdvice.includes(kind)) &&
-    (isCoveredByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(meaning));
+    advice.some(({ kind }) => displayState === 'standing' || !routineAdvice.includes(kind)) &&
+    (isCoveredByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(displayState));
   const hasFaults = health !== undefined && listFaults(health).length > 0;
   const suggested =
     hasFaults && isCoveredByVerdict(status)
       ? messages.resolve
-      : meaning === 'standing' && isPending
+      : displayState === 'standing' && isPending
         ? messages.applyFirst
         : nextAction;
   return (
@@ -108,7 +109,7 @@ function ObservedState({
             </dd>
           </>
         )}
-        {meaning !== 'shut-down' && (
+        {displayState !== 'shut-down' && (
           <>
             {health && <HealthAnswers health={health} status={status} />}
             <StateDetails status={status} />
@@ -117,7 +118,7 @@ function ObservedState({
         <dt>{messages.next}</dt>
         <dd>
           {!isExplained && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : suggested)}{' '}
-          {!isStale && !running && ['absent', 'begun', 'founded'].includes(meaning) && (
+          {!isStale && !running && ['absent', 'begun', 'founded'].includes(displayState) && (
             <a href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
           )}
           {advice.length > 0 && <AdviceList advice={advice} />}
@@ -131,6 +132,7 @@ function ObservedState({
 function StateDetails({ status: { state, health } }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const isDiagnosed = health?.findings.every(({ problem }) => problem.code !== 'health.cluster-state') === true;
+  // `said` has the hosts' output
   const lines = 'said' in state && !isDiagnosed ? state.said : [];
   const { visibleRows, filter, showMore } = useLongList(lines);
   if (lines.length === 0) return null;

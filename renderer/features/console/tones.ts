@@ -7,7 +7,10 @@ import { type ClusterStatus, type DisplayState, deriveDisplayState } from '../..
 
 type Tone = '' | 'ok' | 'warn' | 'bad';
 
-/** The colour for each state, unless the health check has a worse verdict. */
+/**
+ * The colour for each state, unless the health check has a worse verdict. `standing` means running, and `silent` unresponsive.
+ * `begun` and `founded` are an unfinished deployment, before and after `kubeadm init` started.
+ */
 const tones: Readonly<Record<DisplayState, Tone>> = {
   absent: '',
   begun: 'warn',
@@ -34,19 +37,22 @@ export const severityTones: Readonly<Record<HealthFinding['severity'], '' | 'war
 
 /** Whether the health verdict fully describes the state. A cluster that could not be queried is not known to be unavailable. */
 export function isCoveredByVerdict(status: ClusterStatus): boolean {
-  const meaning = deriveDisplayState(status);
+  const displayState = deriveDisplayState(status);
   if (status.health === undefined) return false;
-  return ['standing', 'unhealthy', 'degraded'].includes(meaning) || (meaning === 'silent' && status.health.verdict === 'unknown');
+  return (
+    ['standing', 'unhealthy', 'degraded'].includes(displayState) ||
+    (displayState === 'silent' && status.health.verdict === 'unknown')
+  );
 }
 
 /** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green. */
 export function statusHeadline(status: ClusterStatus, language: Language): { readonly word: string; readonly tone: Tone } {
-  const meaning = deriveDisplayState(status);
+  const displayState = deriveDisplayState(status);
   const { verdict } = status.health ?? {};
   if (verdict && isCoveredByVerdict(status))
     return { word: healthLabels[language].verdicts[verdict], tone: verdictTones[verdict] };
-  const tone = verdict === 'failing' && meaning !== 'shut-down' ? 'bad' : tones[meaning];
-  return { word: clusterStateLabels[language][meaning] ?? meaning, tone };
+  const tone = verdict === 'failing' && displayState !== 'shut-down' ? 'bad' : tones[displayState];
+  return { word: clusterStateLabels[language][displayState] ?? displayState, tone };
 }
 
 /** Whether the components should be responding: not before the deployment has finished, nor after a shutdown. */

@@ -28,7 +28,7 @@ export function ChapterPage({
     <article className="panel chapter">
       <div className="inside document unbounded">
         {chapter.sections.map(({ title, level, pictures, blocks }, index) => {
-          // the page's own title comes first
+          // h1 is taken by the page's title
           const Heading = level === 1 ? 'h2' : level === 2 ? 'h3' : 'h4';
           return (
             <Fragment key={index}>

@@ -64,7 +64,7 @@ function NotYet() {
 
 function Summary({ dir }: { readonly dir: string }) {
   const messages = useMessages(handoverMessages);
-  // the kubeconfig must not wait for hosts that are off
+  // the kubeconfig must not wait for the report, which is slow if hosts are unreachable
   const [summary, refetch] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir, withoutReport: true }, signal));
   return (
     <QueryResult query={summary} onRetry={refetch}>

@@ -50,6 +50,7 @@ export function Advanced(editing: DraftEditing) {
   const root = normalizePathInput(draft.storage.root);
   const defaultStorage = resolveStorage({ storage: root === '' ? {} : { root } });
   const directories = new Map(Object.entries({ ...defaultStorage }).map(([key, path]) => [`storage.${key}`, path]));
+  // `draft.more` is YAML for the settings without a field
   const yamlError = errors.get('more')?.[0];
   const hasErrors = [...errors.keys()].some(isAdvanced);
   const [opened, setOpened] = useState(hasErrors);

@@ -53,7 +53,7 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
               <Checkbox
                 label={choice.name[language]}
                 checked={value !== undefined}
-                // until there is a field, a link to it leads here
+                // while the add-on's input is hidden, links to it focus this checkbox
                 data-field={value === undefined ? field : undefined}
                 onChange={({ currentTarget: { checked } }) => change(checked ? '' : undefined)}
               />

@@ -81,7 +81,7 @@ function describeValue({ params: { path, found, format } }: Problem, expected: s
 
 const isFormat = (format: unknown): format is Format => typeof format === 'string' && Object.hasOwn(formatsEn, format);
 
-/** Problems contain the value in quotation marks, and shortened. */
+/** Extracts the value from a problem's `found`, where it is quoted and may be truncated. */
 function unquote(found: string): string | undefined {
   const parsed = tryParseJson(found);
   return typeof parsed === 'string' ? parsed : undefined;

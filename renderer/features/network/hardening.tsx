@@ -8,10 +8,11 @@ import { networkMessages } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 
-/** The level of hardening. A cluster of the first release has none until one is chosen. */
+/** The level of hardening. A cluster deployed by Barque's first release has none until one is chosen. */
 export function Hardening({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
   const messages = useMessages(networkMessages);
   const language = useLanguage();
+  // `stands`: the cluster has been deployed
   const applied = useCluster(({ summary, record }) => (summary.stands ? record?.spec.hardening : defaultHardening));
   const level = readDraftHardening(draft) ?? applied;
   return (

@@ -7,7 +7,7 @@ export type InputMistake =
   | { readonly is: 'ipv6' | 'no-prefix' | 'numbers' | 'capitals' | 'characters' | 'relative' | 'whole-disk' | 'dots' }
   | { readonly is: 'host-bits' | 'reversed'; readonly meant: string };
 
-/** Finds such a mistake; undefined if the description of the format is better. */
+/** Finds a common mistake in a value; undefined if there is none, so that the expected format is shown instead. */
 export function diagnoseInput(format: Format, value: string): InputMistake | undefined {
   switch (format) {
     case 'address':

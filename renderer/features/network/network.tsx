@@ -56,6 +56,7 @@ export function Network() {
   const edit = useEdit();
   const hosts = useCluster((state) => state.hosts);
   const { draftSpec, errors } = useDraftSpec();
+  // `stands`: the cluster has been deployed
   const missingSecrets = useCluster(
     ({ draft, storedSecrets, summary }) => findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length,
   );
@@ -202,6 +203,7 @@ function useOverlaps(cidrs: Draft['network'], hosts: Hosts) {
       podSubnet: validCidr(podSubnet, defaultNetworks.podSubnet, '240.0.0.0/32'),
       serviceSubnet: validCidr(serviceSubnet, defaultNetworks.serviceSubnet, '240.0.0.0/32'),
     };
+    // `facts.cards` are the host's NICs
     return [...hosts].flatMap(([name, host]) => (host.state === 'known' ? networkOverlaps(network, name, host.facts.cards) : []));
   }, [podSubnet, serviceSubnet, hosts]);
 }
@@ -227,7 +229,7 @@ function useEndpointError(draftSpec: DraftSpec): string | undefined {
   return [`${text.what}${language === 'zh' ? '：' : ': '}${text.found}`, finding.problem.host ?? ''].filter(Boolean).join(' · ');
 }
 
-/** One card for each network of the cluster, since all nodes of a site are usually on the same one. */
+/** Keeps one overlap problem per CIDR (pods or services): the nodes usually share a subnet, so theirs are alike. */
 const isFirstForItsNetwork = ({ params }: Problem, i: number, all: readonly Problem[]): boolean =>
   all.findIndex((other) => other.params['which'] === params['which']) === i;
 

@@ -14,6 +14,7 @@ export const isNetworkScreenField = ({ field, node }: FieldLocation): boolean =>
 /** Whether a field is in the Advanced section. */
 export const isAdvanced = (field: string): boolean => advancedFields.has(field);
 
+// `parent` is the parent CA, and `more` the YAML for settings without a field
 const advancedFields = new Set([
   ...['parent', 'more'],
   ...fieldsIn().map(({ draftField }) => draftField),

@@ -14,9 +14,10 @@ const autoRenew = formField('certificates.autoRenew');
 /** Selects the certificates' validity period and explains it. Custom periods are entered under Advanced. */
 export function Validity({ draft, edit, errors }: Pick<DraftEditing, 'draft' | 'edit' | 'errors'>) {
   const messages = useMessages(networkMessages);
+  // validity in days of the CAs (`authorities`) and of the leaf certificates (`leaves`)
   const { algorithm, authorities, leaves } = draft.certificates ?? { algorithm: '', authorities: '', leaves: '' };
   const parseDays = (text: string, defaultDays: number) => (text.trim() === '' ? defaultDays : Number(text));
-  const term = findValidityPreset({
+  const preset = findValidityPreset({
     authorities: parseDays(authorities, defaults.authorities),
     leaves: parseDays(leaves, defaults.leaves),
   });
@@ -32,20 +33,20 @@ export function Validity({ draft, edit, errors }: Pick<DraftEditing, 'draft' | '
     }));
   const offered: readonly ValidityPreset[] = ['year-1', 'years-10', 'years-100'];
   const other = { value: 'other', label: messages.otherTerm };
-  const offersRenewal = term === 'year-1' || term === undefined || isChecked(draft, autoRenew);
+  const offersRenewal = preset === 'year-1' || preset === undefined || isChecked(draft, autoRenew);
   const fields = fieldsIn('validity').filter((field) => field !== autoRenew || offersRenewal);
   return (
     <Panel title={messages.validity}>
       <SegmentedControl
         aria-label={messages.validity}
-        value={term ?? other.value}
-        data={[...offered.map((value) => ({ value, label: messages.terms[value] })), ...(term === undefined ? [other] : [])]}
+        value={preset ?? other.value}
+        data={[...offered.map((value) => ({ value, label: messages.terms[value] })), ...(preset === undefined ? [other] : [])]}
         onChange={(value) => {
           const chosen = offered.find((one) => one === value);
           if (chosen) choose(chosen);
         }}
       />
-      <p className="quiet hint">{messages.termHints[term ?? 'other']}</p>
+      <p className="quiet hint">{messages.termHints[preset ?? 'other']}</p>
       {draft.parent !== undefined && <p className="quiet hint">{messages.termOfParent}</p>}
       {fields.map((field) => (
         <Box key={field.path} mt="md">

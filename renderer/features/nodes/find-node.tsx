@@ -27,7 +27,9 @@ export function FindNode({
   const hosts = useCluster((state) => state.hosts);
   const [query, setQuery] = useState('');
   if (nodes.length <= maxRowsWithoutFilter) return null;
-  const invalidRowKeys = new Set([...errors.keys()].flatMap((place) => (place.includes('/') ? [place.split('/')[0]] : [])));
+  const invalidRowKeys = new Set(
+    [...errors.keys()].flatMap((fieldPath) => (fieldPath.includes('/') ? [fieldPath.split('/')[0]] : [])),
+  );
   const invalid = nodes.filter(({ key, name }) => hosts.get(name)?.state === 'failed' || invalidRowKeys.has(key));
   const matches = query.trim() === '' ? [] : filterRows(nodes, query, toSearchText);
   /** Moves to the first candidate below the cursor, wrapping around. */

@@ -4,7 +4,7 @@ import * as model from './grid-model.ts';
 import { blockBetween, type Block, type Cell } from './grid-model.ts';
 import type { NodeEdits } from './use-node-edits.ts';
 
-/** The cursor, and the opposite corner of the selection. */
+/** The active cell (`at`), and the opposite corner of the selection (`anchor`). */
 export interface Cursor {
   readonly at: Cell;
   readonly anchor: Cell;

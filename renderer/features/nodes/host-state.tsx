@@ -81,6 +81,7 @@ export function HostDetails({ host, retry }: { readonly host: HostState | undefi
 function Facts({ facts }: { readonly facts: HostFacts }) {
   const messages = useMessages(nodesMessages);
   const language = useLanguage();
+  const { cards: nics } = facts;
   return (
     <dl className="host-facts">
       <dt>{messages.os}</dt>
@@ -97,7 +98,7 @@ function Facts({ facts }: { readonly facts: HostFacts }) {
       <dd>{facts.hostname}</dd>
       <dt>{messages.nics}</dt>
       <dd>
-        {facts.cards
+        {nics
           .filter(({ name }) => name !== 'lo')
           .map(({ name, addresses }) => `${name} ${addresses.map((a) => `${a.address}/${a.prefix}`).join(' ')}`.trim())
           .join(', ')}

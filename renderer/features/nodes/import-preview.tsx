@@ -76,8 +76,8 @@ function ImportProblems({ problems }: { readonly problems: readonly Problem[] })
           <dl>
             <dt>{messages.found}</dt>
             <dd>
-              {[...places].map((place) => (
-                <div key={place}>{place}</div>
+              {[...places].map((position) => (
+                <div key={position}>{position}</div>
               ))}
             </dd>
             <dt>{messages.expected}</dt>

@@ -17,7 +17,7 @@ import { type ImportSource, ImportNodes } from './import-nodes.tsx';
 import { NodeGrid } from './node-grid.tsx';
 import type { NodeEdits } from './use-node-edits.ts';
 
-/** The node table with its toolbar, and how many failures its masters survive. */
+/** The node table with its toolbar, and how many master failures the cluster tolerates. */
 export function NodeTable({
   edits,
   errors,

@@ -56,10 +56,10 @@ export function Nodes() {
   useSelectLinkedNode(nodes, setCursor);
   const missingSecrets = requiredSecrets.filter(({ name }) => !storedSecrets.names.has(name)).length;
   const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'known').length;
-  const errorCount = [...errors.keys()].filter((place) => place.includes('/')).length;
+  const errorCount = [...errors.keys()].filter((fieldPath) => fieldPath.includes('/')).length;
   const survey = (only?: readonly string[]) => {
     const { flush, survey: startSurvey } = store.getState();
-    // An empty spec means the saved draft, whose other parts may still be missing.
+    // With an empty spec the engine uses the saved draft, which may still be incomplete.
     void flush().then(() => startSurvey('', only));
   };
   useAutoSurvey(errors, requiredSecrets, storedSecrets.names, survey);

@@ -13,7 +13,7 @@ import { hasDeploymentStarted } from '../../store/cluster.ts';
 
 type Recovered = Extract<Output<'recovery.start'>, { type: 'recovered' }>;
 
-/** Offers to recover the workspace of the cluster that the hosts belong to; nothing where they belong to none. */
+/** Offers to recover the workspace of the cluster that the hosts belong to; renders nothing if they belong to none. */
 export function RecoverCluster() {
   const messages = useMessages(recoveryMessages);
   const [opened, setOpened] = useState(false);

@@ -6,7 +6,7 @@ import type { RunState } from '../../../shared/operations/run/state.ts';
 import type { Engine } from '../../api/engine.tsx';
 import type { Flow } from '../../store/cluster.ts';
 
-/** The flows that the generic dialog cannot show. */
+/** The operations that need their own dialog. A `Flow` is a request to open an operation's dialog. */
 export type CustomFlow = Exclude<Flow['operation'], OperationId>;
 
 export interface DialogProps<K extends CustomFlow> {
@@ -26,7 +26,7 @@ export interface RunExtension {
   readonly SuccessActions?: ComponentType;
   /** Replaces the button that resumes a run that failed, was cancelled or was interrupted. */
   readonly FailureActions?: ComponentType;
-  /** For an operation that is never resumed: the same button starts it again with this. */
+  /** For an operation that is never resumed: the resume button calls this to start it anew. */
   readonly restart?: (
     engine: Engine,
     input: Pick<Input<'runs.resume'>, 'dir' | 'timeoutFactor'>,

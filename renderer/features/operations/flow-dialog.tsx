@@ -20,7 +20,7 @@ const dialogs: Dialogs = {
 
 const isCustom = (flow: Flow): flow is Extract<Flow, { operation: CustomFlow }> => Object.hasOwn(dialogs, flow.operation);
 
-/** The dialog with which an operation begins. */
+/** Renders the dialog that starts an operation; `flow` names the operation and has its initial values. */
 export function FlowDialog({ flow }: { readonly flow: Flow }) {
   const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);

@@ -38,6 +38,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const { dir, name, practice } = useCluster(({ summary }) => summary);
   const [request, setRequest] = useState(initialRequest);
   const [attempt, setAttempt] = useState(0);
+  // the engine's current activity; it starts by connecting to the hosts ('reach')
   const [activity, setActivity] = useState<keyof typeof messages.doing>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const [confirmation, setConfirmation] = useState('');
@@ -66,8 +67,8 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const refusals = preview.state === 'failed' ? preview.problems.map(({ code }) => code) : [];
   const needsConfirmation = isIrreversible ?? pendingSteps.some(({ risk }) => risk === 'irreversible');
   // the user confirms by typing the name of what will be erased
-  const [only, ...otherNodes] = erasedNodes?.(request) ?? [];
-  const node = otherNodes.length === 0 ? only : undefined;
+  const [firstNode, ...otherNodes] = erasedNodes?.(request) ?? [];
+  const node = otherNodes.length === 0 ? firstNode : undefined;
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
@@ -157,11 +158,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
 export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
   const messages = useMessages(operationDialogMessages);
   const language = useLanguage();
-  const {
-    visibleRows,
-    filter,
-    showMore: otherNodes,
-  } = useLongList(steps, {
+  const { visibleRows, filter, showMore } = useLongList(steps, {
     getSearchText: ({ id, title }) => `${id} ${stepLabel(title, language)}`,
   });
   if (steps.length === 0) return <p role="status">{messages.nothing}</p>;
@@ -177,7 +174,7 @@ export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
           </li>
         ))}
       </ol>
-      {otherNodes}
+      {showMore}
     </>
   );
 }

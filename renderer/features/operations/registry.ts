@@ -1,4 +1,4 @@
-// The components that operations bring in their own folders. Pages and dialogs are loaded when first shown.
+// Registers the React components that operations define in their own folders. Pages and dialogs are loaded when first shown.
 import type { ComponentType } from 'react';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
 import { lazyScreen } from '../../components/lazy-screen.tsx';

@@ -16,6 +16,7 @@ export function ReplaceDialog({ flow: { node }, close }: DialogProps<'replace'>)
   const [newHost, setHost] = useState<NewHost>({ address, port, nodeAddress });
   const nodes = draft.nodes.map((row) => (row.key === key ? { ...row, ...newHost } : row));
   const errors = validateRows({ ...draft, nodes }, [key], language);
+  // 'leave' removes a node; `gone: 'replaced'` says that its host is lost and that the node stays in the spec
   return (
     <OperationDialog
       request={{ operation: 'leave', nodes: [node], gone: 'replaced' }}

@@ -3,7 +3,7 @@ import { allOperations, operationOf, type RunName, type RunOperation } from '../
 
 export type NamedRun = RunName & { readonly operation: RunOperation };
 
-/** The operation of a run that the first release stored without one, by the title of its first step. */
+/** Infers a run's operation from the title of its first step: Barque's first release did not store the operation. */
 export function inferOperation(firstStep = ''): RunOperation {
   const found =
     allOperations.find(({ display }) => typeof display?.unnamedRuns === 'object' && display.unnamedRuns.includes(firstStep)) ??
@@ -12,7 +12,7 @@ export function inferOperation(firstStep = ''): RunOperation {
   return found.request.shape.operation.value;
 }
 
-/** What a run's operation declares for its success. */
+/** What to show after a successful run, as declared by its operation. */
 export function runResultDisplay({ operation, variant }: NamedRun): RunResult {
   const { result, variantResults } = operationOf({ operation }).display ?? {};
   return (variant === undefined ? result : variantResults?.[variant]) ?? {};

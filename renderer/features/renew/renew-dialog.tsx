@@ -27,7 +27,10 @@ export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>)
   const [node, setNode] = useState<string | null>(null);
   const draftSpec = useSpec();
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
-  const offered = leafGroups.filter((group) => group !== 'registry' || resolveRegistry(spec?.registry).serves !== undefined);
+  // the registry has a certificate to renew only if the masters run it
+  const renewableGroups = leafGroups.filter(
+    (group) => group !== 'registry' || resolveRegistry(spec?.registry).serves !== undefined,
+  );
   const steps = spec && outlineRenewal(spec, selectedGroups, node);
   const renew = useAction(async (engine, signal) => {
     const groups = selectedGroups.length < leafGroups.length ? { groups: [...selectedGroups] } : {};
@@ -55,7 +58,7 @@ export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>)
           <fieldset className="stack plain-set">
             <legend>{messages.certificates}</legend>
             <div className="buttons">
-              {offered.map((group) => (
+              {renewableGroups.map((group) => (
                 <Checkbox
                   key={group}
                   label={messages.groups[group]}

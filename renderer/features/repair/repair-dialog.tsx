@@ -28,13 +28,14 @@ const isFinding = ({ code }: Problem): boolean => /^(health|drift|etcd)\./.test(
 /** Shows what a repair would do, with the manual edits that it keeps or discards, and starts it. */
 export function RepairDialog({ close }: { readonly close: () => void }) {
   const messages = useMessages(repairDialogMessages);
-  const stages = useMessages(operationDialogMessages).doing;
+  const activityLabels = useMessages(operationDialogMessages).doing;
   const common = useMessages(commonMessages);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const [discardEdits, setDiscardEdits] = useState(false);
   const [attempt, setAttempt] = useState(0);
-  const [activity, setActivity] = useState<keyof typeof stages>('reach');
+  // the engine's current activity; it starts by connecting to the hosts ('reach')
+  const [activity, setActivity] = useState<keyof typeof activityLabels>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const preview = useStream(
     `${attempt} ${String(discardEdits)}`,
@@ -70,7 +71,7 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
           }}
         />
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
-        {plan === undefined && preview.state !== 'failed' && <Loading label={`${stages[activity]}…`} />}
+        {plan === undefined && preview.state !== 'failed' && <Loading label={`${activityLabels[activity]}…`} />}
         {plan !== undefined && <Warnings problems={plan.warnings.map(({ problem }) => problem)} discardEdits={discardEdits} />}
         {plan !== undefined &&
           (hasWork ? (

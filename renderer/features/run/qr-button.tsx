@@ -6,7 +6,7 @@ import { useMessages } from '../../locales/language.tsx';
 
 const QrDialog = lazy(() => import('./qr-dialog.tsx').then((part) => ({ default: part.QrDialog })));
 
-/** Shows a failure as a QR code, for sites that no file may leave. */
+/** Shows a failure as a QR code, for sites that forbid taking files out. */
 export function QrButton({ problem }: { readonly problem: Problem }) {
   const messages = useMessages(runPageMessages);
   const [opened, setOpened] = useState(false);

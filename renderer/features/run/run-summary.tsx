@@ -63,7 +63,7 @@ export function RunSummary({
   );
 }
 
-/** The whole time of a run that has continued others; nothing for a first attempt. */
+/** The total time since the first attempt of a resumed run; renders nothing for a first attempt. */
 function SinceFirstAttempt({ run, endedAt }: { readonly run: string | undefined; readonly endedAt: number }) {
   const messages = useMessages(runPageMessages);
   const language = useLanguage();

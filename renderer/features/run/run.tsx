@@ -276,7 +276,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
           {messages.toHistory}
         </Button>
       );
-    // the next run of a replacement may be about to appear
+    // replacing a node takes several runs, and the next one may be starting
     if (status === 'success' && stage === 'running') return undefined;
     if (status === 'success') return SuccessActions ? <SuccessActions /> : <NextStep run={{ ...runInfo, operation }} />;
     if (FailureActions) return <FailureActions />;

@@ -12,7 +12,7 @@ export type RunStore = StoreApi<RunState>;
 
 /** The state of a run that is being followed. */
 export interface FollowedRun {
-  /** Changes with every frame that has new events, for components that read counts or times. */
+  /** Changes with every frame that has new events, so that components can subscribe to counts or times. */
   readonly store: RunStore;
   readonly paused: boolean;
   /** What the engine does before the first step. */

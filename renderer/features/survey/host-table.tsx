@@ -108,8 +108,9 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
   const common = useMessages(commonMessages);
   const messages = useMessages(surveyPageMessages);
   const language = useLanguage();
-  const { occupant } = surveyMessages[language];
-  const occupants = findPotentialConflicts(facts, uid);
+  const { occupant: conflictLabel } = surveyMessages[language];
+  // software and settings on the host that may conflict with a cluster
+  const conflicts = findPotentialConflicts(facts, uid);
   const { skewMs } = facts;
   return (
     <>
@@ -156,18 +157,18 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
         )}
       </td>
       <td>
-        {occupants.length === 0 ? (
+        {conflicts.length === 0 ? (
           <span className="quiet">{messages.nothing}</span>
         ) : (
           <ul className="occupants">
-            {occupants.map((item) => (
-              <li key={occupant(item)} className={`chip ${tones[item.what]}`}>
-                {occupant(item)}
+            {conflicts.map((item) => (
+              <li key={conflictLabel(item)} className={`chip ${tones[item.what]}`}>
+                {conflictLabel(item)}
               </li>
             ))}
           </ul>
         )}
-        {!occupants.some(({ what }) => what === 'selinux') && <small>{messages.selinuxOff}</small>}
+        {!conflicts.some(({ what }) => what === 'selinux') && <small>{messages.selinuxOff}</small>}
       </td>
     </>
   );

@@ -49,6 +49,7 @@ export function Survey() {
   const toNodes = () => goTo({ page: 'cluster', dir, step: 'nodes' });
   const probe = (only?: readonly string[]) => {
     const { flush, survey: startSurvey } = store.getState();
+    // with an empty spec the engine uses the saved draft
     void flush().then(() => startSurvey('', only));
   };
   /** Uses the same nodes for a cluster. Their facts may be old, so the hosts are probed again. */

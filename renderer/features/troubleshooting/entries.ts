@@ -28,6 +28,7 @@ export const listEntries = (language: Language): readonly Entry[] => [
     return { id: code, title, source: 'barque', example: { found, expected }, remedies, commands: [] };
   }),
   ...knownCauses.map(({ id, messages, commands }): Entry => {
+    // `todo` has the remedies; 'window' selects their wording for the UI instead of the CLI
     const { what: title, todo } = messages[language](placeholder, placeholder, placeholder);
     return {
       id,

@@ -14,6 +14,7 @@ import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** Returns the route at which the operator continues with a cluster. */
 export function continueRoute({ dir, stage, stands: isDeployed, condition }: ClusterSummary): Route {
+  // open the overview for a draft with a condition (such as deleted), and for a deployed cluster whose latest run failed
   if (stage === 'draft' ? condition !== undefined : isDeployed && stage === 'failed') return { page: 'cluster', dir };
   switch (stage) {
     case 'survey':

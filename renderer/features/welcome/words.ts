@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-/** The pages that start a practice and open a cluster, which are not in the initial load. */
+/** Messages of the pages that start practice mode and open a cluster, which are not in the initial load. */
 export const startMessages = dictionary({
   en: {
     practiceTitle: 'Practice mode',
