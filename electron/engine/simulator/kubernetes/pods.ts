@@ -260,7 +260,7 @@ function listDeploymentPods(view: KubeView, nodes: readonly KubeNode[], stored: 
       owner: 'ReplicaSet',
       ownerName: `${metadata.name}-${hash}`,
       readyAt: node && replicaReadyAt(view, node, stored, latest(at, evicted ?? 0)),
-      isHeld: isBlocked,
+      isEvictionBlocked: isBlocked,
       spec: spec && { containers: spec.containers, nodeSelector: spec.nodeSelector },
     };
   });
