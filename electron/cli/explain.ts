@@ -6,7 +6,7 @@ import { selectMessages } from '../../shared/model/front-end-message.ts';
 const messages = {
   en: {
     cause: 'cause',
-    says: 'says',
+    logged: 'says',
     run: 'on the host',
     found: 'found',
     expected: 'expected',
@@ -16,7 +16,7 @@ const messages = {
   },
   zh: {
     cause: '原因',
-    says: '提示',
+    logged: '提示',
     run: '在主机上',
     found: '实际',
     expected: '期望',
@@ -57,7 +57,7 @@ function formatCause(problem: Problem, language: Language): string[] {
   const msg = messages[language];
   return [
     `    ${msg.cause}: ${what}`,
-    `    ${cause.source} ${msg.says}: ${line}`,
+    `    ${cause.source} ${msg.logged}: ${line}`,
     ...selectMessages('cli', todo).map((one) => `    ${msg.todo}: ${one}`),
     ...(cause.commands?.(...captures) ?? []).map((command) => `    ${msg.run}: ${command}`),
   ];

@@ -12,7 +12,10 @@ const messages = {
 const maxFindings = 50;
 const maxHosts = 10;
 
-/** Formats the three health answers (works, redundancy, reboot), each with the hosts for which it is not yes. */
+/**
+ * Formats the health summary: whether the cluster works, survives the loss of a master, and survives a reboot.
+ * Each names the hosts that fail the check.
+ */
 export function formatHealthAnswers({ works, masters, reboots }: HealthReport, language: Language): string[] {
   const msg = healthLabels[language];
   const line = (question: string, answers: readonly (readonly [host: string, answer: Answer])[]): string => {

@@ -6,8 +6,14 @@ import type { Language } from '../../shared/model/language.ts';
 import { formatTable } from './columns.ts';
 
 const messages = {
-  en: { nodes: 'Nodes:', settings: 'Settings from the list:', assumed: 'Assumed, check these:', left: 'Not taken:', colon: ': ' },
-  zh: { nodes: '节点：', settings: '采用清单中的设置：', assumed: '以下为推断结果，请核对：', left: '未采用：', colon: '：' },
+  en: {
+    nodes: 'Nodes:',
+    settings: 'Settings from the list:',
+    assumed: 'Assumed, check these:',
+    skipped: 'Not taken:',
+    colon: ': ',
+  },
+  zh: { nodes: '节点：', settings: '采用清单中的设置：', assumed: '以下为推断结果，请核对：', skipped: '未采用：', colon: '：' },
 };
 
 /** Summarises what an import used, assumed and skipped, like the UI's preview. Contains no secret. */
@@ -32,7 +38,7 @@ export function importSummary({ nodes, settings, assumed, skipped }: Imported, l
       msg.assumed,
       assumed.map(({ why: reason, nodes: names }) => `${assumptions[reason][language]}${msg.colon}${names.join(', ')}`),
     ),
-    ...section(msg.left, skippedLines),
+    ...section(msg.skipped, skippedLines),
   ];
   // an untrusted file must not control the terminal
   return lines.map((line) => line.replace(/\p{Cc}/gu, ' '));

@@ -16,7 +16,10 @@ const timestamp = z.string().describe('ISO 8601');
 const path = z.string();
 const signers = z.array(publicKey).describe('the public keys that signed it');
 
-/** The schema of each line that `--json` prints, by its `type`. Run events are in shared/operations/run/event-schema.ts. */
+/**
+ * The schema of each line that `--json` prints, by its `type`. The field names are released and cannot change. Run events are in
+ * shared/operations/run/event-schema.ts.
+ */
 export const jsonLines = {
   problems: z.strictObject({ type: z.literal('problems'), problems: z.array(problem) }),
   warnings: z.strictObject({ type: z.literal('warnings'), findings: z.array(finding) }),

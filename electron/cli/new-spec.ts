@@ -18,7 +18,7 @@ import { defaultEndpointAddress } from '../../shared/spec/draft/document.ts';
 
 const messages = {
   en: {
-    lead: 'A few questions, and the spec is written to a file. An empty answer means what is in brackets.',
+    intro: 'A few questions, and the spec is written to a file. An empty answer means what is in brackets.',
     nodes: 'The hosts, one per line: ADDRESS NAME ROLE, such as 10.0.0.11 m1 master. An empty line ends the list.',
     masters: 'No host is named as a master, so the first ones are:',
     secrets: 'Passwords and keys in the list were not taken. You will be asked for them.',
@@ -33,7 +33,7 @@ const messages = {
     written: (path: string) => `The spec is in ${path}`,
   },
   zh: {
-    lead: '回答几个问题后，配置会写入文件。直接回车即采用方括号中的值。',
+    intro: '回答几个问题后，配置会写入文件。直接回车即采用方括号中的值。',
     nodes: '主机，每行一台：地址 名称 角色，例如 10.0.0.11 m1 master。以空行结束。',
     masters: '没有主机标明为 master，因此取前几台：',
     secrets: '列表中的密码与密钥未被保存，需要时会询问。',
@@ -68,14 +68,14 @@ export async function promptForSpec(console: Console, known: KnownInputs, signal
   const msg = messages[console.language];
   const ask = async (question: string, defaultValue: string): Promise<string> =>
     (await console.line(`${question}${defaultValue && ` [${defaultValue}]`}: `, signal)).trim() || defaultValue;
-  console.note(msg.lead);
+  console.note(msg.intro);
   const hosts =
     known.list === undefined ? await promptForHosts(console, signal) : await readHostsFile(known.list, console, signal);
   let draft = known.kubernetes === undefined ? hosts : { ...hosts, kubernetes: known.kubernetes };
   for (const { field, prompt, defaultValue, apply } of buildQuestions(draft, known, msg))
     for (let isAnswered = false; !isAnswered;) {
       const next = apply(draft, await ask(prompt, defaultValue(draft)));
-      const problems = next ? findProblemsAt(next, (place) => place.node === undefined && place.field === field) : [];
+      const problems = next ? findProblemsAt(next, (location) => location.node === undefined && location.field === field) : [];
       console.problems(problems);
       isAnswered = next !== undefined && problems.length === 0;
       if (next && isAnswered) draft = next;
@@ -200,7 +200,7 @@ function buildDraft(imported: Imported, console: Console): Draft {
 const findHostProblems = ({ problems }: Imported, draft: Draft): readonly Problem[] =>
   problems.length > 0 ? problems : findProblemsAt(draft, ({ node }) => node !== undefined);
 
-function findProblemsAt(draft: Draft, matches: (place: FieldLocation) => boolean): readonly Problem[] {
+function findProblemsAt(draft: Draft, matches: (location: FieldLocation) => boolean): readonly Problem[] {
   const result = draftToSpec(draft);
   return 'problems' in result ? result.problems.flatMap(({ problem, places }) => (places.some(matches) ? [problem] : [])) : [];
 }

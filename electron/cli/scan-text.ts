@@ -8,14 +8,14 @@ const messages = {
     wanted: 'recommended',
     listeners: 'TLS listeners',
     unreachable: 'UNREACHABLE',
-    old: (protocols: string) => `ALSO ACCEPTS ${protocols}`,
+    legacyProtocols: (protocols: string) => `ALSO ACCEPTS ${protocols}`,
   },
   zh: {
     counts: (recommended: number, all: number) => `${all} 项设置中有 ${recommended} 项符合建议。其余：`,
     wanted: '建议值',
     listeners: 'TLS 监听端口',
     unreachable: '未能连接',
-    old: (protocols: string) => `还接受 ${protocols}`,
+    legacyProtocols: (protocols: string) => `还接受 ${protocols}`,
   },
 };
 
@@ -32,7 +32,7 @@ export function formatScan({ items, listeners }: Scan, language: Language): stri
     ]),
     ...(listeners.length === 0 ? [] : [msg.listeners]),
     ...listeners.map(({ host, component, port, protocol = msg.unreachable, cipher = '', issuer = '', old: legacyProtocols }) =>
-      `  ${padTo(host, 14)} ${padTo(`${component} ${port}`, 30)} ${protocol} ${cipher} ${issuer && `CA=${issuer}`} ${legacyProtocols.length === 0 ? '' : msg.old(legacyProtocols.join(', '))}`.trimEnd(),
+      `  ${padTo(host, 14)} ${padTo(`${component} ${port}`, 30)} ${protocol} ${cipher} ${issuer && `CA=${issuer}`} ${legacyProtocols.length === 0 ? '' : msg.legacyProtocols(legacyProtocols.join(', '))}`.trimEnd(),
     ),
     '',
   ].join('\n');

@@ -44,7 +44,7 @@ export function buildSessionOptions(
     vaultCopy: args.vault,
     vault: vaultAccess(args, console, signal),
     secretsFile: args.secrets,
-    // never from a file: whoever wrote the workspace could have commands run as root on this machine
+    // the node that is this machine; never read from a file, whose author could then run commands here as root
     local: args.local,
     onFirstContact: (host, fingerprint) => confirmHostKey(args, console, signal, host, fingerprint),
     askSecret: console.interactive ? (name, abort) => console.secret(msg.secret(name), abort) : undefined,

@@ -25,6 +25,7 @@ const messages = {
     hosts: 'hosts',
     reachable: 'reachable',
     unreachable: 'UNREACHABLE',
+    // the keys of `belongs`, `members` and `apis` are the states in `barque status --json`
     belongs: { here: 'in this cluster', elsewhere: 'IN ANOTHER CLUSTER', nowhere: 'in no cluster', unknown: '' },
     nodes: 'Kubernetes nodes',
     noApiServer: 'no API server answers',
@@ -150,6 +151,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, formatBinarySize(quota), Math.floor((100 * dbSize) / quota));
     return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse)))];
   });
+  // `said` is the diagnostic output that explains the state
   const details = 'said' in state ? state.said : [];
   const formatDisk = ({ usage }: HostStatus): string =>
     usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';

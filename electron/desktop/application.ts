@@ -41,6 +41,7 @@ if (app.requestSingleInstanceLock()) void app.whenReady().then(run);
 else app.quit();
 
 async function run(): Promise<void> {
+  // `face` is the folder of the built UI
   restrictSession(session.defaultSession, rendererFiles(programFolder('../face', import.meta.url)));
   restrictNavigation();
   setApplicationMenu();

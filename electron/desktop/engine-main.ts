@@ -27,9 +27,11 @@ process.parentPort.on('message', ({ data, ports: [port] }) => {
     case 'connect':
       if (port !== undefined) serve(engine.api, adaptPort(port));
       break;
+    // the main process reports which OS keyring is available
     case 'keeper':
       protector = message.name === undefined ? undefined : new SystemProtector(message.name, send);
       break;
+    // the keyring's reply to an encrypt or decrypt request
     case 'kept':
       protector?.handleReply(message);
       break;

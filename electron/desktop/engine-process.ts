@@ -45,12 +45,14 @@ export class EngineProcess {
   #spawn(): UtilityProcess {
     const child = utilityProcess.fork(this.#script, [], { serviceName: 'Barque engine', stdio: 'inherit' });
     const send = (message: ToEngine) => child.postMessage(message);
+    // `asked` means that a run waits at a prompt; the remaining type is a keyring request, answered with `kept`
     child.on('message', (message) => {
       const received = fromEngineProcess.parse(message);
       if (received.type === 'busy') this.#setBusy(received.busy);
       else if (received.type === 'asked') this.#onPrompt();
       else void callKeyring(received.how, received.bytes).then((bytes) => send({ type: 'kept', id: received.id, bytes }));
     });
+    // tells the engine which OS keyring is available
     void detectKeyring().then((name) => send({ type: 'keeper', name }));
     child.once('exit', () => {
       this.#process = undefined;

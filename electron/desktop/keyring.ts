@@ -3,8 +3,8 @@ import { safeStorage } from 'electron';
 /** Encrypts keys with the operating system's keyring, asynchronously because a keyring may ask the user. */
 interface Keyring {
   readonly available: () => Promise<boolean>;
-  readonly protect: (bytes: string) => Promise<Buffer>;
-  readonly recover: (encrypted: Buffer) => Promise<string>;
+  readonly encrypt: (bytes: string) => Promise<Buffer>;
+  readonly decrypt: (encrypted: Buffer) => Promise<string>;
 }
 
 /** The blocking functions of older Electron versions. */
@@ -16,8 +16,8 @@ interface SyncSafeStorage {
 
 const wrapSyncStorage = (storage: SyncSafeStorage): Keyring => ({
   available: () => new Promise((resolve) => resolve(storage.isEncryptionAvailable())),
-  protect: (bytes) => new Promise((resolve) => resolve(storage.encryptString(bytes))),
-  recover: (encrypted) => new Promise((resolve) => resolve(storage.decryptString(encrypted))),
+  encrypt: (bytes) => new Promise((resolve) => resolve(storage.encryptString(bytes))),
+  decrypt: (encrypted) => new Promise((resolve) => resolve(storage.decryptString(encrypted))),
 });
 
 /** Supports an older Electron than the one that is shipped; the newer version can decrypt keys from either. */
@@ -25,8 +25,8 @@ const keyring: Keyring =
   'encryptStringAsync' in safeStorage
     ? {
         available: () => safeStorage.isAsyncEncryptionAvailable(),
-        protect: (bytes) => safeStorage.encryptStringAsync(bytes),
-        recover: async (encrypted) => (await safeStorage.decryptStringAsync(encrypted)).result,
+        encrypt: (bytes) => safeStorage.encryptStringAsync(bytes),
+        decrypt: async (encrypted) => (await safeStorage.decryptStringAsync(encrypted)).result,
       }
     : wrapSyncStorage(safeStorage);
 
@@ -45,8 +45,8 @@ export async function detectKeyring(): Promise<string | undefined> {
 /** Encrypts a key, or decrypts one that was encrypted here; undefined if that fails. Input and output are in base64. */
 export async function callKeyring(action: 'protect' | 'recover', bytes: string): Promise<string | undefined> {
   try {
-    if (action === 'protect') return (await keyring.protect(bytes)).toString('base64');
-    return await keyring.recover(Buffer.from(bytes, 'base64'));
+    if (action === 'protect') return (await keyring.encrypt(bytes)).toString('base64');
+    return await keyring.decrypt(Buffer.from(bytes, 'base64'));
   } catch {
     return undefined;
   }

@@ -35,6 +35,7 @@ export class SystemProtector implements KeyProtector {
         if (reply === undefined) reject(new Error(`${this.name} could not ${action} a key`));
         else resolve(reply);
       });
+      // `keep` asks the main process to encrypt (`protect`) or decrypt (`recover`) a key
       this.#send({ type: 'keep', id, how: action, bytes: Buffer.from(bytes).toString('base64') });
     });
   }

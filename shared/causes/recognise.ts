@@ -15,18 +15,18 @@ export interface RecognisedCause {
 /** The known causes in a log, each once with its latest line. Root causes come first. */
 export const findCauses = (lines: readonly string[]): RecognisedCause[] =>
   knownCauses.flatMap((cause) => {
-    const pattern = lines.findLast((one) => matchCause(cause, one) !== null);
-    if (pattern === undefined) return [];
+    const line = lines.findLast((one) => matchCause(cause, one) !== null);
+    if (line === undefined) return [];
     // an expression may have alternatives with their own groups; only the groups of one alternative have values
-    const named =
-      matchCause(cause, pattern)
+    const captures =
+      matchCause(cause, line)
         ?.slice(1)
         .flatMap((group: string | undefined) => group ?? []) ?? [];
-    return [{ cause, line: pattern, named }];
+    return [{ cause, line, named: captures }];
   });
 
 /** Whether a line contains a known cause. */
-export const hasKnownCause = (pattern: string): boolean => knownCauses.some((cause) => matchCause(cause, pattern) !== null);
+export const hasKnownCause = (line: string): boolean => knownCauses.some((cause) => matchCause(cause, line) !== null);
 
 // a log that was copied from a web page or a chat has no-break spaces
 const matchCause = ({ pattern }: KnownCause, text: string): RegExpExecArray | null =>

@@ -33,6 +33,7 @@ export const doctorProblems = {
       ],
     }),
   }),
+  // in these problems, `held` is what the bundle contains
   'doctor.image-tag': kind<{ wanted: string; held: string; arch: string }>({
     retry: false,
     en: (p) => ({
@@ -120,6 +121,7 @@ export const doctorProblems = {
       ],
     }),
   }),
+  // `of` is the host property that is too old
   'doctor.host-limit': kind<{ of: 'kernel' | 'cgroup'; found: string; needs: string; kubernetes: string; newest: string }>({
     retry: false,
     en: (p) => ({

@@ -10,13 +10,13 @@ const codesWithoutCause: readonly ProblemCode[] = [
   'health.etcd-member-down',
   'health.node-not-ready',
   'health.unit-failing',
-  'leave.held-up',
+  'leave.held-up', // a drain timed out
   'manifest.refused',
   'node.verb-failed',
-  'proof.failed',
+  'proof.failed', // a health check failed
   'resource.failed',
   'service.failed',
-  'service.silent',
+  'service.silent', // a unit runs but does not answer
   'service.waits',
 ];
 

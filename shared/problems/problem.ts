@@ -32,13 +32,13 @@ export function problem<C extends ProblemCode>(
 
 const kindOf = (code: ProblemCode): ProblemKind<ProblemParams> => catalog[code] as ProblemKind<ProblemParams>;
 
-function renderText(reader: FrontEnd, { code, params }: Problem, language: Language): ProblemText {
+function renderText(frontEnd: FrontEnd, { code, params }: Problem, language: Language): ProblemText {
   const { what, found, expected, remedies } = kindOf(code)[language](params);
   return {
-    what: selectMessage(reader, what),
+    what: selectMessage(frontEnd, what),
     found,
-    expected: selectMessage(reader, expected),
-    remedies: selectMessages(reader, remedies),
+    expected: selectMessage(frontEnd, expected),
+    remedies: selectMessages(frontEnd, remedies),
   };
 }
 

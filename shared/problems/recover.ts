@@ -47,6 +47,7 @@ export const recoverProblems = {
       remedies: ['从配置中删除其他集群的主机'],
     }),
   }),
+  // the cluster is not running
   'recover.not-standing': kind<{ state: string }>({
     retry: true,
     en: (p) => ({

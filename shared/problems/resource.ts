@@ -4,6 +4,7 @@ import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
 /** Problems while reconciling a host with the plan. */
 export const resourceProblems = {
+  // `aspect` is the property of the resource that differs
   'resource.not-in-place': kind<{ resource: string; aspect: string; found: string; wanted: string }>({
     retry: true,
     en: (p) => ({

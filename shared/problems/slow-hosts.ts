@@ -18,15 +18,15 @@ const timeoutCodes = [
   'command.not-shown',
   'command.timeout',
   'etcd.member-unchanged',
-  'leave.held-up',
+  'leave.held-up', // a drain timed out
   'manifest.refused',
   'node.no-answer',
   'node.verb-failed',
   'node.workloads-unavailable',
-  'proof.failed',
+  'proof.failed', // a health check failed
   'resource.not-in-place',
   'service.failed',
-  'service.silent',
+  'service.silent', // a unit runs but does not answer
   'service.waits',
 ];
 

@@ -134,6 +134,7 @@ export const workspaceProblems = {
       remedies: ['等待其完成，或到该机器上停止它', `如果确认该机器或进程已不存在，请删除 ${p.path} 后重试`],
     }),
   }),
+  // `was` is the deployed value, and `way` selects the remedy
   'spec.cannot-change': kind<{ path: string; was: string; wanted: string; way: keyof typeof immutableSettingRemedies }>({
     retry: false,
     en: (p) => ({

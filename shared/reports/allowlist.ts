@@ -48,7 +48,7 @@ export function buildAllowlist(spec: ClusterSpec, bundle: BundleManifest): Allow
   ];
 }
 
-const words = {
+const messages = {
   en: {
     title: 'Allowlist',
     head: ['Kind', 'Path or name', 'Process', 'Architecture', 'SHA-256'],
@@ -63,7 +63,7 @@ const words = {
 
 /** An allowlist as a table. */
 export function allowlistSheet(allowed: readonly AllowlistEntry[], language: Language) {
-  const { title, head, kinds } = words[language];
+  const { title, head, kinds } = messages[language];
   const rows = allowed.map(({ kind, name, process = '', arch = '', digest = '' }) => [
     kinds[kind],
     name,

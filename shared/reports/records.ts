@@ -136,11 +136,11 @@ export function checkRows({ checks: performed, findings }: PreflightRecord, lang
 }
 
 /** A sentence that points to the evidence of the preflight checks. */
-export function formatChecksIntro(checked: PreflightRecord | undefined, language: Language): string {
+export function formatChecksIntro(preflight: PreflightRecord | undefined, language: Language): string {
   const msg = recordMessages[language];
-  return checked === undefined
+  return preflight === undefined
     ? msg.notRecorded
-    : msg.checksLead(msg.inExport(evidenceFiles(checked.run).checks, checked.digest));
+    : msg.checksLead(msg.inExport(evidenceFiles(preflight.run).checks, preflight.digest));
 }
 
 /**
@@ -164,8 +164,8 @@ export function listRunTests(run: RunState | undefined, runs: readonly RunState[
  * One row for each health check. Unless the cluster was just confirmed healthy, a pass is reported with its date, as a past
  * result.
  */
-export const testRows = (tested: readonly TestRecord[], health: CurrentHealth, generatedAt: DocumentTime, language: Language) =>
-  tested.map(({ run, step, digest }) => {
+export const testRows = (tests: readonly TestRecord[], health: CurrentHealth, generatedAt: DocumentTime, language: Language) =>
+  tests.map(({ run, step, digest }) => {
     const msg = recordMessages[language];
     const [steps, expected] = testMethods[step.title]?.[language] ?? ['', ''];
     const passed = step.status === 'changed' || step.status === 'satisfied';

@@ -6,7 +6,7 @@ import type { Svg } from './topology/svg.ts';
 export type ReportFile = readonly [name: string, text: string];
 
 /**
- * The report of a single run. That of the latest such run is also a section of the cluster's report and of the delivery document.
+ * The report of a single run. The latest one is also a section of the cluster's report and of the delivery document.
  */
 export interface RunReport {
   /** Whether a run has results for this report. */

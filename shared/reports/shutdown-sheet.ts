@@ -26,7 +26,7 @@ export function buildShutdownSheet(spec: ClusterSpec, practice: boolean, languag
     title: msg.title(spec.name),
     parts: [
       ...(practice ? [{ text: practiceLabels[language].note }] : []),
-      { text: msg.lead },
+      { text: msg.intro },
       { commands: ['barque shutdown -w WORKSPACE --power-off', 'barque start -w WORKSPACE'] },
       { heading: msg.hosts },
       { text: msg.order },
@@ -60,7 +60,8 @@ const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io`;
 const messages = {
   en: {
     title: (cluster: string) => `Shut down and start: ${cluster}`,
-    lead: "With Barque, on the machine that has the cluster's workspace. The second command is for afterwards, once the hosts are on:",
+    intro:
+      "With Barque, on the machine that has the cluster's workspace. The second command is for afterwards, once the hosts are on:",
     hosts: 'Hosts',
     order: 'Shut down in this order. Start in any order.',
     name: 'Name',
@@ -77,7 +78,7 @@ const messages = {
   },
   zh: {
     title: (cluster: string) => `停机与启动：${cluster}`,
-    lead: '使用 Barque，在保存工作区的机器上执行。第二条命令在主机重新开机之后执行：',
+    intro: '使用 Barque，在保存工作区的机器上执行。第二条命令在主机重新开机之后执行：',
     hosts: '主机',
     order: '按此顺序停机。启动时顺序不限。',
     name: '名称',

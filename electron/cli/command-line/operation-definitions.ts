@@ -70,6 +70,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     operation(({ operand, gone, 'lose-pods': losePods }) => {
       if (operand === undefined) throw missingArgumentError('NODE', '节点');
+      // `leave` is the stored name of node removal; `gone` means that the hosts are permanently lost
       return { operation: 'leave', nodes: operand.split(','), gone, losePods };
     }),
   ),
@@ -143,6 +144,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     operation((args, now) => {
       if (args.run === '' || (args.run?.length ?? 0) > 4096)
         throw invalidValueError('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
+      // `ordered` is the time of the request
       return { operation: 'reboot', ordered: now, nodes: args.node, command: args.run, ...parseRollingOptions(args) };
     }),
   ),

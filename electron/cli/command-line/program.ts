@@ -23,7 +23,7 @@ export class InvalidInvocation extends UsageError {
   }
 }
 
-/** Parses a command line. Options may also come before the command. @throws {WrongCall} */
+/** Parses a command line. Options may also come before the command. @throws {InvalidInvocation} */
 export function parseCommandLine(argv: readonly string[], language: Language): ParsedCommandLine {
   let printed = '';
   let result: ParsedCommandLine | undefined;
@@ -79,7 +79,7 @@ function normalizeHelp(argv: readonly string[]): readonly string[] {
   return first.startsWith('-') || isCommand(first) ? words : words.filter((word) => word !== '--help' && word !== '-h');
 }
 
-/** Rejects missing, unexpected and invalid arguments. commander has already rejected unknown options. @throws {WrongCall} */
+/** Rejects missing, unexpected and invalid arguments. commander has already rejected unknown options. @throws {InvalidInvocation} */
 function validateArguments(parsed: ParsedCommandLine, language: Language): void {
   if ('prints' in parsed) return;
   const { definition, given: args } = parsed;
@@ -141,8 +141,7 @@ const listSubcommands = (word: string): string[] =>
 const findDefinition = (words: readonly string[]): CommandDefinition | undefined =>
   definitions.find((one) => [1, 2].some((length) => one.words === words.slice(0, length).join(' ')));
 
-const localize = (words: LocalizedText | string, language: Language): string =>
-  typeof words === 'string' ? words : words[language];
+const localize = (text: LocalizedText | string, language: Language): string => (typeof text === 'string' ? text : text[language]);
 
 /** The synopsis after a command's name: `(-f SPEC | -w DIR) -b BUNDLE [options]`. */
 function synopsis(definition: CommandDefinition, language: Language): string {
@@ -226,8 +225,8 @@ function addCommand(
   const command = configureHelp(parent.command(name), language);
   command.description(about[language]).usage(synopsis(definition, language));
   if (operand) {
-    const named = localize(operand.name, language);
-    command.addArgument(new Argument(operandOptional ? `[${named}]` : `<${named}>`));
+    const operandName = localize(operand.name, language);
+    command.addArgument(new Argument(operandOptional ? `[${operandName}]` : `<${operandName}>`));
   }
   for (const option of listCommandOptions(definition)) command.addOption(buildOption(option, language));
   for (const name of legacyOptions(definition)) command.addOption(buildOption({ ...options[name], name }, language).hideHelp());

@@ -19,6 +19,7 @@ export const bundleArguments = z.object({
   arch: text,
   programs: flag,
   registry: flag,
+  /** Bundles only the user's own images, charts and files, without Kubernetes. */
   alone: flag,
   'add-on': list,
   image: list,
@@ -39,7 +40,7 @@ export const bundleArguments = z.object({
 export type BundleArguments = z.infer<typeof bundleArguments>;
 
 const units: Readonly<Record<string, number>> = { '': 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3 };
-/** The smallest part of a split bundle, in bytes: Barque looks for fewer than 1000 parts. */
+/** The smallest part of a split bundle, in bytes: a bundle can have 999 parts at most. */
 const minPartSize = 1024 ** 2;
 
 /** Parses the size of a part, such as 4000M, into bytes. @throws {UsageError} */

@@ -97,6 +97,7 @@ export const certsList: Command = async ({ arguments: args, console, signal }) =
     const msg = messages[console.language];
     console.print(`${flagged.length === 0 ? msg.allValid(entries.length) : msg.attention(flagged.length, days)}\n`);
   }
+  // `unfinished` is the start time of an interrupted renewal
   if (unfinished !== undefined) warn(console, problem('certificates.renewal-unfinished', { begun: unfinished }));
   console.problems(unreachable);
   if (args.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);

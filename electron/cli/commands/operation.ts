@@ -60,7 +60,7 @@ export const nodeReplace: Command = async (invocation) => {
   const options = { ...session, allowUnsigned: args['allow-unsigned'] };
   for await (const { request, reach, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
     const exitCode = await runInTerminal(invocation, { ...session, reach }, request, {
-      isOneOfSeveral: !isLast,
+      hasMoreRuns: !isLast,
     });
     if (exitCode !== exit.success) return exitCode;
   }
@@ -75,6 +75,7 @@ export const restore: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, bundle } = args;
   if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
+  // `ordered` is the time of the request; `cluster` is the name that the operator types to confirm
   const unconfirmed = {
     operation: 'restore',
     backup: basename(operand),
@@ -90,7 +91,7 @@ export const restore: Command = async (invocation) => {
     // the later runs can be planned only after the first
     if (args['dry-run']) return dryRun(invocation, { ...session, ...spec }, request);
     const exitCode = await runInTerminal(invocation, { ...session, ...spec }, request, {
-      isOneOfSeveral: index < runs.length - 1,
+      hasMoreRuns: index < runs.length - 1,
     });
     if (exitCode !== exit.success) return exitCode;
   }

@@ -39,6 +39,7 @@ export function buildPlanLine({
   const fullSteps = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
     const step = stepsById.get(id);
     const diffs = diffsByStep.get(id)?.map(({ state, detail }) => ({ state, detail }));
+    // `judgements` is the released JSON name of the resource diffs
     return step ? [{ ...step, needs, skippable, priority, resources, judgements: diffs }] : [];
   });
   return { type: 'plan', cluster, kubernetes, steps: fullSteps };

@@ -52,7 +52,7 @@ interface TerminalOptions {
   readonly skipped?: readonly Skip[];
   readonly until?: Date | undefined;
   /** The command has further runs, which `resume` would not start. */
-  readonly isOneOfSeveral?: boolean;
+  readonly hasMoreRuns?: boolean;
 }
 
 /** Runs a request in the terminal: prints its plan summary, asks for confirmation, and shows progress and the result. */
@@ -60,7 +60,7 @@ export async function runInTerminal(
   { arguments: args, console, signal }: Invocation,
   session: Session,
   baseRequest: AnyRequest,
-  { skipped, until, speed, isOneOfSeveral = false }: TerminalOptions = {},
+  { skipped, until, speed, hasMoreRuns = false }: TerminalOptions = {},
 ): Promise<Exit> {
   const { language } = console;
   const msg = messages[language];
@@ -71,6 +71,7 @@ export async function runInTerminal(
   let availability: readonly Availability[] = [];
   const listener: RunListener = {
     stage: (stage) => {
+      // `reach` is the stage that connects to the hosts
       if (stage !== 'reach') return;
       if (until) progress.note(msg.until(formatLocalTime(until.getTime(), { offset: -until.getTimezoneOffset() })));
       progress.note(msg.connecting(session.spec.nodes.length));
@@ -120,9 +121,7 @@ export async function runInTerminal(
       if (path !== undefined) progress.note(msg.report(path));
     }
     const closing =
-      isOneOfSeveral && end.outcome !== 'success'
-        ? [msg.rerun]
-        : await buildClosingLines(request, end, session, language, signal);
+      hasMoreRuns && end.outcome !== 'success' ? [msg.rerun] : await buildClosingLines(request, end, session, language, signal);
     for (const line of closing) progress.note(line);
     return exit[end.outcome];
   } finally {

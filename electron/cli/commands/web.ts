@@ -24,6 +24,7 @@ The address is for you alone: whoever has it works as you. Ctrl+C ends Barque an
 export async function web({ values }: RawArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const args = options.parse(values);
   const port = parsePort(args.port);
+  // `face` is the folder of the built UI
   const uiFiles = programFolder('face', import.meta.url);
   const launched = await launchWeb({ uiFiles, port, version }).catch((error: unknown) => {
     throw isPortUnavailable(error)

@@ -13,9 +13,9 @@ const messages = {
     skipped: 'SKIPPED',
     failed: 'FAILED',
     cancelled: 'cancelled',
-    waits: 'waiting: ',
+    waiting: 'waiting: ',
   },
-  zh: { satisfied: '无需更改', changed: '完成', skipped: '已跳过', failed: '失败', cancelled: '已取消', waits: '等待中：' },
+  zh: { satisfied: '无需更改', changed: '完成', skipped: '已跳过', failed: '失败', cancelled: '已取消', waiting: '等待中：' },
 } as const;
 
 /** Prints a line when a step begins to wait and when it ends: for pipes, logs and simple terminals. */
@@ -33,7 +33,7 @@ export function lineProgress(write: (text: string) => void, language: Language):
       if (!step) return;
       const title = stepLabel(step.title, language);
       if (event.type === 'step-waiting')
-        printLine(event.at, step.host, `${title}, ${msg.waits}${describeWaiting(event.what, language)}`);
+        printLine(event.at, step.host, `${title}, ${msg.waiting}${describeWaiting(event.what, language)}`);
       else if (event.outcome !== 'satisfied')
         printLine(event.at, step.host, `${title}: ${msg[event.outcome]} (${formatElapsed(elapsed(step, event.at))})`);
     },

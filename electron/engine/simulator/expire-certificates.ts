@@ -17,7 +17,7 @@ interface Authority {
 export function expireCertificates(machine: Machine): void {
   const { files } = machine;
   const paths = [...files.entries()].flatMap(([path, { type }]) =>
-    type === 'file' && certificateDirectories.some((place) => path.startsWith(place)) ? [path] : [],
+    type === 'file' && certificateDirectories.some((directory) => path.startsWith(directory)) ? [path] : [],
   );
   const authorities = paths.flatMap((path) => readAuthority(machine, path) ?? []);
   const expiresAt = new Date(Math.floor(machine.date() / 1000) * 1000);

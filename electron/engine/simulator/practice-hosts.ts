@@ -244,7 +244,7 @@ async function startHost(
 const changedPassword = (password: string): string =>
   `changed-${createHash('sha256').update(password).digest('base64url').slice(0, 8)}`;
 
-/** What an operator would see of a fault on the host itself. */
+/** The changed password or host key fingerprint of a fault, which the UI shows to the operator. */
 function describeFault(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<ActivePracticeFault, 'shows'> {
   if (fault === 'wrong-password') return { shows: changedPassword(password) };
   return fault === 'host-key-changed' ? { shows: formatFingerprint(otherKey) } : {};

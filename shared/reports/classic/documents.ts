@@ -6,7 +6,7 @@ import { procedureMarkdown } from './procedure.ts';
 import { procedureScript } from './script.ts';
 import type { ClassicSite } from './site.ts';
 
-/** Builds every file of the procedure, with paths relative to the target directory. */
+/** Builds every file of the manual Kubernetes 1.10 ("classic") procedure, with paths relative to the target directory. */
 export function classicDocuments(site: ClassicSite): FileResource[] {
   // drop empty command blocks, such as those for workers if there are none
   const steps = [...buildHostSteps(site), ...buildClusterSteps(site)].map((step) => ({

@@ -31,7 +31,7 @@ export function drillSummary(
   );
 }
 
-/** A fault's row under `drillWords.columns`. */
+/** A fault's row in the results table. */
 export function faultRow(
   result: FaultResult,
   language: Language,

@@ -44,10 +44,10 @@ export function drawTimeline(result: FaultResult, language: Language): Svg {
       const x = [440, 510, 665][index] ?? 0;
       return [
         svg('rect', { x, y: 11, width: 14, height: row.bar, fill: colours[kind] }),
-        text(x + 19, 20, msg.legend[kind], { fill: palette.quiet }),
+        text(x + 19, 20, msg.legend[kind], { fill: palette.muted }),
       ];
     }),
-    text(plot.right + 12, 20, msg.sentFrom(result.from.slice(0, 12)), { fill: palette.quiet }),
+    text(plot.right + 12, 20, msg.sentFrom(result.from.slice(0, 12)), { fill: palette.muted }),
     span({ from: injectedAt, to: healedAt }, plot.top - 4, bottom - plot.top + 4, colours.fault),
     ...probes.flatMap((probe, index) => {
       const y = plot.top + index * row.height;
@@ -64,7 +64,7 @@ export function drawTimeline(result: FaultResult, language: Language): Svg {
       const x = timeToX(injectedAt + ms);
       return [
         svg('line', { x1: x, x2: x, y1: bottom, y2: bottom + 4, stroke: palette.line }),
-        text(x, bottom + 17, `${ms / 1000} s`, { fill: palette.quiet, 'text-anchor': 'middle' }),
+        text(x, bottom + 17, `${ms / 1000} s`, { fill: palette.muted, 'text-anchor': 'middle' }),
       ];
     }),
   );

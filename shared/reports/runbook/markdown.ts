@@ -60,10 +60,10 @@ const changeTarget = ({ what, kind, argv }: Change): string =>
 const describeActions = (changes: readonly Change[], language: Language): string[] =>
   distinctKinds(changes).map((kind) => {
     const targets = [...new Set(changes.filter((change) => findResourceKind(change.kind) === kind).map(changeTarget))];
-    const does = kind.action[language];
-    if (typeof does === 'function') return does(targets);
+    const action = kind.action[language];
+    if (typeof action === 'function') return action(targets);
     const msg = runbookMessages[language];
-    return kind.subject ? msg.labelled(does, msg.joinList(targets)) : does;
+    return kind.subject ? msg.labelled(action, msg.joinList(targets)) : action;
   });
 
 /** Renders the plan as Markdown for approval: a description per host, then every diff. Contains no secret. */

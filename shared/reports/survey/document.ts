@@ -96,7 +96,7 @@ function buildHostCells(name: string, { found, cluster }: SurveyData, language: 
     facts.selinux,
     findPotentialConflicts(facts, cluster)
       .filter(({ what }) => what !== 'selinux')
-      .map((occupant) => msg.occupant(occupant))
+      .map((conflict) => msg.occupant(conflict))
       .join('; '),
   ];
 }

@@ -56,9 +56,9 @@ function buildSpec(draft: Draft, version: string | undefined, commonArch: Arch |
 /** The most frequent architecture of the hosts. */
 function mostCommonArch(hosts: readonly HostFacts[]): Arch | undefined {
   const counted = arch.options.map((architecture) => ({
-    one: architecture,
+    architecture,
     hosts: hosts.filter((host) => host.arch === architecture).length,
   }));
   const [top] = counted.sort((a, b) => b.hosts - a.hosts);
-  return top !== undefined && top.hosts > 0 ? top.one : undefined;
+  return top !== undefined && top.hosts > 0 ? top.architecture : undefined;
 }

@@ -11,8 +11,7 @@ export interface DrawnNode {
   readonly address: string;
   readonly master: boolean;
   readonly state: DrawnState;
-  /** Its extra roles: etcd leader (`leads`) and VIP holder (`holds`). */
-  readonly extraRoles?: readonly ('leads' | 'holds')[];
+  readonly extraRoles?: readonly ('etcdLeader' | 'vipHolder')[];
 }
 
 /** What a drawing of a cluster shows. */
@@ -45,10 +44,11 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
   const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
   const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
   const faults = faultsByHost(status);
+  // `begun` is a deployment that has started but not finished
   const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
   const toDrawnState = (isReached: boolean, isGood: boolean): DrawnState =>
     !isReached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad';
-  const vipRole = (host: string): 'holds'[] => (vip?.holders.includes(host) ? ['holds'] : []);
+  const vipRole = (host: string): 'vipHolder'[] => (vip?.holders.includes(host) ? ['vipHolder'] : []);
   return {
     endpoint,
     endpointHosts: endpointHostStatuses(status).map(({ host, address, state: forwarding, pool }) => ({
@@ -61,6 +61,7 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
     })),
     nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
       const member = members.get(name);
+      // `here` means a member of this cluster, and `answers` a healthy API server
       const isGood =
         belongs === 'here' &&
         !faults.has(name) &&
@@ -72,7 +73,7 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
         address: nodeAddress,
         master: apis.has(name),
         state: toDrawnState(reached, isGood),
-        extraRoles: [...(isLeader(member) ? (['leads'] as const) : []), ...vipRole(name)],
+        extraRoles: [...(isLeader(member) ? (['etcdLeader'] as const) : []), ...vipRole(name)],
       };
     }),
   };

@@ -16,7 +16,7 @@ const render = (all: readonly DrawnNode[], endpoint = '10.0.0.5:6443') =>
 test('draws the endpoint, every node, the VIP holder and the etcd leader', () => {
   const [first, ...others] = nodes(5);
   if (first === undefined) throw new Error('there is one');
-  const text = render([{ ...first, extraRoles: ['leads', 'holds'] }, ...others]);
+  const text = render([{ ...first, extraRoles: ['etcdLeader', 'vipHolder'] }, ...others]);
   for (const part of ['10.0.0.5:6443', '10.244.0.0/16', ...others.map(({ name }) => `>${name}<`)]) expect(text).toContain(part);
   expect(text).toContain('etcd leader, VIP');
   expect(text).toContain('<title>3 masters and 2 workers; the API is reached at 10.0.0.5:6443</title>');

@@ -15,7 +15,7 @@ const address = { top: 32, width: 220, height: 30 };
 const hostsTop = 96;
 
 /** The colours for documents. In the UI, the style sheet overrides them by class. */
-export const palette = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
+export const palette = { text: '#17212c', muted: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
 const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]>> = {
   good: ['#ffffff', '#1c7445'],
   busy: ['#e4edfb', '#1d5fbf'],
@@ -39,10 +39,10 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
   ].join('   ·   ');
   const [drawnMasters, drawnWorkers] = [layOutNodes(masters, mastersTop), layOutNodes(workers, workersTop)];
   const drawnEndpointHosts = layOutNodes(endpointHosts, hostsTop);
-  const firstRow = (places: readonly PlacedBox[]): PlacedBox[] => places.filter(({ y }) => y === places[0]?.y);
+  const firstRow = (boxes: readonly PlacedBox[]): PlacedBox[] => boxes.filter(({ y }) => y === boxes[0]?.y);
   const toMasters = drawnEndpointHosts.flatMap((host) =>
     firstRow(drawnMasters).map(({ x, y }) =>
-      wire(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y, holdsVip(host)),
+      connector(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y, holdsVip(host)),
     ),
   );
   return svg(
@@ -69,9 +69,9 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
     }),
     ...(networks === '' ? [] : [label(margin, bottom + 24, networks)]),
     label(middle, 16, msg.clients, 'middle'),
-    wire(middle, 22, middle, address.top),
-    ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((place) =>
-      wire(middle, address.top + address.height, place.x + box.width / 2, place.y, holdsVip(place)),
+    connector(middle, 22, middle, address.top),
+    ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((placed) =>
+      connector(middle, address.top + address.height, placed.x + box.width / 2, placed.y, holdsVip(placed)),
     ),
     ...toMasters,
     svg(
@@ -92,7 +92,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
         endpoint === '' ? msg.noAddress : endpoint,
       ),
     ),
-    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnWorkers].map((place) => drawNode(place, language)),
+    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnWorkers].map((placed) => drawNode(placed, language)),
   );
 }
 
@@ -104,7 +104,7 @@ interface PlacedBox {
   readonly y: number;
 }
 
-const holdsVip = ({ node }: PlacedBox): boolean => node?.extraRoles?.includes('holds') === true;
+const holdsVip = ({ node }: PlacedBox): boolean => node?.extraRoles?.includes('vipHolder') === true;
 
 const rowsHeight = (nodes: number): number => Math.ceil(Math.min(nodes, maxBoxes) / perRow) * (box.height + box.gap);
 
@@ -136,7 +136,7 @@ function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
   const caption = extraRoles.length > 0 ? extraRoles.map((one) => msg[one]).join(', ') : msg.states[state];
   const frame = { x, y, width: box.width, height: box.height, rx: 5, fill, stroke, 'stroke-width': node?.master ? 1.5 : 1 };
   const line = (dy: number, kind: string, text: string, attributes: Svg['attributes'] = {}) =>
-    svg('text', { class: kind, x: x + 10, y: y + dy, fill: palette.quiet, ...attributes }, text);
+    svg('text', { class: kind, x: x + 10, y: y + dy, fill: palette.muted, ...attributes }, text);
   return svg(
     'g',
     { class: `node ${node?.master ? 'master' : 'worker'} ${state}` },
@@ -159,15 +159,15 @@ function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
 const truncate = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
 
 const label = (x: number, y: number, text: string, anchor = 'start'): Svg =>
-  svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: palette.quiet }, text);
+  svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: palette.muted }, text);
 
-const wire = (x1: number, y1: number, x2: number, y2: number, isHeld = false): Svg =>
+const connector = (x1: number, y1: number, x2: number, y2: number, leadsToVipHolder = false): Svg =>
   svg('line', {
-    class: isHeld ? 'wire held' : 'wire',
+    class: leadsToVipHolder ? 'wire held' : 'wire',
     x1,
     y1,
     x2,
     y2,
-    stroke: isHeld ? palette.accent : palette.line,
-    'stroke-width': isHeld ? 2 : 1,
+    stroke: leadsToVipHolder ? palette.accent : palette.line,
+    'stroke-width': leadsToVipHolder ? 2 : 1,
   });

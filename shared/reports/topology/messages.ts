@@ -9,8 +9,8 @@ interface TopologyMessages {
   readonly services: string;
   readonly others: (n: number) => string;
   readonly states: Readonly<Record<DrawnState, string>>;
-  readonly leads: string;
-  readonly holds: string;
+  readonly etcdLeader: string;
+  readonly vipHolder: string;
 }
 
 export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
@@ -23,8 +23,8 @@ export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
     services: 'Services',
     others: (n) => `and ${n} more`,
     states: { good: 'healthy', busy: 'in progress', bad: 'not healthy', unknown: 'not reached', planned: '' },
-    leads: 'etcd leader',
-    holds: 'VIP',
+    etcdLeader: 'etcd leader',
+    vipHolder: 'VIP',
   },
   zh: {
     title: (masters, workers, endpoint) =>
@@ -35,7 +35,7 @@ export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
     services: 'Service',
     others: (n) => `另有 ${n} 个`,
     states: { good: '健康', busy: '进行中', bad: '异常', unknown: '无法连接', planned: '' },
-    leads: 'etcd leader',
-    holds: 'VIP',
+    etcdLeader: 'etcd leader',
+    vipHolder: 'VIP',
   },
 };

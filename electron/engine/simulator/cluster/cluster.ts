@@ -30,7 +30,7 @@ export class PracticeCluster {
   /** The etcd cluster of the member that listens at a peer URL. */
   findEtcdByPeer(peerUrl: string): Etcd | undefined {
     const address = /^https?:\/\/([^:/]+)/.exec(peerUrl)?.[1] ?? '';
-    const outcome = this.findByAddress(address)?.etcd?.is;
+    const outcome = this.findByAddress(address)?.etcd?.is; // its member identity, or why it failed to start
     return outcome && 'member' in outcome ? this.etcds.get(outcome.member.etcd) : undefined;
   }
 

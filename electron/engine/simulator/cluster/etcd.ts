@@ -25,7 +25,7 @@ export interface EtcdState {
   /** The cluster id that etcd itself reports, hexadecimal. */
   readonly id: string;
   readonly token: string;
-  /** The ids of members that have bootstrapped, so have had data. */
+  /** The ids of members that have bootstrapped a data directory. */
   readonly born: readonly string[];
   /** Whether it ever had quorum. Until then nothing can be written. */
   readonly served: boolean;

@@ -17,7 +17,7 @@ export const savedStore = z.strictObject({
     }),
   ),
   objects: z.array(z.strictObject({ object: kubeObjectSchema, uid: z.string(), since: z.number() })),
-  /** Only tests fill an etcd. */
+  /** The simulated database usage, which only tests set. */
   filling: z
     .strictObject({
       live: z.number(),

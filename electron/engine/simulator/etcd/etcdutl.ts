@@ -62,6 +62,7 @@ function restore(
   const revision = snapshot.revision + bump;
   const key = `restored ${created.id} ${revision} ${hexDigest(Buffer.from(JSON.stringify(snapshot))).slice(0, 16)}`;
   const { id, token, term } = created;
+  // `born` lists the bootstrapped members, and `served` is whether the etcd ever had quorum
   const etcd =
     cluster.etcds.get(key) ??
     new Etcd({ key, id, token, born: [], served: false, term }, created.members, deserializeStore({ ...snapshot, revision }));

@@ -34,6 +34,7 @@ export function reconcileEtcd(cluster: PracticeCluster): void {
   for (const machine of machines) rejoinCluster(cluster, machine);
 }
 
+/** `etcd.is` is the outcome of the process's start: a member identity or a failure. */
 const isMember = ({ etcd }: Machine): boolean => etcd !== undefined && 'member' in etcd.is;
 
 /** The etcd process that a machine should have: a systemd unit or a static pod's container. */

@@ -6,6 +6,7 @@ import type { EtcdSettings } from './settings.ts';
 
 // Facts: etcd's server/etcdserver/bootstrap.go, and .../api/membership/cluster.go (ValidateClusterAndAssignIDs).
 
+/** The outcome of a start: a member identity or a failure. */
 type Outcome = EtcdProcess['is'];
 const fail = (failure: string): Outcome => ({ failure });
 

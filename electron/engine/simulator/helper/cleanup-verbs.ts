@@ -22,6 +22,7 @@ const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
   },
   mounts: notSimulated,
   tree: { list: listTree, clear: removeTree },
+  // network interfaces
   cards: notSimulated,
   routes: notSimulated,
   rules: notSimulated,
@@ -41,37 +42,37 @@ const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
     clear: (helper) => listChangedSysctls(helper).forEach(([key, value]) => helper.machine.sysctls.set(key, value)),
   },
   swap: {
-    list: ({ machine }, [mark = '']) =>
-      splitLines(machine.files.text('/etc/fstab') ?? '').filter((line) => line.startsWith(mark)),
-    clear: ({ machine }, [mark = '']) => {
+    list: ({ machine }, [marker = '']) =>
+      splitLines(machine.files.text('/etc/fstab') ?? '').filter((line) => line.startsWith(marker)),
+    clear: ({ machine }, [marker = '']) => {
       const lines = splitLines(machine.files.text('/etc/fstab') ?? '');
-      machine.files.write('/etc/fstab', 0o644, lines.map((line) => line.replace(mark, '')).join('\n'));
+      machine.files.write('/etc/fstab', 0o644, lines.map((line) => line.replace(marker, '')).join('\n'));
       machine.swapKib = swapSize;
     },
   },
   lines: {
     list: listMarkedFiles,
-    clear: (helper, [mark = '', ...paths]) => {
+    clear: (helper, [marker = '', ...paths]) => {
       const { files } = helper.machine;
-      for (const path of listMarkedFiles(helper, [mark, ...paths]))
-        files.write(path, 0o644, (files.text(path) ?? '').replaceAll(mark, ''));
+      for (const path of listMarkedFiles(helper, [marker, ...paths]))
+        files.write(path, 0o644, (files.text(path) ?? '').replaceAll(marker, ''));
     },
   },
 };
 
-function listMarkedFiles({ machine }: Helper, [mark = '', ...paths]: readonly string[]): string[] {
-  return paths.filter((path) => machine.files.text(path)?.includes(mark));
+function listMarkedFiles({ machine }: Helper, [marker = '', ...paths]: readonly string[]): string[] {
+  return paths.filter((path) => machine.files.text(path)?.includes(marker));
 }
 
 const isLeftoverKind = (kind: string): kind is Leftovers => Object.hasOwn(cleaners, kind);
 
-/** The verb `left`; undefined for an unknown kind. */
+/** The helper request `left`: lists the leftovers of one kind; undefined for an unknown kind. */
 export function listLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): readonly string[] | undefined {
   if (kind === 'others') return listChangedByOthers(helper);
   return isLeftoverKind(kind) ? cleaners[kind].list(helper, args) : undefined;
 }
 
-/** The verb `clear`. */
+/** The helper request `clear`: removes the leftovers of one kind. */
 export function clearLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): void {
   if (!isLeftoverKind(kind)) return;
   const { cluster } = helper;
@@ -106,7 +107,7 @@ function listTree({ machine: { files }, state }: Helper, [path = '', ...patterns
     .filter(isOurs);
 }
 
-/** The verb `inventory`. */
+/** The helper request `inventory`: records what directories contained before Barque, so that a reset keeps it. */
 export function recordInventory({ machine: { files }, state }: Helper, directories: readonly string[]): void {
   const file = `${state}/before/inventoried`;
   const recorded = (files.text(file) ?? '').split('\n').filter((line) => line !== '');
@@ -122,7 +123,7 @@ export function recordInventory({ machine: { files }, state }: Helper, directori
 
 const directoryMode = (entry: Entry | undefined): number | undefined => (entry?.type === 'directory' ? entry.mode : undefined);
 
-/** The inventoried directories whose mode has changed, with the one that they had. */
+/** The inventoried directories whose mode has changed, each with its original mode. */
 function listChangedModes({ machine: { files }, state }: Helper): { readonly path: string; readonly mode: number }[] {
   return [...(files.text(`${state}/before/modes`) ?? '').matchAll(/^\S+ (\d+) (.*)$/gm)]
     .map(([, mode = '', path = '']) => ({ path, mode: parseInt(mode, 8) }))
@@ -151,7 +152,7 @@ const readOriginalSysctls = (helper: Helper): (readonly [key: string, value: str
     .filter((line) => line !== '')
     .map((line) => [line.replace(/ .*/, ''), line.replace(/^\S+ /, '')]);
 
-/** The verb `note`. */
+/** The helper request `note`: records the original values of sysctls, so that a reset can restore them. */
 export function recordSysctls(helper: Helper, keys: readonly string[]): void {
   const { files, sysctls } = helper.machine;
   const before = readOriginalSysctls(helper);

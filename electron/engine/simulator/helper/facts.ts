@@ -23,7 +23,7 @@ const files = {
 } as const;
 
 /** The request `facts`: MARK (PROGRAM|/PATH|ADDRESS)... */
-export async function printFacts(helper: Helper, [mark = '', ...queries]: readonly string[]): Promise<string> {
+export async function printFacts(helper: Helper, [marker = '', ...queries]: readonly string[]): Promise<string> {
   const { machine, cluster, state, signal } = helper;
   const addresses = queries.filter((word) => /^[\d.]+$/.test(word));
   const paths = queries.filter((word) => word.startsWith('/'));
@@ -42,6 +42,7 @@ export async function printFacts(helper: Helper, [mark = '', ...queries]: readon
     ['inotify-watches', machine.sysctls.get('fs/inotify/max_user_watches')],
     ['file-max', machine.sysctls.get('fs/file-max')],
     ['cluster', machine.files.text(`${state}/cluster`)],
+    // required sysctls that are disabled
     ['switched-off', lines(['net.ipv4.ip_forward'].filter((key) => machine.sysctls.get(key.replaceAll('.', '/')) !== '1'))],
     ['machine', 'x86_64\n'],
     ['cpus', `${machine.config.cpus}\n`],
@@ -55,14 +56,16 @@ export async function printFacts(helper: Helper, [mark = '', ...queries]: readon
     ['firewalls', formatFirewallUnits(machine)],
     ['ufw', machine.firewall === 'ufw' ? 'ENABLED=yes\n' : undefined],
     ['resolver', `/etc/resolv.conf\nnameserver ${machine.config.gateway}\n`],
+    // the NICs
     ['cards', `lo 0x9 65536 00:00:00:00:00:00 unknown -\n${machine.config.nic} 0x1003 1500 ${machine.mac} up virtio_net\n`],
     ['addresses', formatAddresses(cluster, machine)],
     ['programs', lines(programs.filter((name) => hasProgram(helper, name)))],
     ['present', lines(present)],
+    // the addresses that answered a ping
     ['answered', lines(addresses.filter((address) => macs.get(address) !== undefined))],
     ['arp', formatArpTable(machine, macs)],
   ];
-  return sections.map(([name, text]) => (text === undefined ? '' : `\n${mark} ${name}\n${text}`)).join('');
+  return sections.map(([name, text]) => (text === undefined ? '' : `\n${marker} ${name}\n${text}`)).join('');
 }
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');

@@ -4,20 +4,23 @@ import type { Reply } from './helper.ts';
 
 const refusedStatus = 3;
 
-/** The request `lease` of the node helper: one operator at a time. `busy` says whether a supervised command is running. */
+/**
+ * The request `lease` of the node helper: one operator at a time. `isBusy` says whether a supervised command is running. A
+ * holder is `alive` while connected, `busy` if only its commands still run, and otherwise `gone`.
+ */
 export function handleLease(
   { leases, units }: Pick<Machine, 'leases' | 'units'>,
   directory: string,
   [action = '', owner = '', run = '', who = '']: readonly string[],
   link: Link,
-  busy: () => boolean,
+  isBusy: () => boolean,
 ): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
     const output = `${renewalLease.owner}\n${renewalLease.turn}\n${autoRenewal.service}\nalive\n1\n`;
     return { status: action === 'take' ? refusedStatus : 0, output };
   }
   const lease = leases.get(directory);
-  const liveness = lease === undefined ? 'free' : lease.link.open ? 'alive' : busy() ? 'busy' : 'gone';
+  const liveness = lease === undefined ? 'free' : lease.link.open ? 'alive' : isBusy() ? 'busy' : 'gone';
   const description = lease ? `${lease.owner}\n${lease.run}\n${lease.who}\n${liveness}\n1\n` : '';
   switch (action) {
     case 'take': {

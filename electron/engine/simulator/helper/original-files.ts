@@ -49,8 +49,8 @@ function fingerprint({ machine: { files } }: Helper, path: string): string | und
 function listRestorable(helper: Helper): { path: string; backup: string | undefined }[] {
   const { machine, state } = helper;
   const { files } = machine;
-  const listBackups = (which: string) => {
-    const root = `${state}/before/${which}`;
+  const listBackups = (kind: string) => {
+    const root = `${state}/before/${kind}`;
     return [...files.entries()].flatMap(([path, { type }]) =>
       type !== 'directory' && path.startsWith(`${root}/`) ? [path.slice(root.length)] : [],
     );
@@ -68,7 +68,7 @@ function listRestorable(helper: Helper): { path: string; backup: string | undefi
   ];
 }
 
-/** The output of `left others`: files that somebody else has changed since. */
+/** For the helper request `left others`: files that somebody else has changed since. */
 export function listChangedByOthers(helper: Helper): string[] {
   const { machine, state } = helper;
   const root = `${state}/before/own`;
@@ -87,13 +87,13 @@ const listEmptyDirectories = (helper: Helper): string[] =>
     (path) => helper.machine.files.at(path)?.type === 'directory' && helper.machine.files.list(path).length === 0,
   );
 
-/** The output of `left files`. */
+/** For the helper request `left files`: the paths that a reset would restore or remove. */
 export const listChangedFiles = (helper: Helper): string[] => [
   ...listRestorable(helper).map(({ path }) => path),
   ...listEmptyDirectories(helper),
 ];
 
-/** What `clear files` does. */
+/** For the helper request `clear files`: restores the originals and removes the empty directories that Barque created. */
 export function restoreOriginals(helper: Helper): void {
   const { files, sysctls } = helper.machine;
   for (const { path, backup } of listRestorable(helper)) {

@@ -14,12 +14,12 @@ export const isRunning = (machine: Machine, unit?: string): boolean =>
 /** The request `start`. */
 export async function startCommand(
   helper: Helper,
-  [unit = '', cluster = '', absent = '-', count = '0', ...words]: readonly string[],
+  [unit = '', cluster = '', forbiddenPath = '-', guardLength = '0', ...guardAndArgv]: readonly string[],
 ): Promise<Reply> {
   const { machine, cluster: practiceCluster, programs, state } = helper;
   if (isRunning(machine, unit)) return { output: 'running\n' };
-  const argv = words.slice(Number(count));
-  const blocker = await checkGuards(helper, absent, words.slice(0, Number(count)));
+  const argv = guardAndArgv.slice(Number(guardLength));
+  const blocker = await checkGuards(helper, forbiddenPath, guardAndArgv.slice(0, Number(guardLength)));
   if (blocker !== undefined) return { output: `guarded ${blocker}\n` };
   if (machine.isDiskFull) return { status: 1, errors: `mkdir: cannot create directory '${state}': No space left on device` };
   const stopped = new AbortController();
@@ -61,8 +61,8 @@ export async function startCommand(
 }
 
 /** What prevents a command from starting: an existing path, or a guard that prints something or fails. */
-async function checkGuards(helper: Helper, absent: string, guard: readonly string[]): Promise<string | undefined> {
-  if (absent !== '-' && helper.machine.files.at(absent) !== undefined) return absent;
+async function checkGuards(helper: Helper, forbiddenPath: string, guard: readonly string[]): Promise<string | undefined> {
+  if (forbiddenPath !== '-' && helper.machine.files.at(forbiddenPath) !== undefined) return forbiddenPath;
   if (guard.length === 0) return undefined;
   const { status = 0, output = '' } = await runProgram(helper, 15, guard);
   const text = output.toString();

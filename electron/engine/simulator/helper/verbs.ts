@@ -73,6 +73,7 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
       return { output: formatImages(machine, first) };
     case 'content':
       return { output: hasContainerd(machine, first) ? lines([...machine.content]) : '' };
+    // lists the blobs in the host's store
     case 'stored':
       return { output: formatBlobs(helper) };
     case 'relays':
@@ -89,6 +90,7 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
     case 'remove': {
       if (first.startsWith(`${state}/`) || first === layout.programStore) files.removeTree(first);
       else {
+        // `keep` asks for a backup of the original file
         if (second === 'keep') backUpOriginal(helper, first);
         files.remove(first);
       }
@@ -118,6 +120,7 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
         machine.images.set(name, { ...image, pinned: verb === 'pin' });
       }
       return {};
+    // lists the leftovers that a reset has to remove
     case 'left': {
       const found = listLeftovers(helper, args);
       return found === undefined ? { status: 127 } : { output: lines(found) };
@@ -229,7 +232,7 @@ async function handleWrite(
 }
 
 /**
- * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records the stamp.
+ * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records its config hash (`stamp`).
  * Failures show in the unit's state and journal.
  */
 export async function handleService(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Reply> {

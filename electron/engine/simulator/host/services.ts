@@ -36,6 +36,7 @@ export async function startUnit({ machine, cluster, programs, signal }: Host, na
   if (name === layout.kubeletUnit) preserveContainers(machine);
   const text = machine.unitText(name) ?? '';
   const argv = parseExecStart(text);
+  // a unit stores its command line as `runs`
   const runs = argv.join(' ');
   const markFailed = (journal: string): void => {
     machine.setUnit(name, { active: 'failed', runs });

@@ -27,8 +27,8 @@ export const kubectl: Program = async (call) => {
   const registry = findRegistryAddress(args);
   if (registry !== undefined) return probeRegistry(call, registry);
   if (args.option('--server') === etcdMetricsUrl) return printMetrics(call);
-  const other = probeComponent(call, args);
-  if (other !== undefined) return printProbeResult(call, args, other);
+  const isComponentUp = probeComponent(call, args);
+  if (isComponentUp !== undefined) return printProbeResult(call, args, isComponentUp);
   return callApiServer(call, args, runVerb);
 };
 
@@ -342,10 +342,10 @@ function remove(call: Call, { cluster, etcd }: KubeView, args: KubectlArgs, word
 function isReachableByVxlan(view: KubeView, name: string): boolean {
   const machines = view.nodes.flatMap((node) => view.findMachine(node) ?? []);
   const node = view.etcd.store.nodes.get(name);
-  const existing = node && view.findMachine(node);
-  if (existing?.firewall === undefined) return true;
+  const target = node && view.findMachine(node);
+  if (target?.firewall === undefined) return true;
   const port = readVxlanPort(view);
-  return machines.every((other) => acceptsTraffic(existing, other, 'udp', port));
+  return machines.every((other) => acceptsTraffic(target, other, 'udp', port));
 }
 
 /** The port in the applied settings of Flannel or Calico, or else their default. */
@@ -355,7 +355,7 @@ function readVxlanPort(view: KubeView): number {
   return Number(port ?? (applied.includes('CALICO_IPV4POOL_VXLAN') ? 4789 : 8472));
 }
 
-/** The last output line of each pod with a label: the test of the pod network prints there whether it has reached all others. */
+/** The last output line of each pod with a label: the test of the pod network prints `proven` once it has reached all others. */
 function logs({ print }: Call, view: KubeView, args: KubectlArgs): number {
   const namespace = args.option('--namespace') ?? 'default';
   const [key, value] = (args.option('--selector') ?? '').split('=');

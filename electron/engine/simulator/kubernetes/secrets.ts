@@ -9,7 +9,7 @@ import type { Machine } from '../machine/machine.ts';
 
 const storedAs = 'practice/stored-as';
 
-/** What a master's API server can read besides plain Secrets, and whether it writes that form. */
+/** The encryption provider of a master's API server: the header of its ciphertext, and whether it encrypts new writes. */
 function readProvider(machine: Machine): { readonly header: string; readonly writes: boolean } | undefined {
   const start = `--${encryptionFlag}=`;
   const path = findRunningCommand(machine, 'kube-apiserver')?.find((word) => word.startsWith(start));

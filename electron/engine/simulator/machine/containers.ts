@@ -21,6 +21,7 @@ export function findContainer(machine: Machine, component: string): Container | 
   const restarted = machine.containers.get(component);
   if (restarted && (restarted.since >= manifest.since || kubelet.active !== 'active')) return restarted;
   if (kubelet.active !== 'active') return undefined;
+  // the start time: `since` on the simulated clock, `entered` in seconds since the epoch
   return { since: Math.max(kubelet.since, manifest.since), entered: Math.max(kubelet.entered, manifest.changed) };
 }
 

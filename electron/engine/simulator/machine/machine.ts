@@ -26,7 +26,7 @@ export interface Unit {
   /** When it entered this state: in practice time, and in seconds since the epoch. */
   readonly since: number;
   readonly entered: number;
-  /** Its ExecStart when it was started. */
+  /** The ExecStart command line that it was started with. */
   readonly runs: string;
 }
 
@@ -58,7 +58,7 @@ export interface EtcdProcess {
   readonly is: { readonly member: MemberData } | { readonly failure: string };
 }
 
-/** An operator's connection to a host, which holds the lease and ends it. */
+/** An operator's connection to a host. The lease ends when it closes. */
 export interface Link {
   readonly open: boolean;
 }
@@ -90,13 +90,14 @@ export class Machine {
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>(['nf_conntrack']);
   readonly units = new Map<string, Unit>();
-  /** For units that Barque started since boot, the stamp of their configuration; by the helper's directory and the unit. */
+  /** For units that Barque started since boot, the hash of their configuration; by the helper's directory and the unit. */
   readonly stamps = new Map<string, string>();
   /** The output of failed units, by unit. */
   readonly journals = new Map<string, string>();
   /** By the file name of their manifest, without its extension. */
   readonly containers = new Map<string, Container>();
   readonly images = new Map<string, Image>();
+  /** The digests in containerd's content store. */
   readonly content = new Set<string>();
   /** By the helper's state directory and the unit's name. */
   readonly commands = new Map<string, SupervisedCommand>();

@@ -10,7 +10,7 @@ export interface Host {
   readonly signal: AbortSignal;
 }
 
-/** One invocation of a program: `print` writes to stdout, `complain` to stderr. */
+/** One invocation of a program: `print` writes to stdout, `printError` to stderr. */
 export interface Call extends Host {
   readonly argv: readonly string[];
   readonly print: (text: string | Buffer) => void;

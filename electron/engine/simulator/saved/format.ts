@@ -58,7 +58,9 @@ export const machineState = z.strictObject({
   faults: z.array(practiceFault),
   swapKib: z.number(),
   firewall: z.string().optional(),
+  /** The firewall rules that Barque has added. */
   opened: z.array(z.string()).default([]),
+  /** Whether it is powered on. */
   on: z.boolean(),
   etcd: z
     .strictObject({
@@ -68,6 +70,7 @@ export const machineState = z.strictObject({
       dataDir: z.string(),
       clientUrl: z.string(),
       certificate: z.string().optional(),
+      /** The outcome of its start. */
       is: z.union([z.strictObject({ member: memberData }), z.strictObject({ failure: z.string() })]),
     })
     .optional(),
@@ -75,7 +78,7 @@ export const machineState = z.strictObject({
 
 const hex = z.string().regex(/^[0-9a-f]{1,16}$/);
 
-/** An etcd with its data. */
+/** An etcd with its data. `born` lists the bootstrapped members, and `served` is whether it ever had quorum. */
 const savedEtcd = z.strictObject({
   key: z.string(),
   id: hex,
@@ -138,6 +141,7 @@ export const savedPractice = z.strictObject({
   password: z.string(),
   login: keyPair,
   etcds: z.array(savedEtcd),
+  /** The host that has the VIP. */
   holder: z.string().optional(),
 });
 export type SavedPractice = z.infer<typeof savedPractice>;
