@@ -25,7 +25,7 @@ export type LogSource =
 export interface CauseText {
   /** What is wrong, in one sentence without a full stop. */
   readonly what: string;
-  /** The remedies. */
+  /** What the operator can do about it. */
   readonly todo: readonly FrontEndMessage[];
 }
 

@@ -79,7 +79,7 @@ function normalizeHelp(argv: readonly string[]): readonly string[] {
   return first.startsWith('-') || isCommand(first) ? words : words.filter((word) => word !== '--help' && word !== '-h');
 }
 
-/** Rejects missing, unexpected and invalid arguments. commander has already rejected unknown options. @throws {InvalidInvocation} */
+/** Rejects missing, unexpected and invalid arguments. commander has rejected unknown options. @throws {InvalidInvocation} */
 function validateArguments(parsed: ParsedCommandLine, language: Language): void {
   if ('prints' in parsed) return;
   const { definition, given: args } = parsed;

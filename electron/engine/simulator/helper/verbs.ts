@@ -232,8 +232,8 @@ async function handleWrite(
 }
 
 /**
- * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records its config hash (`stamp`).
- * Failures show in the unit's state and journal.
+ * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records its config
+ * hash (`stamp`). Failures show in the unit's state and journal.
  */
 export async function handleService(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Reply> {
   const { machine, run } = helper;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Practice time: the accelerated clock of all simulated hosts, in ms since their first start. The hosts' own clocks show the real time. */
+/** Practice time: the accelerated clock of all simulated hosts, in ms since their first start. Their wall clocks are real. */
 export interface Clock {
   readonly now: () => number;
   /** Resolves after this many ms of practice time. @throws the signal's reason */
