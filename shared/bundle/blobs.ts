@@ -11,7 +11,7 @@ export const listBlobDigests = ({ parts }: Pick<BundleManifest, 'parts'>): strin
   ...new Set(parts.flatMap((part) => (part.kind === 'image' ? [part, ...part.blobs] : [part]).map(({ digest }) => digest))),
 ];
 
-/** Indexes the blobs of a manifest by digest; returns a fault if two entries give one digest different sizes. */
+/** Indexes the blobs of a manifest by digest; returns an error message (`fault`) if two entries give one digest different sizes. */
 export function indexBlobs(
   manifest: BundleManifest,
 ): { readonly blobs: ReadonlyMap<string, ListedBlob> } | { readonly fault: string } {

@@ -36,7 +36,7 @@ export interface RequiredParts {
 
 /**
  * Reports what is missing in a bundle: only `bundle.version-missing` if it was built for another Kubernetes version, otherwise a
- * `bundle.part-missing` for each part.
+ * `bundle.part-missing` for each part. The parameter `held` is what the bundle contains.
  */
 export function findMissingParts(manifest: BundleManifest, wanted: RequiredParts): Problem[] {
   if (manifest.kubernetes !== wanted.kubernetes)

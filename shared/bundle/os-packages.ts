@@ -108,13 +108,13 @@ export function findMissingPackages(
   const platforms = new Map(hosts.map((host) => [`${systemId(host)} ${host.arch} ${host.kernel ?? ''}`, host]));
   const missing = [...platforms.values()].flatMap((host) => {
     const available = indexPackages(manifest, host);
-    const names = [...new Set([...available.values()].map(({ name }) => name))];
+    const bundledNames = [...new Set([...available.values()].map(({ name }) => name))];
     return [
       ...requestedPackageNames(manifest, choices, host),
       ...selectOsPackages(manifest, choices, host).flatMap(({ needs = [] }) => needs),
     ]
       .filter((name) => !available.has(name))
-      .map((name) => ({ package: name, system: systemId(host), arch: host.arch, held: names }));
+      .map((name) => ({ package: name, system: systemId(host), arch: host.arch, held: bundledNames }));
   });
   const distinct = new Map(missing.map((one) => [`${one.package} ${one.system} ${one.arch}`, one]));
   return [...distinct.values()].map((params) => problem('doctor.package-missing', params));

@@ -46,7 +46,8 @@ export const imagesResource = (bundle: BundleManifest, arch: Arch, names: readon
 
 /** The preflight checks normally report this first (preflight/bundle.ts); this covers plans that are built without them. */
 function throwPartMissing(bundle: BundleManifest, arch: Arch, part: string): never {
-  throw new ProblemError(problem('bundle.part-missing', { part, arch, held: bundle.parts.map((p) => `${p.name} (${p.arch})`) }));
+  const available = bundle.parts.map((p) => `${p.name} (${p.arch})`);
+  throw new ProblemError(problem('bundle.part-missing', { part, arch, held: available }));
 }
 
 /** The architecture of a node's binaries and images. The preflight check `system` rejects hosts that have any other. */

@@ -4,7 +4,7 @@ import { removal } from './removals.ts';
 
 /**
  * The feature gates, admission plugins and flags that a minor version's binaries are the first to list in their help. The first
- * entry includes all older names.
+ * entry includes all older names. An entry has the same fields as one of removals.ts.
  */
 export const addition = removal.pick({ minor: true, gates: true, admissionPlugins: true, flags: true });
 export type Addition = z.infer<typeof addition>;

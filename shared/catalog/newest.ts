@@ -37,10 +37,10 @@ export function findVersionBlockers(
   release: Pick<Release, 'kernel' | 'cgroup'>,
   hosts: readonly HostCapabilities[],
 ): VersionBlocker[] {
-  const { least, below } = release.kernel;
-  const oldest = below === 'refused' ? least : oldestTolerated;
+  const { least: minKernel, below: onOlderKernel } = release.kernel;
+  const oldest = onOlderKernel === 'refused' ? minKernel : oldestTolerated;
   return hosts.flatMap(({ name: host, kernel, cgroup }): VersionBlocker[] => [
-    ...(isOlderThan(kernel, oldest) ? [{ host, of: 'kernel' as const, found: kernel, needs: least }] : []),
+    ...(isOlderThan(kernel, oldest) ? [{ host, of: 'kernel' as const, found: kernel, needs: minKernel }] : []),
     // the kubelet treats a hybrid hierarchy as v1
     ...(release.cgroup === 'v2' && cgroup !== 'v2' ? [{ host, of: 'cgroup' as const, found: cgroup, needs: 'v2' }] : []),
   ]);

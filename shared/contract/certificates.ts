@@ -12,6 +12,7 @@ export const foundCertificate = z.strictObject({
   path: z.string(),
   name: z.string().optional().describe('what the workspace calls the certificate that belongs there'),
   group: z.enum([...leafGroups, 'authority']),
+  /** `other`: it differs unexpectedly. `not-kept`: it was issued on the node, so the workspace has no copy. */
   match: z
     .enum(['same', 'other', 'rotated', 'not-kept', 'missing', 'unreadable'])
     .describe('compared with the copy in the workspace'),
@@ -19,6 +20,7 @@ export const foundCertificate = z.strictObject({
     .strictObject({
       subject: z.string(),
       issuer: z.string(),
+      /** The CA that signed it; `itself` if it is self-signed. */
       signer: z.enum(['kubernetes', 'etcd', 'front-proxy', 'itself', 'unknown']),
       notBefore: z.string().describe('ISO 8601'),
       notAfter: z.string().describe('ISO 8601'),

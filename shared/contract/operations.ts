@@ -8,6 +8,7 @@ import { removeNodeRequest } from '../operations/remove-node/request.ts';
 import { restoreRequest } from '../operations/restore/request.ts';
 import { nodeDraft } from '../spec/draft/draft.ts';
 
+/** `dir` is the cluster's workspace, `order` the requested operation. */
 const input = z.strictObject({ dir: path, order: operationRequest });
 
 /** The address and port of a replacement host, as typed into the node table. */
@@ -15,6 +16,7 @@ export const newHost = nodeDraft.pick({ address: true, port: true, nodeAddress: 
 export type NewHost = z.infer<typeof newHost>;
 
 export const operationPreview = z.discriminatedUnion('type', [
+  /** The current stage: connect (`reach`), probe (`survey`), preflight (`check`), plan, diff against the hosts (`compare`). */
   z.strictObject({ type: z.literal('doing'), what: z.enum(['reach', 'survey', 'check', 'plan', 'compare']) }),
   z.strictObject({ type: z.literal('question'), question }),
   /** The last item, if the operation is allowed. `warnings` are shown before it starts. */

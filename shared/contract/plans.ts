@@ -33,6 +33,7 @@ export const finding = z.strictObject({
 });
 
 export const preview = z.discriminatedUnion('type', [
+  /** The current stage: connect (`reach`), probe (`survey`), preflight (`check`), plan, diff against the hosts (`compare`). */
   z.strictObject({ type: z.literal('doing'), what: z.enum(['reach', 'survey', 'check', 'plan', 'compare']) }),
   z.strictObject({ type: z.literal('question'), question }),
   /** The next batch of steps. A plan for 500 nodes has tens of megabytes, which would freeze the UI if sent at once. */

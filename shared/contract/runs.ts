@@ -40,7 +40,7 @@ export const runFollowEvent = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('question'), question }),
   /** Whether the run is paused; sent first, and on each change. */
   z.strictObject({ type: z.literal('paused'), paused: z.boolean() }),
-  /** What the engine does before the first step. */
+  /** The stage before the first step: connect (`reach`), probe (`survey`), preflight (`check`), diff (`compare`) and so on. */
   z.strictObject({
     type: z.literal('doing'),
     what: z.enum(['reach', 'await-hosts', 'survey', 'check', 'plan', 'compare', 'verify-bundle']),

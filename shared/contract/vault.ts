@@ -32,7 +32,7 @@ export const vault = {
    */
   'vault.handOver': call(
     z.strictObject({ dir: path, to: path, passphrase: z.string().min(1) }),
-    /** `unparsablePlaceholder`: the names of backups that could not be opened. */
+    /** `leftOut`: the names of backups that could not be opened. */
     z.strictObject({ to: path, secrets: z.int(), leftOut: z.array(z.string()) }),
   ),
   /**

@@ -2,7 +2,8 @@ import type { Acceptance } from '../spec/draft/draft.ts';
 import type { Finding } from './check.ts';
 
 /**
- * The acceptances that were given for this bundle, by its manifest's digest. With another bundle the operator must accept again.
+ * An acceptance is the operator's waiver of a preflight blocker. Returns those for this bundle, by its manifest's digest: with
+ * another bundle the operator must accept again.
  */
 export const acceptedFor = (manifest: string, accepted: readonly Acceptance[]): readonly Acceptance[] =>
   accepted.filter((acceptance) => acceptance.manifest === manifest);

@@ -16,7 +16,8 @@ export const auditSpace: Check = {
       ? []
       : masters.flatMap(({ name, identity, facts }) => {
           const mount = findMount(auditLog.directory, facts.mounts);
-          const hasLog = identity !== undefined && applied?.hardening === 'strict';
+          const isExistingNode = identity !== undefined;
+          const hasLog = isExistingNode && applied?.hardening === 'strict';
           if (hasLog || mount === undefined || mount.freeBytes >= needed * gb) return [];
           const free = Math.floor(mount.freeBytes / gb);
           return [warning(problem('check.audit-space', { path: mount.path, free, needed }, { host: name }))];

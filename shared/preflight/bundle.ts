@@ -16,15 +16,16 @@ export const bundle: Check = {
   id: 'bundle',
   name: { en: 'Bundle', zh: '离线包' },
   run: ({ spec, bundle: manifest, nodes, running }) => {
-    const faults = manifestProblems(manifest, spec);
-    const wanted = requiredBundleParts(spec, faults.length === 0 ? podImages(spec, manifest, running) : undefined);
+    const manifestErrors = manifestProblems(manifest, spec);
+    const wanted = requiredBundleParts(spec, manifestErrors.length === 0 ? podImages(spec, manifest, running) : undefined);
     const bundledArches = [...new Set(manifest.parts.filter((part) => part.kind === 'binary').map(({ arch }) => arch))];
     // a host of another architecture gets one finding, not one per part
     const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));
     const arches = [...new Set(nodes.filter((node) => !isUnsupported(node)).map(archOf))];
     const missing = arches.flatMap((arch) => findMissingParts(manifest, { ...wanted, arch }));
+    // none of these blockers can be accepted
     return [
-      ...faults,
+      ...manifestErrors,
       ...(manifest.kubernetes === wanted.kubernetes ? missing : findMissingParts(manifest, wanted)),
       ...nodes
         .filter(isUnsupported)

@@ -26,6 +26,7 @@ export const certificates: Check = {
     return [
       ...(authorities > maxDays ? [warn('authorities', authorities, 'authority-long')] : []),
       ...(authorities < minCaDays ? [warn('authorities', authorities, 'authority-short')] : []),
+      // `outlives`: a leaf certificate would be valid for longer than its CA
       ...(leaves > authorities
         ? [warn('leaves', leaves, 'outlives')]
         : leaves > maxDays

@@ -38,15 +38,15 @@ export interface AutoFix {
 }
 
 /** A preflight check. It uses only facts that were already probed, and may offer fixes for its findings. */
-export interface Check<Known extends SurveyedSite = Site> {
+export interface Check<SiteType extends SurveyedSite = Site> {
   readonly id: string;
   /** The label on the checks screen. */
   readonly name: LocalizedText;
   /** The paths, binaries and addresses to probe for; the results are `present`, `programs` and `answering` in the facts. */
   readonly needs?: FactsNeeds;
   /** Whether the check applies to this site (default: yes). Reports must not list a check that does not apply as passed. */
-  readonly appliesTo?: (site: Known) => boolean;
-  readonly run: (site: Known) => readonly Omit<Finding, 'check'>[];
+  readonly appliesTo?: (site: SiteType) => boolean;
+  readonly run: (site: SiteType) => readonly Omit<Finding, 'check'>[];
   /** Commands that resolve the problem on its host. The operator reviews them and runs them as root. None may lose data. */
   readonly remedy?: (problem: Problem) => readonly string[];
   /** Changes to the draft that resolve the problems. Decisions that only a person can make are not among them. */

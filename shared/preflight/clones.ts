@@ -30,6 +30,7 @@ export const clones: HostCheck = {
  */
 export function newMachineIds({ spec, cluster, nodes }: SurveyedSite): ReadonlyMap<string, string> {
   if (spec.clones !== 'renew') return new Map();
+  // only existing nodes have a recorded identity
   const renewed = [...duplicatesBy(nodes, ({ facts }) => facts.machineId).values()].flatMap((group) =>
     group.some(({ identity }) => identity) ? group.filter(({ identity }) => !identity) : group.slice(1),
   );

@@ -13,9 +13,10 @@ export const cloudSetup: HostCheck = {
   name: { en: 'nm-cloud-setup', zh: 'nm-cloud-setup' },
   needs: { paths: links },
   run: ({ nodes }) =>
-    nodes.flatMap(({ name: host, identity, facts: { present } }) => {
-      const units = links.filter((link) => present.includes(link)).map((link) => link.slice(link.lastIndexOf('/') + 1));
-      return identity === undefined && units.length > 0 ? [warning(problem('check.cloud-setup', { units }, { host }))] : [];
+    nodes.flatMap(({ name: host, identity, facts: { present: existingPaths } }) => {
+      const units = links.filter((link) => existingPaths.includes(link)).map((link) => link.slice(link.lastIndexOf('/') + 1));
+      const isNewNode = identity === undefined;
+      return isNewNode && units.length > 0 ? [warning(problem('check.cloud-setup', { units }, { host }))] : [];
     }),
   remedy: () => ['systemctl disable nm-cloud-setup.service nm-cloud-setup.timer && systemctl reboot'],
 };

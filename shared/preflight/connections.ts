@@ -35,7 +35,7 @@ export const connections: Check = {
       ...listFlows(failed).map((flow) => failureFinding(flow, formatPairs(failed.filter((gap) => gap.flow === flow)))),
       ...notTriedReasons.flatMap((reason) => {
         const untested = gaps.filter(({ outcome }) => outcome === reason);
-        // every node of a healthy cluster listens, so only the matrix shows this reason
+        // `listens`: a process already uses the port. That is normal in a running cluster, so only the matrix shows it
         if (untested.length === 0 || reason === 'listens') return [];
         return warning(
           problem('check.connections-not-tried', { why: reason, flows: listFlows(untested), between: formatPairs(untested) }),

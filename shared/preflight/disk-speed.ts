@@ -5,7 +5,7 @@ import { type HostCheck, warning } from './check.ts';
  * etcd needs 99 % of its syncs within this time. A second of measuring gives only the mean, so a disk that passes may still be
  * too slow.
  */
-const mostMs = 10;
+const maxSyncMs = 10;
 
 /** Warns if etcd's disk on a new master is clearly too slow. */
 export const diskSpeed: HostCheck = {
@@ -13,6 +13,6 @@ export const diskSpeed: HostCheck = {
   name: { en: "Speed of etcd's disk", zh: 'etcd 磁盘速度' },
   run: ({ masters }) =>
     masters.flatMap(({ name: host, storage, facts: { syncMs: ms = 0 } }) =>
-      ms > mostMs ? [warning(problem('check.slow-disk', { path: storage.etcd, ms, mostMs }, { host }))] : [],
+      ms > maxSyncMs ? [warning(problem('check.slow-disk', { path: storage.etcd, ms, mostMs: maxSyncMs }, { host }))] : [],
     ),
 };

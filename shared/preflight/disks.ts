@@ -26,6 +26,7 @@ export const disks: HostCheck = {
   name: { en: 'File systems', zh: '文件系统' },
   run: ({ spec, cluster, nodes }) =>
     nodes
+      // skip hosts that already belong to this cluster
       .filter(({ facts }) => facts.cluster !== cluster)
       .flatMap(({ name: host, master, storage, facts: { mounts } }) => {
         const images = findMount(storage.containerd, mounts);
@@ -70,6 +71,7 @@ export const disks: HostCheck = {
           ...(images && networkFileSystem.test(images.type)
             ? [refusal(problem('check.image-disk', { path: storage.containerd, type: images.type }, { host }))]
             : []),
+          // XFS that was formatted with ftype=0
           ...(images?.fileTypes === false
             ? [refusal(problem('check.file-types', { path: storage.containerd, mount: images.path }, { host }))]
             : []),

@@ -11,10 +11,11 @@ export const drift: HostCheck = {
   id: 'drift',
   name: { en: 'Changes since the deployment', zh: '部署后的变更' },
   needs: { paths: [kubeletConf, ...binaries] },
+  // only existing nodes have a recorded identity
   appliesTo: ({ nodes }) => nodes.some(({ identity }) => identity !== undefined),
   run: ({ spec, cluster, nodes }) =>
     nodes.flatMap(({ name: host, identity, facts }) => {
-      // facts without `switchedOff` come from a probe that did not look for the binaries either
+      // `switchedOff` lists the required sysctls that are disabled; an older probe without it did not look for the binaries either
       if (identity === undefined || facts.switchedOff === undefined || !isJoined(facts, cluster)) return [];
       const hasSwap = facts.swapBytes > 0 && spec.merge.kubeadm.kubelet['failSwapOn'] !== false;
       const settings = [...facts.switchedOff, ...(hasSwap ? ['swap'] : [])];

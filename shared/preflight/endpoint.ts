@@ -26,6 +26,7 @@ export function vipFindings(
   nodes: readonly SiteNode[],
   candidates: readonly SiteNode[],
 ): Omit<Finding, 'check'>[] {
+  // in a host's facts, `cards` are its NICs and `cluster` is the uid of the cluster that it belongs to
   const holders = nodes.filter((node) => node.facts.cards.some((nic) => nic.addresses.some((entry) => entry.address === vip)));
   const foreignHolders = holders.filter((node) => node.facts.cluster !== cluster);
   const onForeignHosts = foreignHolders.map((node) =>
@@ -37,6 +38,7 @@ export function vipFindings(
   const holderMacs = new Set(
     candidates.flatMap(({ facts }) => (facts.cluster === cluster ? facts.cards.map(({ mac }) => mac) : [])),
   );
+  // `answering` has the results of probing the VIP from a host
   const isConflict = ({ address, answers, onlyArp, mac }: SiteNode['facts']['answering'][number]) =>
     address === vip && answers && !(mac !== undefined && (onlyArp ? ownMacs : holderMacs).has(mac));
   const taken =

@@ -12,7 +12,7 @@ export const fapolicyd: HostCheck = {
   needs: { paths: [pidFile, rules] },
   run: ({ nodes }) =>
     nodes
-      .filter(({ facts: { present } }) => present.includes(pidFile) && !present.includes(rules))
+      .filter(({ facts: { present: existingPaths } }) => existingPaths.includes(pidFile) && !existingPaths.includes(rules))
       .map(({ name: host, storage }) => {
         const clusterPaths = [
           layout.bin.replace(/\/bin$/, ''),

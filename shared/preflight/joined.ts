@@ -6,8 +6,10 @@ import { ignoresVerification } from '../spec/system-verification.ts';
 export const kubeletConf = '/etc/kubernetes/kubelet.conf';
 
 /** Whether a host is a node of this cluster already, so that kubeadm's preflight checks will not run on it again. */
-export const isJoined = ({ cluster, present }: Pick<HostFacts, 'cluster' | 'present'>, clusterUid: string): boolean =>
-  cluster === clusterUid && present.includes(kubeletConf);
+export const isJoined = (
+  { cluster, present: existingPaths }: Pick<HostFacts, 'cluster' | 'present'>,
+  clusterUid: string,
+): boolean => cluster === clusterUid && existingPaths.includes(kubeletConf);
 
 /** Whether the spec ignores SystemVerification in the kubeadm command that this node will run. */
 export const skipsSystemVerification = ({ spec, cluster, masters }: SurveyedSite, node: SiteNode): boolean =>

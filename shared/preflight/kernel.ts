@@ -24,6 +24,7 @@ export const kernel: HostCheck = {
     const checkVersion = (node: SiteNode) => {
       const found = node.facts.kernel;
       if (rule === undefined || !isOlderThan(found, rule.least)) return [];
+      // how kubeadm treats a kernel below its minimum
       const below = skipsSystemVerification(site, node) ? 'warned' : rule.below;
       const kernelProblem = problem('check.kernel', { found, needs: rule.least, kubernetes, newest, below }, { host: node.name });
       return [below === 'refused' ? refusal(kernelProblem) : warning(kernelProblem)];

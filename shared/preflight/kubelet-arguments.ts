@@ -9,6 +9,7 @@ export const kubeletArguments: HostCheck = {
   id: 'kubelet-arguments',
   name: { en: 'Arguments of the kubelet', zh: 'kubelet 参数' },
   run: ({ nodes }) =>
+    // only existing nodes have a recorded identity
     nodes.flatMap(({ name: host, identity, facts: { kubeletArguments: found } }) =>
       identity === undefined && found !== undefined ? [warning(problem('check.kubelet-arguments', { found }, { host }))] : [],
     ),

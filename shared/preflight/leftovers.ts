@@ -35,7 +35,7 @@ export const leftovers: HostCheck = {
   run: ({ cluster, nodes, spec, members }) =>
     nodes.flatMap((node) => {
       if (node.facts.cluster === cluster) {
-        // it was unreachable when it was removed
+        // a host with this cluster's uid that is not a member was unreachable when it was removed, so it was not cleaned up
         const paths = members?.has(node.name) === false ? leftoverPaths.filter((path) => node.facts.present.includes(path)) : [];
         return paths.length > 0 ? [refusal(problem('cluster.left-before', { paths }, { host: node.name }))] : [];
       }

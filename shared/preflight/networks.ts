@@ -50,8 +50,8 @@ export const networks: HostCheck = {
       ).map(blocker),
     ),
   fix: (problems, { network }, facts) => {
-    const nics = [...facts.values()].flatMap((fact) =>
-      fact.cards.flatMap(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
+    const hostSubnets = [...facts.values()].flatMap(({ cards: nics }) =>
+      nics.flatMap(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
     );
     const chosen = {
       podSubnet: network.podSubnet.trim() || candidates.podSubnet[0],
@@ -60,7 +60,7 @@ export const networks: HostCheck = {
     return subnets.flatMap((what): DraftFix[] => {
       if (!problems.some(({ params }) => params['which'] === what)) return [];
       const other = chosen[what === 'podSubnet' ? 'serviceSubnet' : 'podSubnet'];
-      const to = candidates[what].find((one) => ![...nics, other].some((used) => overlaps(one, used)));
+      const to = candidates[what].find((one) => ![...hostSubnets, other].some((used) => overlaps(one, used)));
       if (to === undefined) return [];
       const from = chosen[what];
       chosen[what] = to;

@@ -6,6 +6,7 @@ import { type Check, warning } from './check.ts';
 export const newMasters: Check = {
   id: 'new-masters',
   name: { en: 'Masters that join', zh: '新加入的 master' },
+  // only when an existing cluster is reconciled
   appliesTo: ({ scope, masters }) => scope.kind === 'follow' && masters.some(({ name }) => scope.joining.has(name)),
   run: ({ spec, scope, masters }) => {
     const { balancer } = resolveEndpoint(spec.endpoint);

@@ -11,10 +11,12 @@ export const podNetwork: HostCheck = {
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
     const { configuration, traces } = resolveNetwork(spec.network.plugin);
+    // `traces` is what a CNI leaves on a host; `cards` are network interfaces
     const bridges = traces.flatMap(({ what, of: names }) => (what === 'cards' ? names : []));
     return nodes
       .filter(({ facts }) => !isJoined(facts, cluster))
       .flatMap(({ name: host, facts }) => {
+        // containerd loads the first configuration in alphabetical order
         const files = (facts.cniConfigurations ?? []).filter(
           (name) => /\.(conf|conflist|json)$/.test(name) && name < configuration,
         );

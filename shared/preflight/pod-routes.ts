@@ -22,7 +22,8 @@ export const podRoutes: HostCheck = {
     const [first, ...others] = nodes.filter(({ card }) => card !== undefined);
     const spansSubnets = first !== undefined && others.some((other) => !isOnLink(first, other) || !isOnLink(other, first));
     // unless Barque opens it, firewalld 1.0 and later rejects traffic from a host (not its pods) to pods on another node
-    const rejecting = nodes.filter(({ facts }) => spec.firewall === 'leave' && facts.firewalls.includes('firewalld'));
+    const isFirewallUnmanaged = spec.firewall === 'leave';
+    const rejecting = nodes.filter(({ facts }) => isFirewallUnmanaged && facts.firewalls.includes('firewalld'));
     return [
       ...(routed === 'always' && spansSubnets
         ? [

@@ -3,7 +3,8 @@ import { problem } from '../problems/problem.ts';
 import { blocker, type Check } from './check.ts';
 
 /**
- * Pod Security admission leaves running pods alone. That it rejects their replacements would show only weeks later, on a drain.
+ * Reports the namespaces whose pods violate the `baseline` Pod Security level. Admission ignores running pods, so the rejection of
+ * their replacements would otherwise show only weeks later, on a drain.
  */
 export const podSecurity: Check = {
   id: 'pod-security',

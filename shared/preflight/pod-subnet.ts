@@ -17,7 +17,7 @@ export const podSubnet: Check = {
     // an existing cluster does not get the manifest again
     if (plugin.kind !== 'manifest' || deployed !== undefined) return [];
     const { file } = plugin;
-    // the bundle check reports these
+    // the bundle check reports a missing or invalid manifest
     if (manifestFaults({ bundle }, { file, changes: () => [] }).length > 0) return [];
     return findPodRanges(readManifestObjects(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
       const mismatch = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });

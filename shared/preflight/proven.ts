@@ -8,6 +8,7 @@ export const proven: HostCheck = {
   name: { en: 'Operating system', zh: '操作系统' },
   run: ({ cluster, nodes }) =>
     nodes
+      // skip hosts that already belong to this cluster
       .filter(({ facts }) => facts.cluster !== cluster && systems[systemId(facts)]?.proven !== true)
       .map(({ name, facts }) => warning(problem('check.unproven', { os: facts.os.name }, { host: name }))),
 };

@@ -3,7 +3,10 @@ import { problem } from '../problems/problem.ts';
 import { registryHost } from '../components/registry/external/definition.ts';
 import { blocker, type Check, refusal, warning } from './check.ts';
 
-/** Nodes get their images from the bundle, so most of these can be accepted. But a configured registry is expected to work. */
+/**
+ * The severity of each failed registry test; `served` is success. Nodes get their images from the bundle, so most failures can be
+ * accepted. But a configured registry is expected to work.
+ */
 const severity: Readonly<Record<Exclude<RegistryAnswer['outcome'], 'served'>, typeof blocker | typeof refusal | typeof warning>> =
   {
     unreachable: blocker,
@@ -12,6 +15,7 @@ const severity: Readonly<Record<Exclude<RegistryAnswer['outcome'], 'served'>, ty
     project: blocker,
     denied: warning,
     corrupt: blocker,
+    // the registry was not tested
     'not-asked': warning,
     // without the password, configuration files of the nodes cannot be written
     'no-secret': refusal,

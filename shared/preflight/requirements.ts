@@ -9,6 +9,7 @@ export const requirements: HostCheck = {
     const running = deployed === undefined ? [] : selectedComponents(deployed);
     return selectedComponents(spec).flatMap((component) => {
       const isNew = !running.some(({ group, id }) => group === component.group && id === component.id);
+      // outside its version range, a component is either only unsupported or certain to fail
       const severity = component.requires.kubernetes?.outside === 'unsupported' ? blocker : refusal;
       return [
         ...(isNew ? checkVersionRequirements(component, spec.kubernetes.version).map((unmet) => severity(unmet)) : []),

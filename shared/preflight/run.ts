@@ -8,7 +8,10 @@ export const runChecks = (site: Site): readonly Finding[] => collectFindings(che
 /** Runs the checks that need no bundle; blockers come first. */
 export const runHostChecks = (site: SurveyedSite): readonly Finding[] => collectFindings(hostChecks, site);
 
-const collectFindings = <Known extends SurveyedSite>(selected: readonly Check<Known>[], site: Known): readonly Finding[] =>
+const collectFindings = <SiteType extends SurveyedSite>(
+  selected: readonly Check<SiteType>[],
+  site: SiteType,
+): readonly Finding[] =>
   selected
     .flatMap((check) => check.run(site).map((finding) => ({ check: check.id, ...finding })))
     .sort((a, b) => Number(b.severity === 'blocker') - Number(a.severity === 'blocker'));

@@ -15,6 +15,7 @@ export const serviceRoute: HostCheck = {
     merge.kubeadm.kubeProxy['mode'] === 'ipvs'
       ? []
       : nodes
+          // only existing nodes have a recorded identity
           .filter(({ identity, facts }) => identity === undefined && hasNoRoute(facts.routes, network.serviceSubnet))
           .map(({ name: host }) => warning(problem('check.service-route', { network: network.serviceSubnet }, { host }))),
 };

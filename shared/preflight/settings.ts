@@ -17,6 +17,7 @@ const apiServerSettings: readonly MutableSetting[] = [
 export const settings: Check = {
   id: 'settings',
   name: { en: 'Changed settings', zh: '更改的设置' },
+  // only when an existing cluster is reconciled
   appliesTo: ({ scope }) => scope.kind === 'follow',
   run: (site) => {
     const { spec, scope, masters } = site;
@@ -26,6 +27,7 @@ export const settings: Check = {
       ...(masters.length === 1 && apiServerSettings.some((setting) => changed.has(setting))
         ? [warning(problem('check.only-master-restarts', {}))]
         : []),
+      // while the backend changes, pods on different nodes cannot reach each other
       ...(changed.has('network.plugin.backend') ? [warning(problem('check.pods-apart', {}))] : []),
       ...(changed.has('network.plugin.port') ? checkVxlanPort(site) : []),
       ...(changed.has('certificates.validity.leaves') ? [warning(problem('check.validity-later', { days: leaves }))] : []),
@@ -37,12 +39,12 @@ export const settings: Check = {
 function checkVxlanPort({ spec, nodes, previousSpecs }: Site): ReturnType<Check['run']> {
   const { vxlanPort: port } = resolveNetwork(spec.network.plugin);
   if (port === undefined) return [];
-  const isOwn = previousSpecs.some(({ network }) => resolveNetwork(network.plugin).vxlanPort === port);
+  const wasUsedByCni = previousSpecs.some(({ network }) => resolveNetwork(network.plugin).vxlanPort === port);
   const taken = { port, protocol: 'udp', component: spec.network.plugin.kind };
   return [
     warning(problem('check.vxlan-port-changes', { port })),
     ...nodes
-      .filter(({ identity }) => identity !== undefined && !isOwn)
+      .filter(({ identity }) => identity !== undefined && !wasUsedByCni)
       .filter(({ facts }) => facts.listeners.some((one) => one.protocol === 'udp' && one.port === port))
       .map(({ name: host }) => refusal(problem('check.port-taken', taken, { host }))),
   ];

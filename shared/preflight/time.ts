@@ -26,7 +26,7 @@ export const time: Check = {
         )
         .filter(({ node, program }) => {
           const requested = selectOsPackages(bundle, spec.packages, node.facts);
-          // Debian has only one of the two on a host, and no package is removed for another
+          // on Debian chrony conflicts with timesyncd, and Barque never removes a package to install another
           const replaces =
             program === chronyd && /^(debian|ubuntu)$/.test(node.facts.os.id) && node.facts.present.includes(timesyncd);
           return replaces || !requested.some(({ name }) => name === packageNames[program]);

@@ -1,7 +1,10 @@
 import { type DeclaredHosts, declaredHosts, findDeclaredHosts, type EndpointId } from '../components/chosen.ts';
 import type { ClusterSpec, EndpointHostSpec, NodeSpec } from './cluster-spec.ts';
 
-/** The released key under which a spec, and the endpoint of a draft, list the hosts of any endpoint. */
+// Endpoint hosts are machines outside the cluster that serve its API endpoint, such as LVS directors. A kind of endpoint that needs
+// them has a declaration (`DeclaredHosts`) with their limits and labels.
+
+/** The key under which a spec, and the endpoint of a draft, list the hosts of any kind of endpoint. */
 export const endpointHostsKey = 'directors';
 
 type HostsSetting = Pick<ClusterSpec, typeof endpointHostsKey>;

@@ -15,9 +15,9 @@ const layouts: Record<ClusterSpec['etcd']['files'], EtcdFiles> = {
   classic: { ...certificateLayout(`${layout.kubernetesPki}/etcd`, '.pem', '-key.pem'), environment: '/etc/etcd.env' },
 };
 
-/** The files of an external member that Barque installs. */
+/** The files of an external etcd member that Barque installs. */
 export const etcdFiles = ({ etcd }: Pick<ClusterSpec, 'etcd'>): EtcdFiles => layouts[etcd.files];
 
-/** The files of the external member on a host. */
+/** The files of the external etcd member on a host. */
 export const etcdFilesOn = (spec: Pick<ClusterSpec, 'etcd'>, { externalEtcd }: HostLayout): EtcdFiles =>
   externalEtcd ?? etcdFiles(spec);

@@ -5,7 +5,7 @@ import type { ClusterSpec } from './cluster-spec.ts';
 import { mergedQuota } from './etcd-quota.ts';
 
 /** A value in kubeadm's documents that follows from a setting of the spec. */
-type DerivedValue = readonly [place: string, setting: string, value: (spec: ClusterSpec) => string];
+type DerivedValue = readonly [configPath: string, setting: string, value: (spec: ClusterSpec) => string];
 
 const derivedValues: readonly DerivedValue[] = [
   ['cluster.kubernetesVersion', 'kubernetes.version', ({ kubernetes }) => `v${kubernetes.version}`],
@@ -36,7 +36,7 @@ export function checkMergeConflicts(spec: ClusterSpec): Problem[] {
   return [...settings].map(([path, others]) => problem('spec.merge-differs', { path, settings: others }));
 }
 
-/** The value at a path, or a null above it, which deletes it. */
+/** Finds the value at a path, or the null that deletes one of its parents. */
 function settingAt(
   document: Json,
   path: readonly string[],

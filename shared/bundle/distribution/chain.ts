@@ -47,11 +47,11 @@ export interface Chain {
  * Builds a chain with as many hosts as possible. The operator sends each blob once, and only if no earlier host in the chain has
  * it. Hosts that do not fit are served by the next chain or directly. Undefined if a chain cannot help.
  */
-export function buildChain(shipment: BlobDistribution, topology: ChainTopology): Chain | undefined {
+export function buildChain(distribution: BlobDistribution, topology: ChainTopology): Chain | undefined {
   const missingByHost = new Map(
-    [...shipment.wants].map(([host, digests]) => [host, digests.filter((digest) => !isComplete(shipment, host, digest))]),
+    [...distribution.wants].map(([host, digests]) => [host, digests.filter((digest) => !isComplete(distribution, host, digest))]),
   );
-  const hosts = orderHosts(shipment, missingByHost, topology);
+  const hosts = orderHosts(distribution, missingByHost, topology);
   const last = hosts.findLastIndex((host) => (missingByHost.get(host)?.length ?? 0) > 0);
   const order = hosts.slice(0, last + 1);
   const digests = new Set(order.flatMap((host) => missingByHost.get(host) ?? []));
@@ -60,9 +60,9 @@ export function buildChain(shipment: BlobDistribution, topology: ChainTopology):
   for (const digest of digests) {
     const needsBlob = order.map((host) => missingByHost.get(host)?.includes(digest) ?? false);
     const [first, end] = [needsBlob.indexOf(true), needsBlob.lastIndexOf(true)];
-    const source = order.findLastIndex((host, i) => i < first && isComplete(shipment, host, digest));
-    const size = shipment.sizes.get(digest) ?? 0;
-    const from = Math.min(...order.flatMap((host, i) => (needsBlob[i] ? [receivedBytes(shipment, host, digest, size)] : [])));
+    const source = order.findLastIndex((host, i) => i < first && isComplete(distribution, host, digest));
+    const size = distribution.sizes.get(digest) ?? 0;
+    const from = Math.min(...order.flatMap((host, i) => (needsBlob[i] ? [receivedBytes(distribution, host, digest, size)] : [])));
     for (let i = Math.max(source, 0); i <= end; i++)
       items[i]?.push({
         digest,
@@ -90,20 +90,26 @@ const receivedBytes = ({ held }: BlobDistribution, host: string, digest: string,
  * cannot forward come last.
  */
 function orderHosts(
-  shipment: BlobDistribution,
+  distribution: BlobDistribution,
   missingByHost: ReadonlyMap<string, readonly string[]>,
   topology: ChainTopology,
 ): string[] {
   const isIdle = (host: string) => (missingByHost.get(host) ?? []).length === 0;
   const completeBytes = (host: string) =>
-    (shipment.wants.get(host) ?? []).reduce(
-      (sum, digest) => sum + (isComplete(shipment, host, digest) ? (shipment.sizes.get(digest) ?? 0) : 0),
+    (distribution.wants.get(host) ?? []).reduce(
+      (sum, digest) => sum + (isComplete(distribution, host, digest) ? (distribution.sizes.get(digest) ?? 0) : 0),
       0,
     );
-  const candidates = [...shipment.wants.keys()]
-    .map((host, rank) => ({ host, rank, has: completeBytes(host), sends: topology.senders.has(host), idle: isIdle(host) }))
-    .filter(({ host, sends, idle }) => (idle ? sends : true) && shipment.wants.has(host))
-    .sort((a, b) => Number(b.sends) - Number(a.sends) || b.has - a.has || a.rank - b.rank)
+  const candidates = [...distribution.wants.keys()]
+    .map((host, rank) => ({
+      host,
+      rank,
+      storedBytes: completeBytes(host),
+      sends: topology.senders.has(host),
+      idle: isIdle(host),
+    }))
+    .filter(({ host, sends, idle }) => (idle ? sends : true) && distribution.wants.has(host))
+    .sort((a, b) => Number(b.sends) - Number(a.sends) || b.storedBytes - a.storedBytes || a.rank - b.rank)
     .map(({ host }) => host);
   const order: string[] = [];
   for (let tail: string | undefined; ;) {

@@ -45,11 +45,11 @@ export function resolvePackages<P extends RepositoryPackage>(
   available: readonly P[],
   compare: CompareVersions,
 ): ResolvedPackages<P> {
-  const byName = new Map<string, { readonly by: P; readonly version: string | undefined; readonly own: boolean }[]>();
+  const byName = new Map<string, { readonly provider: P; readonly version: string | undefined; readonly isOwnName: boolean }[]>();
   const addProvider = (name: string, provider: P, version: string | undefined, isOwnName: boolean) => {
     const providers = byName.get(name);
-    if (providers) providers.push({ by: provider, version, own: isOwnName });
-    else byName.set(name, [{ by: provider, version, own: isOwnName }]);
+    if (providers) providers.push({ provider, version, isOwnName });
+    else byName.set(name, [{ provider, version, isOwnName }]);
   };
   for (const entry of available) {
     addProvider(entry.name, entry, entry.version, true);
@@ -70,25 +70,27 @@ export function resolvePackages<P extends RepositoryPackage>(
   const queue: (readonly Capability[])[] = names.map((name) => [{ name }]);
   for (let alternatives = queue.shift(); alternatives; alternatives = queue.shift()) {
     const providers = alternatives.flatMap(findProviders);
-    if (providers.some(({ by: provider }) => chosen.has(provider) || provider.essential)) continue;
+    if (providers.some(({ provider }) => chosen.has(provider) || provider.essential)) continue;
     const best = alternatives
       .map(
         (capability) =>
           // a package of that name is preferred to one that only provides it
-          findProviders(capability).toSorted((a, b) => Number(b.own) - Number(a.own) || compare(b.by.version, a.by.version))[0],
+          findProviders(capability).toSorted(
+            (a, b) => Number(b.isOwnName) - Number(a.isOwnName) || compare(b.provider.version, a.provider.version),
+          )[0],
       )
-      .find((offer) => offer !== undefined);
+      .find((candidate) => candidate !== undefined);
     if (!best) {
       missing.push(alternatives.map(formatCapability).join(' | '));
       continue;
     }
-    chosen.add(best.by);
-    queue.push(...best.by.requires);
+    chosen.add(best.provider);
+    queue.push(...best.provider.requires);
   }
   const needs = new Map(
     [...chosen].map((entry) => {
       const dependencies = entry.requires.flatMap(
-        (alternatives) => alternatives.flatMap(findProviders).find(({ by: provider }) => chosen.has(provider))?.by ?? [],
+        (alternatives) => alternatives.flatMap(findProviders).find(({ provider }) => chosen.has(provider))?.provider ?? [],
       );
       return [
         entry,

@@ -29,7 +29,7 @@ const repomd = z.object({
 });
 
 /**
- * Parses repomd.xml for the path, digest, size and timestamp (`made`, in ms) of primary.xml; undefined if it has no valid entry.
+ * Parses repomd.xml for the path, digest, size and creation time (in ms) of primary.xml; undefined if it has no valid entry.
  */
 export function parseRepomd(
   xml: string,
@@ -97,7 +97,7 @@ const kernelSymbol = /<rpm:entry name="(?:kernel|ksym)\([^<>]*\/>\s*/g;
 export function rpmPackageReader(): (chunk: string) => RepositoryPackage[] {
   const xml = createParser(['rpm:entry', 'file']);
   let buffered = '';
-  /** May be the beginning of an end tag. */
+  /** The end of the last chunk, which may be the beginning of an end tag. */
   let tail = '';
   return (chunk) => {
     const ended = `${tail}${chunk}`.split(endTag);

@@ -6,18 +6,18 @@ export interface NamedCluster {
   readonly practice?: boolean | undefined;
 }
 
-/** The labels that mark a cluster as simulated: a sentence (`note`), and a short suffix for its name (`mark`). */
-export const practiceLabels: Readonly<Record<Language, { readonly note: string; readonly mark: string }>> = {
+/** The labels that mark a cluster as simulated: a sentence (`note`), and a short `suffix` for its name. */
+export const practiceLabels: Readonly<Record<Language, { readonly note: string; readonly suffix: string }>> = {
   en: {
     note: 'Practice mode: these nodes exist only in the program. Nothing is installed on a server.',
-    mark: 'practice mode',
+    suffix: 'practice mode',
   },
-  zh: { note: '演练模式：节点由本程序模拟，不会在任何服务器上安装。', mark: '演练模式' },
+  zh: { note: '演练模式：节点由本程序模拟，不会在任何服务器上安装。', suffix: '演练模式' },
 };
 
 /** `demo`, or `demo (practice mode)`. */
 export const clusterDisplayName = ({ name, practice }: NamedCluster, language: Language): string => {
   if (practice !== true) return name;
-  const { mark } = practiceLabels[language];
-  return language === 'zh' ? `${name}（${mark}）` : `${name} (${mark})`;
+  const { suffix } = practiceLabels[language];
+  return language === 'zh' ? `${name}（${suffix}）` : `${name} (${suffix})`;
 };

@@ -34,6 +34,6 @@ export function systemId({ os }: { readonly os: { readonly id: string; readonly 
 export function extraModulesPackage(
   host: Parameters<typeof systemId>[0] & { readonly kernel?: string | undefined },
 ): string | undefined {
-  const { moreModules, otherKernel } = systems[systemId(host)] ?? {};
-  return otherKernel && host.kernel?.includes(otherKernel.mark) === true ? otherKernel.moreModules : moreModules;
+  const { modulesPackage, otherKernel } = systems[systemId(host)] ?? {};
+  return otherKernel && host.kernel?.includes(otherKernel.versionMarker) === true ? otherKernel.modulesPackage : modulesPackage;
 }

@@ -12,7 +12,7 @@ export const rhelDerivative = (
 ): System => ({
   name: `${name} ${version}`,
   repositories: repositoryUrl ? [rpm(repositoryUrl('BaseOS')), rpm(repositoryUrl('AppStream'))] : [],
-  moreModules: 'kernel-modules-extra',
+  modulesPackage: 'kernel-modules-extra',
 });
 
 const majors = [8, 9, 10] as const;
@@ -34,5 +34,5 @@ export const oracle = defineVersions('ol', majors, (version) => ({
     version,
     (part) => `https://yum.oracle.com/repo/OracleLinux/OL${version}/${oraclePaths[part]}/{arch}`,
   ),
-  otherKernel: { mark: 'uek', moreModules: 'kernel-uek-modules-extra' },
+  otherKernel: { versionMarker: 'uek', modulesPackage: 'kernel-uek-modules-extra' },
 }));

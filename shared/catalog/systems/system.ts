@@ -9,9 +9,9 @@ export interface System {
   /** Where its packages come from, for bundles with OS packages. */
   readonly repositories: readonly RepositorySource[];
   /** The package with the kernel modules that a default installation is missing. The kernel version is appended to its name. */
-  readonly moreModules?: string;
-  /** The extra-modules package for an alternative kernel, whose version contains `mark`. */
-  readonly otherKernel?: { readonly mark: string; readonly moreModules: string };
+  readonly modulesPackage?: string;
+  /** The extra-modules package for an alternative kernel, whose version contains `versionMarker`. */
+  readonly otherKernel?: { readonly versionMarker: string; readonly modulesPackage: string };
   /** The cgroup driver, if it is not systemd. */
   readonly cgroupDriver?: 'cgroupfs';
 }

@@ -11,5 +11,5 @@ export const ubuntu = defineVersions('ubuntu', ['20.04', '22.04', '24.04', '26.0
     deb('https://archive.ubuntu.com/ubuntu', `${suites[version]}${pocket}`, 'main', 'universe'),
   ),
   // 26.04 has all modules in one package
-  moreModules: version === '26.04' ? 'linux-modules' : 'linux-modules-extra',
+  modulesPackage: version === '26.04' ? 'linux-modules' : 'linux-modules-extra',
 }));

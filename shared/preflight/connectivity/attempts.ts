@@ -35,15 +35,15 @@ export function planAttempts({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes
     hostname.safeParse(node.hostname).success &&
     !node.hostname.startsWith('localhost') &&
     !nodes.some((other) => other !== node && other.hostname === node.hostname);
-  const targets = nodes.map((to) => ({ to, flows: inboundFlows(spec, to), named: hasOwnName(to) }));
+  const targets = nodes.map((to) => ({ to, flows: inboundFlows(spec, to), hasUniqueName: hasOwnName(to) }));
   return (from) =>
     targets
       .filter(({ to }) => to !== from && (isNew(from) || isNew(to)))
-      .flatMap(({ to, flows, named: hasUniqueName }): Attempt[] => [
+      .flatMap(({ to, flows, hasUniqueName }): Attempt[] => [
         ...flows
           .filter(
-            ({ clients: { who } }) =>
-              who.includes('anybody') || who.includes('nodes') || (from.master && who.includes('masters')),
+            ({ clients: { who: senders } }) =>
+              senders.includes('anybody') || senders.includes('nodes') || (from.master && senders.includes('masters')),
           )
           .map(({ protocol, port }) => ({ kind: protocol, what: `${port ?? ''}`, to })),
         ...(from.card ? [{ kind: 'mtu', what: `${from.card.mtu}`, to } as const] : []),

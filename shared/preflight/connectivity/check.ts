@@ -11,7 +11,7 @@ export type Gap = z.infer<typeof gap>;
 
 /** The results of all pairs of nodes. Only exceptions are listed: a thousand nodes are a million pairs. */
 export const connectivityCheck = z.strictObject({
-  /** `absent`: the node was not tested, or was edited since. `parseClockMs`: its clock's offset from the median. */
+  /** `absent`: the node was not tested, or was edited since. `clockMs`: its clock's offset from the median. */
   nodes: z.array(z.strictObject({ name, state: z.enum(['new', 'existing', 'absent']), clockMs: z.number() })),
   gaps: z.array(gap),
 });
@@ -30,6 +30,7 @@ export function findGaps({ spec, nodes }: SpecAndNodes): Gap[] {
   );
   return nodes.flatMap(({ name: from, facts }) => {
     const groups = new Map<string, Gap>();
+    // `neighbours` is the node's connectivity result
     for (const miss of facts.neighbours?.missed ?? []) {
       const isFiltered = miss.outcome === 'failed' && firewalled.has(miss.to) && !/^(MTU|name)/.test(miss.flow);
       const outcome = isFiltered ? 'firewall' : miss.outcome;
@@ -44,6 +45,7 @@ export function findGaps({ spec, nodes }: SpecAndNodes): Gap[] {
 
 /** Collects the results from the nodes' facts. Undefined if fewer than two nodes were tested. */
 export function buildConnectivityCheck(site: SpecAndNodes): ConnectivityCheck | undefined {
+  // `neighbours` is a node's connectivity result, and `as` the key that it was tested under
   const tookPart = (node: SiteNode) => node.facts.neighbours?.as === connectivityKey(site.spec, node);
   const present = new Set(site.nodes.filter(tookPart));
   if (present.size < 2) return undefined;

@@ -6,11 +6,11 @@ const en = {
   corner: 'From ↓ to →',
   clock: 'Clock offset',
   results: { passed: 'all gets through', failed: 'does not get through', untried: 'not all was tried', none: 'nothing to try' },
-  some: (shown: number, all: number) => `columns: the ${shown} of ${all} nodes with the worst results`,
+  truncationNote: (shown: number, all: number) => `columns: the ${shown} of ${all} nodes with the worst results`,
   details: 'Failed or not tried',
   heads: ['Source', 'Destination', 'What', 'Result'],
   name: 'host name',
-  leadsTo: (address: string) => `resolves to ${address}`,
+  resolvesTo: (address: string) => `resolves to ${address}`,
   notTried: (why: string) => `not tried: ${why}`,
 };
 
@@ -23,11 +23,11 @@ export const connectivityLabels: Readonly<Record<Language, typeof en>> = {
     corner: '源 ↓ 目的 →',
     clock: '时钟偏差',
     results: { passed: '全部连通', failed: '不通', untried: '未全部测试', none: '无需测试' },
-    some: (shown, all) => `各列为 ${all} 个节点中结果最差的 ${shown} 个`,
+    truncationNote: (shown, all) => `各列为 ${all} 个节点中结果最差的 ${shown} 个`,
     details: '不通或未测试的连接',
     heads: ['源', '目的', '项目', '结果'],
     name: '主机名',
-    leadsTo: (address) => `解析为 ${address}`,
+    resolvesTo: (address) => `解析为 ${address}`,
     notTried: (why) => `未测试：${why}`,
   },
 };

@@ -44,7 +44,7 @@ export function buildConnectivityMatrix({ nodes, gaps }: ConnectivityCheck, lang
     outcome !== 'failed'
       ? labels.notTried(notTriedReasons[outcome][language])
       : found
-        ? labels.leadsTo(found)
+        ? labels.resolvesTo(found)
         : labels.results.failed;
   const meanings = (['passed', 'failed', 'untried', 'none'] as const).map(
     (result) => `${resultSymbols[result]} ${labels.results[result]}`,
@@ -52,7 +52,9 @@ export function buildConnectivityMatrix({ nodes, gaps }: ConnectivityCheck, lang
   return {
     columns: columns.map(({ name }) => name),
     rows,
-    legend: [...meanings, ...(columns.length < nodes.length ? [labels.some(columns.length, nodes.length)] : [])].join(' · '),
+    legend: [...meanings, ...(columns.length < nodes.length ? [labels.truncationNote(columns.length, nodes.length)] : [])].join(
+      ' · ',
+    ),
     details: worstFirst.map((gap) => [
       gap.from,
       gap.to.join(', '),

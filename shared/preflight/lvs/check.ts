@@ -17,7 +17,7 @@ import { nics } from '../nics.ts';
 import { directors, directorUnit } from '../../components/endpoint/lvs/hosts.ts';
 import { parseIpvsServices } from '../../components/endpoint/lvs/ipvs.ts';
 
-/** Each director is a dedicated host that can run LVS, in the subnet of an otherwise unused VIP. */
+/** Each director (an LVS load balancer) is a dedicated host that can run LVS, in the subnet of an otherwise unused VIP. */
 export const lvsCheck: Check = {
   id: 'directors',
   name: directors.words.plural,
@@ -34,6 +34,7 @@ export const lvsCheck: Check = {
       ...[...wanted, ...removedEndpointHosts(site)].flatMap((one) => checkUnused(site, one)).map(refusal),
       ...wanted.flatMap(checkRequirements).map(refusal),
       ...nics.run({ ...site, nodes: wanted }),
+      // `leave`: the operator manages the firewalls
       ...(spec.firewall === 'leave' ? firewall.run({ ...site, nodes: wanted }) : []),
       ...vipResults.filter((finding) => !mayBeOurs(finding.problem)),
       ...(listedEndpointHosts(spec).length === 1 ? [warning(directors.problems.single())] : []),
@@ -48,7 +49,8 @@ function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHo
   const { facts, probeOutput: table = '', name: host } = director;
   if (facts.cluster !== undefined && facts.cluster !== cluster)
     return [problem('check.other-cluster', { found: facts.cluster, expected: cluster }, { host })];
-  const ownAddresses = new Set(facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
+  const { cards: hostNics } = facts;
+  const ownAddresses = new Set(hostNics.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isNode =
     [...nodes, ...unreachable].some(({ nodeAddress }) => ownAddresses.has(nodeAddress)) ||
     leftoverPaths.some((path) => facts.present.includes(path));

@@ -21,7 +21,7 @@ const topLevel =
 const nonNullEntries = (value: Json | undefined): [string, Json][] =>
   Object.entries<Json>(isObject(value) ? value : {}).filter(([, inner]) => inner !== null);
 
-/** Where version 3 has a key of the CRI plugin. */
+/** The path of a CRI plugin key in version 3 of the configuration. */
 function pathInVersion3(key: string): string {
   if (key === 'sandbox_image') return '';
   const plugin = serverKeys.test(key) ? serverPlugin : imageKeys.test(key) ? imagesPlugin : runtimePlugin;
@@ -30,18 +30,18 @@ function pathInVersion3(key: string): string {
 
 const ignored = (keys: Keys, instead: string): Fault => ({
   problem: problem('check.merge-containerd', { path: mergePath(['containerd', ...keys]), instead }),
-  refuses: false,
+  isFatal: false,
 });
 
 /** The keys of a CRI plugin that version 3 has elsewhere. */
 function findMisplacedKeys(plugin: string, settings: Json): Fault[] {
-  const isOld = plugin === serverPlugin || plugin === 'cri';
+  const isVersion2Plugin = plugin === serverPlugin || plugin === 'cri';
   return nonNullEntries(settings).flatMap(([key, value]) => {
     const keys = ['plugins', plugin, key];
     const moved = key === 'containerd' ? nonNullEntries(value).filter(([inner]) => imageKeys.test(inner)) : [];
     const inner = moved.map(([name]) => ignored([...keys, name], pathInVersion3(name)));
     const isKnown = key === 'sandbox_image' || key === 'containerd' || imageKeys.test(key) || serverKeys.test(key);
-    const isElsewhere = (isOld || isKnown) && pathInVersion3(key) !== mergePath(['containerd', ...keys]);
+    const isElsewhere = (isVersion2Plugin || isKnown) && pathInVersion3(key) !== mergePath(['containerd', ...keys]);
     const hasMore = key !== 'containerd' || moved.length < nonNullEntries(value).length;
     return [...inner, ...(isElsewhere && hasMore ? [ignored(keys, pathInVersion3(key))] : [])];
   });
@@ -68,7 +68,7 @@ function disabledCri({ disabled_plugins: value = [] }: JsonObject): Fault[] {
   const needed: readonly Json[] = ['cri', serverPlugin, imagesPlugin, runtimePlugin];
   if (!Array.isArray(value) || !value.some((plugin) => needed.includes(plugin))) return [];
   return [
-    { problem: problem('check.merge-owned', { path: 'merge.containerd.disabled_plugins', settings: [] }), refuses: true, value },
+    { problem: problem('check.merge-owned', { path: 'merge.containerd.disabled_plugins', settings: [] }), isFatal: true, value },
   ];
 }
 
@@ -81,14 +81,16 @@ function cgroupDriverFaults({ spec, cgroupDrivers }: MergeInput): Fault[] {
   const flags = ['init', 'join'].map((command) => `${command}.nodeRegistration.kubeletExtraArgs`);
   const kubeletDrivers = [
     ['kubelet.cgroupDriver', spec.merge.kubeadm.kubelet['cgroupDriver']] as const,
-    ...flags.map((place) => [`${place}.cgroup-driver`, new Map(entriesAt(spec, place)).get('cgroup-driver')] as const),
-  ].flatMap(([place, driver]) =>
-    typeof driver === 'string' && driver !== '' ? [{ path: `merge.kubeadm.${place}`, driver }] : [],
+    ...flags.map(
+      (configPath) => [`${configPath}.cgroup-driver`, new Map(entriesAt(spec, configPath)).get('cgroup-driver')] as const,
+    ),
+  ].flatMap(([configPath, driver]) =>
+    typeof driver === 'string' && driver !== '' ? [{ path: `merge.kubeadm.${configPath}`, driver }] : [],
   );
   const other = mergePath(['containerd', ...systemdCgroup]);
   const fault = (path: string, partner: string, value: string): Fault => ({
     problem: problem('check.merge-cgroup-driver', { path, other: partner }),
-    refuses: true,
+    isFatal: true,
     value,
   });
   if (kubeletDrivers.length > 0)

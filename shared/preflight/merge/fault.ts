@@ -8,7 +8,7 @@ import { formatSpecPath } from '../../spec/shape.ts';
 export interface Fault {
   readonly problem: Problem;
   /** Whether it is sure to break the cluster or Barque's operations. Otherwise it is a warning. */
-  readonly refuses: boolean;
+  readonly isFatal: boolean;
   /** The value in the spec, to distinguish a changed setting from one that the cluster already runs with. */
   readonly value?: Json;
 }
@@ -17,7 +17,7 @@ export interface Fault {
 export interface MergeInput {
   readonly spec: ClusterSpec;
   /** The master on which `kubeadm init` runs. */
-  readonly first: Peer;
+  readonly firstMaster: Peer;
   /** The cgroup drivers that Barque chooses for the nodes' systems. */
   readonly cgroupDrivers: readonly string[];
 }

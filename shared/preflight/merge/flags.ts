@@ -11,7 +11,7 @@ import { minor } from '../../templates/kubeadm.ts';
 import type { Fault, MergeInput } from './fault.ts';
 
 /** Where each component's flags are, below `merge.kubeadm`. */
-const flagPaths: readonly (readonly [place: string, program: KubernetesBinary])[] = [
+const flagPaths: readonly (readonly [configPath: string, program: KubernetesBinary])[] = [
   ['cluster.apiServer.extraArgs', 'kube-apiserver'],
   ['cluster.controllerManager.extraArgs', 'kube-controller-manager'],
   ['cluster.scheduler.extraArgs', 'kube-scheduler'],
@@ -34,9 +34,9 @@ const successors: ReadonlyMap<string, string> = new Map([
 
 type Entry = readonly [name: string, value: string];
 
-/** The flags or feature gates at a place below `merge.kubeadm`, with an entry for each value of a repeated flag. */
-export function entriesAt({ merge }: ClusterSpec, place: string): Entry[] {
-  const found = valueAt(argumentsAsMaps(merge.kubeadm), place.split('.'));
+/** The flags or feature gates at a path below `merge.kubeadm`, with an entry for each value of a repeated flag. */
+export function entriesAt({ merge }: ClusterSpec, configPath: string): Entry[] {
+  const found = valueAt(argumentsAsMaps(merge.kubeadm), configPath.split('.'));
   const map: JsonObject = isObject(found) ? found : {};
   return Object.entries(map).flatMap(([name, values]) =>
     (Array.isArray(values) ? values : [values])
@@ -87,39 +87,39 @@ function parseUses(flags: readonly Entry[], program: KubernetesBinary): OptionUs
 /** Flags, feature gates and admission plugins that the spec's version of Kubernetes has removed, or may not have. */
 export function flagFaults({ spec }: MergeInput): Fault[] {
   const version = minor(spec);
-  const flagResults = flagPaths.flatMap(([place, program]) => {
-    const flags = entriesAt(spec, place);
+  const flagResults = flagPaths.flatMap(([configPath, program]) => {
+    const flags = entriesAt(spec, configPath);
     // a component that emulates an older version accepts that version's gates
     const emulates = flags.some(([name]) => name === 'emulated-version');
     return parseUses(flags, program).flatMap((use) =>
-      checkUse(use, place, version).map((fault) => (emulates && use.kind === 'gate' ? { ...fault, refuses: false } : fault)),
+      checkUse(use, configPath, version).map((fault) => (emulates && use.kind === 'gate' ? { ...fault, isFatal: false } : fault)),
     );
   });
-  const gateResults = ['kubelet.featureGates', 'kubeProxy.featureGates'].flatMap((place) =>
-    gateUses(entriesAt(spec, place)).flatMap((use) => checkUse(use, place, version)),
+  const gateResults = ['kubelet.featureGates', 'kubeProxy.featureGates'].flatMap((configPath) =>
+    gateUses(entriesAt(spec, configPath)).flatMap((use) => checkUse(use, configPath, version)),
   );
   return [...flagResults, ...gateResults, ...kubeadmGateFaults(spec)];
 }
 
 const history: readonly Removal[] = [earlyRemovals, ...removals];
 
-function removed(kind: MergeOption, name: string, place: string, since: number): Fault {
-  const found = { path: `merge.kubeadm.${place}`, kind, name, version: `1.${since}`, instead: successors.get(name) ?? '' };
-  return { problem: problem('check.merge-removed', found), refuses: true };
+function removed(kind: MergeOption, name: string, configPath: string, since: number): Fault {
+  const found = { path: `merge.kubeadm.${configPath}`, kind, name, version: `1.${since}`, instead: successors.get(name) ?? '' };
+  return { problem: problem('check.merge-removed', found), isFatal: true };
 }
 
-function unknown(kind: MergeOption, name: string, place: string, version: number, instead = ''): Fault {
-  const found = { path: `merge.kubeadm.${place}`, kind, name: name.slice(0, 80), version: `1.${version}`, instead };
-  return { problem: problem('check.merge-unknown', found), refuses: false };
+function unknown(kind: MergeOption, name: string, configPath: string, version: number, instead = ''): Fault {
+  const found = { path: `merge.kubeadm.${configPath}`, kind, name: name.slice(0, 80), version: `1.${version}`, instead };
+  return { problem: problem('check.merge-unknown', found), isFatal: false };
 }
 
-function checkUse({ kind, name, value = '', namesIn }: OptionUse, place: string, version: number): Fault[] {
+function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: string, version: number): Fault[] {
   const past = history.filter((entry) => entry.minor <= version);
   const removal = past.find((entry) => namesIn(entry).includes(name));
-  if (removal) return [removed(kind, name, place, removal.minor)];
+  if (removal) return [removed(kind, name, configPath, removal.minor)];
   const opposite = /^(true|t|1)$/i.test(value) ? 'false' : /^(false|f|0)$/i.test(value) ? 'true' : undefined;
   const lock = opposite && past.find(({ lockedGates }) => lockedGates[opposite].includes(name));
-  if (lock) return [removed('locked-gate', name, place, lock.minor)];
+  if (lock) return [removed('locked-gate', name, configPath, lock.minor)];
   const added = additions.find((entry) => namesIn(entry).includes(name));
   // the help lists no gate that is generally available, and the additions may end before the removals
   const isMentioned = history.some((entry) =>
@@ -127,20 +127,20 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, place: string,
   );
   if (added ? added.minor <= Math.max(version, earlyRemovals.minor) : isMentioned) return [];
   const similar = added ? undefined : findNearestWord(name, additions.flatMap(namesIn));
-  return [unknown(kind, name, place, version, similar)];
+  return [unknown(kind, name, configPath, version, similar)];
 }
 
 /** kubeadm has its own feature gates, and fails on those of Kubernetes, which older guides put there. */
 function kubeadmGateFaults(spec: ClusterSpec): Fault[] {
-  const place = 'cluster.featureGates';
-  const isOwn = (name: string): boolean =>
+  const configPath = 'cluster.featureGates';
+  const isKubeadmGate = (name: string): boolean =>
     name === 'RootlessControlPlane' || history.some(({ kubeadmGates }) => kubeadmGates.includes(name));
-  const isForeign = (name: string): boolean => [...history, ...additions].some(({ gates }) => gates.includes(name));
-  return entriesAt(spec, place).flatMap(([name]): Fault[] => {
+  const isKubernetesGate = (name: string): boolean => [...history, ...additions].some(({ gates }) => gates.includes(name));
+  return entriesAt(spec, configPath).flatMap(([name]): Fault[] => {
     const removal = history.find((entry) => entry.minor <= minor(spec) && entry.kubeadmGates.includes(name));
-    if (removal) return [removed('gate', name, place, removal.minor)];
-    if (isOwn(name)) return [];
-    if (!isForeign(name)) return [unknown('gate', name, place, minor(spec))];
-    return [{ problem: problem('check.merge-foreign-gate', { path: `merge.kubeadm.${place}`, name }), refuses: true }];
+    if (removal) return [removed('gate', name, configPath, removal.minor)];
+    if (isKubeadmGate(name)) return [];
+    if (!isKubernetesGate(name)) return [unknown('gate', name, configPath, minor(spec))];
+    return [{ problem: problem('check.merge-foreign-gate', { path: `merge.kubeadm.${configPath}`, name }), isFatal: true }];
   });
 }

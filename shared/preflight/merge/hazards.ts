@@ -13,16 +13,16 @@ import { entriesAt } from './flags.ts';
 export const hazards = ({ spec }: MergeInput): Fault[] =>
   [eviction, servingCertificates, maxPods, unmountedFiles]
     .flatMap((check) => check(spec))
-    .map((found) => ({ problem: found, refuses: false }));
+    .map((found) => ({ problem: found, isFatal: false }));
 
-/** Every place where the spec gives the kubelet a setting: its field, and its flag. */
+/** Finds every occurrence of a kubelet setting in the spec: as a configuration field, and as a flag. */
 const kubeletSetting = (spec: ClusterSpec, field: string, flag: string): { path: string; value: Json }[] =>
   [
     [`kubelet.${field}`, spec.merge.kubeadm.kubelet[field]] as const,
     ...['init', 'join']
       .map((command) => `${command}.nodeRegistration.kubeletExtraArgs`)
-      .map((place) => [`${place}.${flag}`, new Map(entriesAt(spec, place)).get(flag)] as const),
-  ].flatMap(([place, value]) => (value === undefined ? [] : [{ path: `merge.kubeadm.${place}`, value }]));
+      .map((configPath) => [`${configPath}.${flag}`, new Map(entriesAt(spec, configPath)).get(flag)] as const),
+  ].flatMap(([configPath, value]) => (value === undefined ? [] : [{ path: `merge.kubeadm.${configPath}`, value }]));
 
 /** https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#hard-eviction-thresholds */
 const thresholds = {
@@ -86,14 +86,14 @@ function unmountedFiles(spec: ClusterSpec): Problem[] {
     ];
     const isMounted = (file: string): boolean =>
       mounts.some((mount) => typeof mount === 'string' && `${file}/`.startsWith(`${mount.replace(/\/$/, '')}/`));
-    const place = `merge.kubeadm.cluster.${component}`;
+    const configPath = `merge.kubeadm.cluster.${component}`;
     return entriesAt(spec, `cluster.${component}.extraArgs`)
       .filter(
         ([flag, file]) =>
           /(file|config|-path|certificate|authority|-key)$/.test(flag) && file.startsWith('/') && !isMounted(file),
       )
       .map(([flag]) =>
-        problem('check.merge-not-mounted', { path: `${place}.extraArgs.${flag}`, volumes: `${place}.extraVolumes` }),
+        problem('check.merge-not-mounted', { path: `${configPath}.extraArgs.${flag}`, volumes: `${configPath}.extraVolumes` }),
       );
   });
 }

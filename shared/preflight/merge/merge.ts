@@ -19,14 +19,14 @@ const findFaults = (input: MergeInput): Fault[] =>
 export const mergeProblems = (spec: ClusterSpec): Problem[] =>
   masters(spec)
     .slice(0, 1)
-    .flatMap((first) => findFaults({ spec, first: withHostname(first, first.name), cgroupDrivers: ['systemd'] }))
+    .flatMap((first) => findFaults({ spec, firstMaster: withHostname(first, first.name), cgroupDrivers: ['systemd'] }))
     .map((fault) => fault.problem);
 
 const faultKey = ({ problem: { code, params }, value }: Fault): string => JSON.stringify([code, params, value]);
 
 const buildInput = ({ spec, first, nodes }: Site): MergeInput => ({
   spec,
-  first,
+  firstMaster: first,
   cgroupDrivers: [...new Set(nodes.map(({ facts }) => systems[systemId(facts)]?.cgroupDriver ?? 'systemd'))],
 });
 
@@ -42,11 +42,12 @@ export const merge: Check = {
   run: (site) => {
     const { spec, scope, previousSpecs, backedUp = [] } = site;
     const input = buildInput(site);
+    // settings are in effect once `kubeadm init` has started
     const applied = scope.kind === 'follow' || scope.founded ? previousSpecs.slice(0, 1) : [];
     const toRestore = backedUp.filter(({ kubernetes }) => minorOf(kubernetes.version) === minorOf(spec.kubernetes.version));
     const inUse = new Set([...applied, ...toRestore].flatMap((one) => findFaults({ ...input, spec: one })).map(faultKey));
     return findFaults(input).map((fault) => {
-      if (!fault.refuses) return warning(fault.problem);
+      if (!fault.isFatal) return warning(fault.problem);
       if (!inUse.has(faultKey(fault))) return refusal(fault.problem);
       return warning({ ...fault.problem, params: { ...fault.problem.params, applied: 'yes' } });
     });

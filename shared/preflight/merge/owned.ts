@@ -97,8 +97,8 @@ const localEtcd = ['https://127.0.0.1:2379'];
 
 /** The cluster's own members work as endpoints, with a slower failover. Any others are another cluster's data. */
 function allowOwnMembers(spec: ClusterSpec): Partial<OwnedKey> {
-  const own = [...localEtcd, ...masters(spec).map(({ nodeAddress }) => `https://${nodeAddress}:2379`)];
-  return { mayWork: (value) => splitItems(value).every((url) => own.includes(url)) };
+  const memberUrls = [...localEtcd, ...masters(spec).map(({ nodeAddress }) => `https://${nodeAddress}:2379`)];
+  return { mayWork: (value) => splitItems(value).every((url) => memberUrls.includes(url)) };
 }
 
 const toText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
@@ -134,15 +134,16 @@ function controlPlane({ spec }: MergeInput): OwnedKey[] {
 function dnsAddress({ network, merge }: ClusterSpec): [string, OwnedKey['equivalents'], Partial<OwnedKey>] {
   const address = clusterDns(network.serviceSubnet);
   const { cluster, init } = merge.kubeadm;
-  const isOff =
+  const isCoreDnsDisabled =
     (isObject(cluster['dns']) && cluster['dns']['disabled'] === true) ||
     /addon(\/coredns)?"/.test(toText(init['skipPhases'] ?? ''));
-  const works = (value: Json): boolean => isOff || splitItems(value).some((one) => one === address || one.startsWith('169.254.'));
+  const works = (value: Json): boolean =>
+    isCoreDnsDisabled || splitItems(value).some((one) => one === address || one.startsWith('169.254.'));
   return ['network.serviceSubnet', [address], { mayWork: works }];
 }
 
-function registration({ spec, first }: MergeInput, command: 'init' | 'join'): OwnedKey[] {
-  const [names, addresses] = command === 'init' ? [[first.hostname], [first.nodeAddress]] : [[], []];
+function registration({ spec, firstMaster }: MergeInput, command: 'init' | 'join'): OwnedKey[] {
+  const [names, addresses] = command === 'init' ? [[firstMaster.hostname], [firstMaster.nodeAddress]] : [[], []];
   const [node, flags] = [`${command}.nodeRegistration`, `${command}.nodeRegistration.kubeletExtraArgs`];
   const hasLabels = spec.nodes.some(({ labels }) => Object.keys(labels).length > 0);
   const hasTaints = spec.nodes.some(({ taints, roles }) => taints.length > 0 || roles.length > 1);
@@ -168,12 +169,12 @@ function registration({ spec, first }: MergeInput, command: 'init' | 'join'): Ow
 }
 
 function nodes(input: MergeInput): OwnedKey[] {
-  const { spec, first } = input;
+  const { spec, firstMaster } = input;
   const ca = `${layout.kubernetesPki}/ca.crt`;
   return [
     ...registration(input, 'init'),
     ...registration(input, 'join'),
-    kubeadm('init.localAPIEndpoint.advertiseAddress', 'nodes[].nodeAddress', [first.nodeAddress]),
+    kubeadm('init.localAPIEndpoint.advertiseAddress', 'nodes[].nodeAddress', [firstMaster.nodeAddress]),
     kubeadm('init.localAPIEndpoint.bindPort', 'endpoint.port', [apiPort(spec)]),
     // it would make a master of every node
     kubeadm('join.controlPlane', 'nodes[].roles nodes[].nodeAddress', [], required),
@@ -204,7 +205,7 @@ const runtime = ({ spec }: MergeInput): OwnedKey[] => [
   ),
 ];
 
-/** The value at a path, or a null above it, which deletes it. */
+/** Finds the value at a path, or the null that deletes one of its parents. */
 function settingAt(parent: Json, keys: readonly string[], depth = 0): { value: Json; depth: number } | undefined {
   const key = keys[depth];
   if (key === undefined || parent === null) return { value: parent, depth };
@@ -221,9 +222,9 @@ export function ownedFaults(input: MergeInput): Fault[] {
     if (found === undefined || matchesManagedValue(found.value, owned)) continue;
     const { value, depth } = found;
     const path = mergePath(owned.keys.slice(0, depth));
-    const refuses = !(typeof owned.mayWork === 'function' ? owned.mayWork(value) : owned.mayWork === true);
+    const isFatal = !(typeof owned.mayWork === 'function' ? owned.mayWork(value) : owned.mayWork === true);
     if (!faults.has(path))
-      faults.set(path, { problem: problem('check.merge-owned', { path, settings: owned.settings }), refuses, value });
+      faults.set(path, { problem: problem('check.merge-owned', { path, settings: owned.settings }), isFatal, value });
   }
   return [...faults.values()];
 }

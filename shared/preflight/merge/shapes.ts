@@ -22,7 +22,7 @@ export function shapeFaults({ spec }: MergeInput): Fault[] {
           kind: kinds[rightDocument] ?? '',
           instead: kubeadmPath([rightDocument]),
         }),
-        refuses: false,
+        isFatal: false,
       },
     ];
   });
@@ -53,15 +53,17 @@ const validators: Readonly<Record<Scalar, (value: Json) => boolean>> = {
 };
 
 function checkShape(value: Json, shape: Shape, keys: Keys, version: number): Fault[] {
-  const wrong = (type: MergeType): Fault[] => [
-    { problem: problem('check.merge-type', { path: kubeadmPath(keys), type }), refuses: true, value },
+  const typeFault = (type: MergeType): Fault[] => [
+    { problem: problem('check.merge-type', { path: kubeadmPath(keys), type }), isFatal: true, value },
   ];
   // null deletes
   if (value === null) return [];
-  if (typeof shape === 'string') return validators[shape](value) || shape === 'any' ? [] : wrong(shape);
+  if (typeof shape === 'string') return validators[shape](value) || shape === 'any' ? [] : typeFault(shape);
   if (!isFields(shape))
-    return Array.isArray(value) ? value.flatMap((item, i) => checkShape(item, shape[0], [...keys, i], version)) : wrong('list');
-  if (!isObject(value)) return wrong('map');
+    return Array.isArray(value)
+      ? value.flatMap((item, i) => checkShape(item, shape[0], [...keys, i], version))
+      : typeFault('list');
+  if (!isObject(value)) return typeFault('map');
   return Object.entries(value).flatMap(([key, inner]) => {
     const field = Object.hasOwn(shape, key) ? shape[key] : shape['*'];
     const path = [...keys, key].join('.');
@@ -74,7 +76,7 @@ function checkShape(value: Json, shape: Shape, keys: Keys, version: number): Fau
       version: `1.${version}`,
       instead: suggestion === undefined ? '' : `merge.kubeadm.${suggestion}`,
     };
-    return inner === null ? [] : [{ problem: problem('check.merge-field', unknown), refuses: false }];
+    return inner === null ? [] : [{ problem: problem('check.merge-field', unknown), isFatal: false }];
   });
 }
 

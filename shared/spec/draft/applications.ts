@@ -14,7 +14,7 @@ type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPoo
 const cniManifestNames = new Set(networkChoices.map(({ published }) => published?.url.split('/').at(-1)));
 
 /**
- * Whether a part is this upstream manifest, in any version. The operator's own file may have the same name, but has no source.
+ * Whether a bundle part is this upstream manifest, in any version. The operator's own file may have the same name, but has no source.
  */
 const isPublished = (part: BundlePart, { url }: PublishedFile) =>
   part.kind === 'file' && part.source !== undefined && url.endsWith(`/${part.name}`);

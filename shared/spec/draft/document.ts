@@ -58,8 +58,8 @@ export function draftToDocument(draft: Draft): DraftDocument {
     merged: { all: more.value, rows: rows.map(({ more }, i) => ({ key: draft.nodes[i]?.key ?? '', more })) },
     problems: [
       ...more.problems,
-      ...rows.flatMap(({ wrong, more, problems }, i) => [
-        ...wrong.map(({ format, found }) => problem('spec.value', { path: `nodes[${i}].${format}`, found, format })),
+      ...rows.flatMap(({ invalid, more, problems }, i) => [
+        ...invalid.map(({ format, found }) => problem('spec.value', { path: `nodes[${i}].${format}`, found, format })),
         ...problems.map((p) => (more === undefined ? { ...p, params: { ...p.params, path: `nodes[${i}].more` } } : p)),
       ]),
     ],
@@ -78,7 +78,7 @@ const buildBackup = (backup: Draft['backup']): JsonObject =>
 interface Row {
   readonly typed: JsonObject;
   readonly more: Json | undefined;
-  readonly wrong: readonly { readonly format: 'labels' | 'taints'; readonly found: string }[];
+  readonly invalid: readonly { readonly format: 'labels' | 'taints'; readonly found: string }[];
   readonly problems: readonly Problem[];
 }
 
@@ -118,9 +118,9 @@ function convertRow(node: NodeDraft): Row {
   return {
     typed,
     more: more.value,
-    wrong: [
-      ...labels.wrong.map((found) => ({ format: 'labels', found }) as const),
-      ...taints.wrong.map((found) => ({ format: 'taints', found }) as const),
+    invalid: [
+      ...labels.invalid.map((found) => ({ format: 'labels', found }) as const),
+      ...taints.invalid.map((found) => ({ format: 'taints', found }) as const),
     ],
     problems: more.problems,
   };

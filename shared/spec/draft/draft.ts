@@ -75,7 +75,7 @@ export type NodeDraft = z.infer<typeof nodeDraft>;
 export const registryDraft = z
   .strictObject({
     kind: z.enum(['none', ...registryIds]),
-    /** The port of the registry on the masters. Settings of other registry kinds are prefixed in the same way (`apart`). */
+    /** The port of the registry on the masters. Settings of other registry kinds are prefixed in the same way (`prefixedKey`). */
     clusterPort: typed,
     /** This field and the following ones are for an external registry. */
     address: typed,
@@ -181,7 +181,7 @@ const settingFields = Object.fromEntries(
 );
 
 /**
- * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `specOf`
+ * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `draftToSpec`
  * turns it into a spec or reports errors by field. It never contains secrets.
  */
 export const draft = z.strictObject({ ...namedFields, ...settingFields });

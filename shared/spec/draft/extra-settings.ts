@@ -4,7 +4,7 @@ import { parseExtraYaml } from './document.ts';
 import type { Draft } from './draft.ts';
 
 /**
- * Adds settings without a field to the draft's extra YAML. They are appended if the result is valid; otherwise the YAML is
+ * Adds settings without a field to the draft's extra YAML (`more`). They are appended if the result is valid; otherwise the YAML is
  * rewritten below its comment lines.
  */
 export function withExtraSettings(draft: Draft, settings: JsonObject): Draft {

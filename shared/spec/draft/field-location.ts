@@ -14,7 +14,7 @@ export interface FieldLocation {
 type Table = readonly (readonly [prefix: string, field: string])[];
 const identity = (...paths: readonly string[]): Table => paths.map((path) => [path, path]);
 
-/** Maps spec paths to draft fields; the first match wins. */
+/** Maps spec paths to draft fields; the first match wins. A path without a match belongs to the extra YAML (`more`). */
 const fields: Table = [
   ...formFields.map(({ path, draftField }) => [path, draftField] as const),
   ...identity('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),

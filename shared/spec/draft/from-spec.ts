@@ -29,7 +29,7 @@ import { withFormValues } from './form-values.ts';
 import { endpointHostsKey, listedEndpointHosts } from '../endpoint-hosts.ts';
 
 /**
- * Converts a spec to a draft, which `specOf` converts back to the same spec. Settings without a field go into the extra YAML
+ * Converts a spec to a draft, which `draftToSpec` converts back to the same spec. Settings without a field go into the extra YAML
  * (`more`).
  */
 export function specToDraft(spec: ClusterSpec): Draft {

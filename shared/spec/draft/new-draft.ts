@@ -17,7 +17,7 @@ export const newDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
   backup: { interval: backup.parse({}).interval, retention: '' },
 });
 
-/** Turns automatic renewal off where another choice rules it out, so that a preset is never the cause of an error. */
+/** Turns automatic renewal off where another choice rules it out, so that this default never causes a validation error. */
 export function withoutImpossibleRenewal(draft: Draft): Draft {
   const leafValidityDays = Number.parseInt(normalizeInput(draft.certificates?.leaves ?? ''), 10);
   const obstacles = renewalObstacles(normalizeInput(draft.kubernetes), readDraftHardening(draft), leafValidityDays);

@@ -34,7 +34,7 @@ export const parseIntegerInput = (input: string): number | string => {
 /** The valid entries of a list, and the invalid ones. */
 export interface ParsedList<T> {
   readonly value: T;
-  readonly wrong: readonly string[];
+  readonly invalid: readonly string[];
 }
 
 /** Parses `key=value` entries. */
@@ -42,7 +42,7 @@ export function parseLabelList(input: string): ParsedList<Record<string, string>
   const parsed = splitEntries(input).map((entry) => ({ entry, parts: /^([^=]+)=([^=]*)$/.exec(entry) }));
   return {
     value: Object.fromEntries(parsed.flatMap(({ parts }) => (parts ? [[parts[1] ?? '', parts[2] ?? '']] : []))),
-    wrong: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
+    invalid: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
   };
 }
 
@@ -56,6 +56,6 @@ export function parseTaintList(input: string): ParsedList<Json[]> {
       const [, key = '', value, effect = ''] = parts;
       return [{ key, ...(value === undefined || value === '' ? {} : { value }), effect }];
     }),
-    wrong: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
+    invalid: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
   };
 }

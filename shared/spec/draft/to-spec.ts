@@ -71,6 +71,7 @@ function problemPaths({ code, params }: Problem): readonly string[] {
   }
 }
 
+/** Finds the draft fields of a problem. The fallback is `more`, the draft's extra YAML. */
 function locateProblem(p: Problem, merged: ExtraDocuments): FieldProblem {
   if (p.code === 'spec.syntax') return { problem: p, places: [{ field: 'more' }] };
   const paths = p.code === 'spec.unknown-key' ? [] : problemPaths(p);

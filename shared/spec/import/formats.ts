@@ -14,7 +14,7 @@ import { sshConfig } from './ssh-config.ts';
 import { table } from './table/text.ts';
 import { barque, kubeconfig, kubernetes, otherDocument, playbook, privateKey, template, vault } from './rejected-formats.ts';
 
-/** The kinds of YAML and JSON documents, one line each. The first that recognises a document reads it. */
+/** The kinds of YAML and JSON documents. The first that recognises a document reads it. */
 export const documentFormats: readonly DocumentFormat[] = [
   barque,
   kubekey,

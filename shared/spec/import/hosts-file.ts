@@ -8,6 +8,7 @@ const ipv6 = /^[\da-f]*:[\da-f:.%\w]*$/i;
 const namePattern = /^(?=[\d-]*[a-z])\w[\w.-]*$/i;
 
 interface Line {
+  /** The line number. */
   readonly at: string;
   readonly address: string;
   readonly names: readonly string[];

@@ -19,10 +19,11 @@ export interface Group {
   readonly variables: Map<string, unknown>;
 }
 
-/** A host with its variables. Each variable has the group that set it, because some only count there. */
+/** A host with its variables. Each variable records the group that set it, because some only apply in cluster groups. */
 interface InventoryEntry {
+  /** Its position in the file, for error messages. */
   readonly at: string;
-  readonly given: { readonly group: string; readonly name: string; readonly value: unknown }[];
+  readonly variables: { readonly group: string; readonly name: string; readonly value: unknown }[];
 }
 
 /** The groups that contain every host. */
@@ -41,9 +42,9 @@ export class Inventory {
 
   /** Adds a host, with the variables that a group sets for it. */
   host(name: string, at: string, group = 'all', variables: Iterable<readonly [string, unknown]> = []): void {
-    const host = this.hosts.get(name) ?? { at, given: [] };
+    const host = this.hosts.get(name) ?? { at, variables: [] };
     this.hosts.set(name, host);
-    for (const [variable, value] of variables) host.given.push({ group, name: variable, value });
+    for (const [variable, value] of variables) host.variables.push({ group, name: variable, value });
   }
 
   /** Whether the node limit is exceeded, so that no more hosts may be added. */

@@ -1,6 +1,7 @@
 import { normalizeInput } from '../draft/normalize.ts';
 import { toAddress } from '../../model/cidr.ts';
 
+/** The expanded values, or an error: the range is malformed (`form`), or has too many values (`many`). */
 export type ExpandedRange = { readonly all: readonly string[] } | { readonly wrong: 'form' | 'many' };
 
 const dotted = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/;

@@ -19,11 +19,13 @@ export function resolveImportedSettings(found: readonly FoundSetting[], hosts: r
   const accepted = new Map<ClusterField, FoundSetting>();
   const skipped: SkippedItem[] = [];
   for (const setting of found) {
-    const { settings, why } = convertSetting(setting, nodes);
+    const { settings, skipReasons } = convertSetting(setting, nodes);
     // the name of a CNI is not secret, and is more useful than the name of its setting
-    const isNamed = why.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
+    const showsValue = skipReasons.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
     skipped.push(
-      ...why.map((reason) => skippedItem('setting', isNamed ? `${setting.from} (${setting.value})` : setting.from, reason)),
+      ...skipReasons.map((reason) =>
+        skippedItem('setting', showsValue ? `${setting.from} (${setting.value})` : setting.from, reason),
+      ),
     );
     for (const one of settings) {
       const previous = accepted.get(one.field);
@@ -47,21 +49,21 @@ function checkDependency(
   accepted: ReadonlyMap<ClusterField, unknown>,
   cni: string | undefined,
 ): SkipReason | undefined {
-  const unless = (isPresent: boolean, why: SkipReason = 'inactive'): SkipReason | undefined => (isPresent ? undefined : why);
+  const skipUnless = (isPresent: boolean, why: SkipReason = 'inactive'): SkipReason | undefined => (isPresent ? undefined : why);
   switch (field) {
     case 'flannelBackend':
-      return unless((cni ?? 'flannel') === 'flannel');
+      return skipUnless((cni ?? 'flannel') === 'flannel');
     case 'calicoVxlan':
-      return unless((cni ?? 'calico') === 'calico');
+      return skipUnless((cni ?? 'calico') === 'calico');
     case 'registry':
-      return unless(accepted.has('registryProject'), 'no-project');
+      return skipUnless(accepted.has('registryProject'), 'no-project');
     case 'registryProject':
-      return unless(accepted.has('registry'));
+      return skipUnless(accepted.has('registry'));
     case 'nfsServer':
     case 'nfsPath':
-      return unless(accepted.has('nfsServer') && accepted.has('nfsPath'), 'unused');
+      return skipUnless(accepted.has('nfsServer') && accepted.has('nfsPath'), 'unused');
     case 'backupRetention':
-      return unless(accepted.has('backupInterval'), 'unused');
+      return skipUnless(accepted.has('backupInterval'), 'unused');
     default:
       return undefined;
   }
@@ -80,7 +82,7 @@ const joinUnique = (...texts: readonly string[]): string => [...new Set(texts.fl
 
 interface Converted {
   readonly settings: readonly FoundSetting[];
-  readonly why: readonly SkipReason[];
+  readonly skipReasons: readonly SkipReason[];
 }
 
 /** Converts a setting to the format of its field, with the reasons for any skipped parts. */
@@ -90,9 +92,9 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
     settings: settings.flatMap(([field, text]) =>
       text === undefined || text === '' ? [] : [{ ...setting, field, value: text }],
     ),
-    why: [],
+    skipReasons: [],
   });
-  const skip = (why: SkipReason): Converted => ({ settings: [], why: [why] });
+  const skip = (why: SkipReason): Converted => ({ settings: [], skipReasons: [why] });
   const word = value.toLowerCase();
   const acceptOneOf = (choices: readonly string[], choice: string | undefined = word): Converted =>
     choices.includes(choice) ? accept([setting.field, choice]) : skip('unsupported');
@@ -146,14 +148,14 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
     case 'serviceSubnet': {
       const all = value.split(/[\s,]+/);
       const [first] = all.filter((cidr) => !cidr.includes(':'));
-      return { ...accept([setting.field, first]), why: all.some((cidr) => cidr.includes(':')) ? ['ipv6'] : [] };
+      return { ...accept([setting.field, first]), skipReasons: all.some((cidr) => cidr.includes(':')) ? ['ipv6'] : [] };
     }
     case 'endpointAddress': {
       const [, host = '', port] = /^(?:https?:\/\/)?([^/:[\]]+)(?::(\d+))?(?:\/\d{0,2})?$/.exec(value) ?? [];
       if (host === '') return skip(/:.*:/.test(value) ? 'ipv6' : 'unsupported');
       if (/^127\./.test(host)) return skip('loopback');
       if (isOff(host) || /^(true|yes)$/i.test(host)) return skip('unused');
-      if (nodes.has(host)) return { ...accept(['endpointPort', port]), why: ['node-address'] };
+      if (nodes.has(host)) return { ...accept(['endpointPort', port]), skipReasons: ['node-address'] };
       return accept([/^[\d.]+$/.test(host) ? 'endpointAddress' : 'endpointName', host], ['endpointPort', port]);
     }
     case 'nodeLocalBalancer':

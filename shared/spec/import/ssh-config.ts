@@ -5,6 +5,7 @@ import { skippedItem, type SkippedItem } from './skipped.ts';
 import { parseProxyJump, parseProxyCommand } from './proxy.ts';
 
 interface Block {
+  /** The line number. */
   readonly at: string;
   readonly patterns: readonly string[];
   readonly options: Map<string, string>;

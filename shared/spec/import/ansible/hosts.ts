@@ -36,7 +36,7 @@ const playbooks: AnsibleTool = {
   settings: commonVariables.flatMap(([field, names]) => names.split(' ').map((name) => [field, name] as const)),
 };
 
-/** Installers based on Ansible, one line each. */
+/** Installers based on Ansible. The first match wins. */
 const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks];
 
 /** Reads the nodes of an inventory: the groups decide the roles, the variables how to connect. */
@@ -48,7 +48,7 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     const inherited = levels.flatMap(({ name: group, members, variables }) =>
       members.has(host) ? [...variables].map(([name, value]) => ({ group, name, value })) : [],
     );
-    const all = [...inherited, ...(inventory.hosts.get(host)?.given ?? [])];
+    const all = [...inherited, ...(inventory.hosts.get(host)?.variables ?? [])];
     // in an inventory of several systems, a host may have different names in each
     const isForeign = ({ group, name }: { group: string; name: string }) =>
       nodeNameVariables.has(name) && !inventory.isOfCluster(group);
@@ -124,8 +124,9 @@ function allVariables(
   };
   const includedGroups = new Map([...inventory.groups].filter(([group]) => includesGroup(group)));
   for (const { variables } of includedGroups.values()) variables.forEach((value, name) => add(name, value));
-  for (const { given } of inventory.hosts.values())
-    for (const { group, name, value } of given) if (includedGroups.has(group) || !inventory.groups.has(group)) add(name, value);
+  for (const { variables } of inventory.hosts.values())
+    for (const { group, name, value } of variables)
+      if (includedGroups.has(group) || !inventory.groups.has(group)) add(name, value);
   return all;
 }
 

@@ -40,7 +40,7 @@ export const ansibleIni: TextFormat = {
   },
 };
 
-/** Rows such as `192.0.2.11 root secret` below `[master]` and `[node]`. With other groups, or a host in several, it is an inventory. */
+/** Whether the text is a table: rows such as `192.0.2.11 root secret` below `[master]` and `[node]`. With other groups, or a host in several, it is an inventory. */
 function isTable(text: string): boolean {
   const groups = [...text.matchAll(/^[ \t]*\[([^\]\r\n]+)\]/gm)].map(([, group = '']) => parseNodeRoles(group));
   const addresses = [...text.matchAll(/^[ \t]*([\d.]+)(?=\s|$)/gm)].map(([, address]) => address);

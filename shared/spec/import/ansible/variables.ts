@@ -21,7 +21,7 @@ export class Variables {
     return asString(this.all.get(name));
   }
 
-  /** The value of the first variable that is set; the current name comes before earlier ones. */
+  /** The value of the first variable that is set; pass the current name before deprecated ones. */
   text(...names: readonly string[]): string | undefined {
     return this.first(names, isTemplated)?.trim();
   }

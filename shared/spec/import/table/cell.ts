@@ -16,13 +16,13 @@ const columnFormats: Partial<Record<Column, readonly [format: Format, schema: z.
 
 /** Validates a cell, or one value of a range in it. Columns with secrets are not checked. */
 export function validateCell(column: Column, value: string, at: string): Problem[] {
-  const invalid = (found: string, format: Format) => problem('import.value', { at, found: found.slice(0, 80), format });
-  if (column === 'labels') return parseLabelList(value).wrong.map((entry) => invalid(entry, 'labels'));
-  if (column === 'taints') return parseTaintList(value).wrong.map((entry) => invalid(entry, 'taints'));
+  const toProblem = (found: string, format: Format) => problem('import.value', { at, found: found.slice(0, 80), format });
+  if (column === 'labels') return parseLabelList(value).invalid.map((entry) => toProblem(entry, 'labels'));
+  if (column === 'taints') return parseTaintList(value).invalid.map((entry) => toProblem(entry, 'taints'));
   const [format, schema] = columnFormats[column] ?? [];
   if (!format || !schema) return [];
   const normalized = column === 'port' ? parseIntegerInput(value) : normalizeInput(value);
-  return schema.safeParse(normalized).success ? [] : [invalid(value, format)];
+  return schema.safeParse(normalized).success ? [] : [toProblem(value, format)];
 }
 
 /** Strips a spreadsheet's formatting from an integer: `22.0`, `2,222`, `2.2E+01`, `'22`, `="22"`. */

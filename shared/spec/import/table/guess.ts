@@ -31,10 +31,10 @@ const looksLikeName = ({ text }: Cell): boolean =>
 const isRemark = (text: string): boolean => /\p{Script=Han}|^\W?vip\W?$/iu.test(text);
 
 /** Whether two words are a user and a password. `hunter2` is no user, because numbers are usual in passwords. */
-function areLogin({ text: user }: Cell, { text: password }: Cell, isNamed: boolean): boolean {
+function areLogin({ text: user }: Cell, { text: password }: Cell, hasName: boolean): boolean {
   // `4C8G` is the size of a host, `web.example.com` another name of `web`
   const isPassword = /^[!-~]+$/.test(password) && !/^(\d+(c|[mgt]i?b?))+$/i.test(password) && !password.startsWith(`${user}.`);
-  if (isNamed) return isPassword && /^([a-z_-]+|k8s|(root|admin|user|ops)0?\d)$/.test(user);
+  if (hasName) return isPassword && /^([a-z_-]+|k8s|(root|admin|user|ops)0?\d)$/.test(user);
   // the first word may also be the name
   return isPassword && /^[a-z]+$/.test(user) && /[^a-z]/.test(password);
 }
@@ -75,7 +75,7 @@ interface Conventions {
   /** Whether words such as `master` are names too: next to `node1` they are, but not if one is repeated. */
   readonly areRolesNames: boolean;
   readonly areRolesRepeated: boolean;
-  readonly hasSeveral: boolean;
+  readonly hasSeveralRows: boolean;
 }
 
 function inferConventions(rows: readonly Parts[]): Conventions {
@@ -89,7 +89,7 @@ function inferConventions(rows: readonly Parts[]): Conventions {
     repeated: new Set(repeated.map(({ text }) => text)),
     areRolesNames: !areRolesRepeated && words.some((word) => word.role !== undefined && !isOnlyRole(word)),
     areRolesRepeated,
-    hasSeveral: rows.length > 1,
+    hasSeveralRows: rows.length > 1,
   };
 }
 
@@ -119,18 +119,20 @@ function guessColumns({ addresses, before, after }: Parts, conventions: Conventi
   assign('nodeAddress', addresses[1]);
 
   const user = after.find(({ text }) => isWellKnownUser(text));
-  const [toUser, fromUser] = user ? [after.slice(0, after.indexOf(user)), after.slice(after.indexOf(user) + 1)] : [after, []];
-  assign('port', toUser.find(isPort));
+  const [beforeUser, afterUser] = user
+    ? [after.slice(0, after.indexOf(user)), after.slice(after.indexOf(user) + 1)]
+    : [after, []];
+  assign('port', beforeUser.find(isPort));
   assign('user', user);
   // `root master` is a role, `root master123` a password
   const isPassword = ({ text, role }: Word) => role === undefined || /\d$/.test(text);
-  assign('password', fromUser.find(isPassword));
+  assign('password', afterUser.find(isPassword));
 
   const isUserAtAddress = addresses[0]?.text.includes('@') === true;
   const assignOtherUser = (): void => {
     const [first, second, ...others] = after.filter((word) => unassigned.has(word) && word.role === undefined);
-    const areTogether = first && second && others.length === 0 && after[after.indexOf(first) + 1] === second;
-    if (user || isUserAtAddress || !areTogether) return;
+    const areAdjacent = first && second && others.length === 0 && after[after.indexOf(first) + 1] === second;
+    if (user || isUserAtAddress || !areAdjacent) return;
     if (!areLogin(first, second, before.length > 0 || cells.has('name'))) return;
     assign('user', first);
     assign('password', second);
@@ -152,7 +154,7 @@ function guessColumns({ addresses, before, after }: Parts, conventions: Conventi
   if (isUserAtAddress && !user)
     assign(
       'password',
-      toUser.find((word) => !isPort(word)),
+      beforeUser.find((word) => !isPort(word)),
     );
   return {
     cells,
@@ -175,6 +177,6 @@ function nameAfter(after: readonly Word[], isUserAtAddress: boolean, conventions
   if (word.role !== undefined) return word;
   // after a role, or after `root@10.0.0.11`, it may be a password
   const isSure =
-    previous?.role === undefined ? !isUserAtAddress || next?.role !== undefined : !isUserAtAddress && conventions.hasSeveral;
+    previous?.role === undefined ? !isUserAtAddress || next?.role !== undefined : !isUserAtAddress && conventions.hasSeveralRows;
   return isSure && looksLikeName(word) ? word : undefined;
 }

@@ -24,7 +24,7 @@ export function withoutComments(rows: readonly Row[]): Row[] {
 export function findHeaderRow(rows: readonly Row[]): number | undefined {
   const firstAddressRow = rows.findIndex(({ cells }) => cells.some(looksLikeAddress));
   const above = rows.slice(0, firstAddressRow === -1 ? 1 : Math.min(firstAddressRow, maxLinesAboveHeader));
-  // `主机:` above wider rows is a heading
+  // a single cell such as `主机:` (hosts) above wider rows is a title
   const isWide = (row: Row | undefined) => (row?.cells.filter(Boolean).length ?? 0) > 1;
   const counts = above.map((row) =>
     isWide(rows[firstAddressRow]) && !isWide(row) ? 0 : row.cells.filter((cell) => findColumn(cell) !== undefined).length,
@@ -44,7 +44,7 @@ export function inferColumns({ cells: headers }: Row, body: readonly Row[]): Col
   const hasAddressColumn = byHeader.some((column, i) => hasAddresses[i] && (column === 'address' || column === 'nodeAddress'));
   const addressIndex = hasAddressColumn ? -1 : hasAddresses.indexOf(true);
   const has = (...columns: readonly Column[]) => columns.some((column) => byHeader.includes(column));
-  // guides write the hosts' names below `角色`
+  // guides put host names in the column `角色` (role)
   const nameIndex = has('name', 'hostname')
     ? -1
     : byHeader.findIndex((column, i) => column === 'roles' && areNames(body.slice(0, sampleRows), i));
@@ -56,7 +56,7 @@ export function inferColumns({ cells: headers }: Row, body: readonly Row[]): Col
     if (i === addressIndex) return 'address';
     if (i === roleIndex) return 'roles';
     if (i === nameIndex) return 'name';
-    // `数据盘` may also be a column of sizes
+    // `数据盘` (data disk) may also be a column of sizes
     if (column === 'storageRoot' && !body.some(({ cells }) => cells[i]?.startsWith('/'))) return undefined;
     if (column === 'address' && !hasAddresses[i] && hasAddresses.includes(true))
       return has('name', 'hostname') ? undefined : 'name';
@@ -112,7 +112,7 @@ export function mapRowByHeader({ cells, at }: Row, columns: ColumnLayout, header
     // an unknown column is listed as a whole
     else if (column || i >= columns.length) unknown.push(at(i));
   });
-  // an internal address without another one is the address
+  // without an SSH address, the internal address is used
   const internalAddress = mapped.get('nodeAddress');
   if (internalAddress && !mapped.has('address')) {
     mapped.set('address', internalAddress);
@@ -124,7 +124,7 @@ export function mapRowByHeader({ cells, at }: Row, columns: ColumnLayout, header
   const isHost = /^(?!total$)[\w.:~[\]-]+$/i.test(label) || parseNodeRoles(mapped.get('roles')?.text ?? '') !== undefined;
   const hasAddress = cells.some((text) => /\d\.\d+\.\d/.test(normalizeInput(text)));
   if ((!isHost && !hasAddress) || cells.join() === headerRow.cells.join()) return undefined;
-  // names below `角色` say the roles too
+  // names in the column `角色` (role) also imply the roles
   if (
     name &&
     !mapped.has('roles') &&

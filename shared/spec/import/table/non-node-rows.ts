@@ -36,7 +36,7 @@ export function inferNonNodeRole({ name, role, remarks }: RowDescription): HostR
   const roles = role === '' ? undefined : parseHostRoles(role);
   if (isControlNode(role)) return byName === 'deployer' || deployer.test(description) ? 'deployer' : undefined;
   if (roles !== undefined && toNodeRoles(roles) !== undefined) return undefined;
-  // the remark of a load balancer may mention the VIP that it holds; that of the VIP says little else
+  // a load balancer's remark may mention its VIP too, so only a short remark identifies the VIP's own row
   if ([role, ...remarks].some((text) => vip.test(text) && text.length <= 32 && !/\d\.\d|[,+]/.test(normalizeInput(text))))
     return 'vip';
   if (roles !== undefined && roles.size > 0) return undefined;

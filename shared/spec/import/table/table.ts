@@ -178,7 +178,7 @@ function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[],
     if (entry) problems.push(...validateCell(column, entry.text, entry.at));
   }
   const becomePassword = text('becomePassword');
-  // root does not become root: this is the password of the login
+  // root needs no sudo password, so for root this is the login password
   const password = text('password') ?? (text('user') === 'root' ? becomePassword : undefined);
   const common: FoundHost = {
     ...pickFields(text, ['port', 'interface', 'labels', 'taints', 'storageRoot']),
