@@ -40,7 +40,7 @@ export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySe
     ),
   );
 
-/** Groups findings by host, without advice. Being a single point of failure is not the master's own fault. */
+/** Groups findings by host, except advice. Omits "single point of failure", which is not a fault of that master. */
 export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): ReadonlyMap<string, readonly HealthFinding[]> {
   const byHost = new Map<string, HealthFinding[]>();
   for (const finding of health ? listFaults(health) : []) {
@@ -53,9 +53,10 @@ export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): Readonl
 /** The recommended actions, most urgent first. Pure. */
 export function recommendActions(status: ClusterStatus): Advice[] {
   const { at, state, condition, hosts, nodes = [], expires, scheduled } = status;
-  const meaning = deriveDisplayState(status);
-  if (meaning === 'shut-down') return [{ kind: 'start', nodes: [] }];
+  const displayState = deriveDisplayState(status);
+  if (displayState === 'shut-down') return [{ kind: 'start', nodes: [] }];
   const isUp = isWorking(state);
+  const isUnresponsive = displayState === 'silent';
   const lost = lostHosts(status);
   const faults = faultsByHost(status);
   const { findings = [] } = status.health ?? {};
@@ -76,7 +77,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
   const isUpgrading = condition?.kind === 'upgrade-paused';
   const joining = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   return [
-    ...adviseIf(meaning === 'locked-out', 'renew'),
+    ...adviseIf(displayState === 'locked-out', 'renew'),
     ...adviseIf(
       etcdWarnings(status).some(({ code }) => code !== 'etcd.corrupt'),
       'defragment',
@@ -84,7 +85,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
     ...adviseForNodes(joining, 'finish-replacement'),
     ...adviseIf(isUpgrading, 'resume-upgrade'),
     ...adviseIf(isRepairUrgent, 'repair'),
-    ...adviseIf(meaning === 'silent' && !isUpgrading && !isOnlyRefused, 'start'),
+    ...adviseIf(isUnresponsive && !isUpgrading && !isOnlyRefused, 'start'),
     // without the API a host that is off cannot be replaced
     ...adviseForNodes(isUp ? hosts.map(({ name }) => name).filter((name) => lost.has(name)) : [], 'replace'),
     ...adviseForNodes(

@@ -22,7 +22,10 @@ const sanitize = (text: string | undefined): string => (text ?? '').replace(/[^\
 const credentialError =
   /x509: certificate (has expired|is not valid)|not yet valid|expired certificate|bad certificate|Unauthorized|must be logged in/i;
 
-/** Parses the output of `clusterQuery`; `status` is kubectl's exit status. */
+/**
+ * Parses the output of `clusterQuery`; `status` is kubectl's exit status. The API server responded (`answers`), rejected the
+ * credentials (`refuses`) or is unresponsive (`silent`); `said` is the error message.
+ */
 export function parseApiView(answer: { readonly status: number; readonly output: string; readonly errors: string }): ApiView {
   const rows = answer.output.split('\n').map((line) => line.split('\t'));
   const uid = rows.find(([kind, name]) => kind === 'Namespace' && name === 'kube-system')?.[2];

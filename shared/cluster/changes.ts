@@ -56,10 +56,10 @@ export interface Changes {
   readonly refused: readonly Problem[];
 }
 
-const createScope = (founded: boolean, serving: Iterable<string> = []): Scope => ({
+const createScope = (initStarted: boolean, healthyMasters: Iterable<string> = []): Scope => ({
   kind: 'create',
-  founded,
-  serving: new Set(serving),
+  founded: initStarted,
+  serving: new Set(healthyMasters),
 });
 
 /**
@@ -68,6 +68,8 @@ const createScope = (founded: boolean, serving: Iterable<string> = []): Scope =>
  */
 export function changesBetween(situation: Situation): Changes {
   const { state, record } = situation;
+  // stored names: `begun` is an unfinished deployment (`founded` once `kubeadm init` has started), `standing` is running,
+  // `silent` is unresponsive; `said` is the evidence, and `away` lists the unavailable nodes
   switch (state.kind) {
     case 'absent':
       return { scope: createScope(false), refused: [] };
@@ -191,8 +193,8 @@ export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Diffe
     record.nodes.map(({ name }) => name),
   ).filter(({ path, node, wanted }) => {
     if (node === undefined || path !== `nodes.${node}.hostname`) return true;
-    const own = identityOf(record, node)?.hostname;
-    return wanted !== undefined && wanted !== JSON.stringify(own);
+    const recordedHostname = identityOf(record, node)?.hostname;
+    return wanted !== undefined && wanted !== JSON.stringify(recordedHostname);
   });
 
 const workarounds = { never: 'new-cluster', 'not-yet': 'change-back', rejoin: 'rejoin' } as const;
@@ -247,10 +249,12 @@ function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, joined: Re
  * refuses them.
  */
 function refuseUncleanedHosts({ hosts }: Observed, record: ClusterRecord): Problem[] {
-  const own = hosts.find(({ host, mark }) => mark !== undefined && identityOf(record, host)?.joined === true)?.mark;
+  // `mark` is the uid in a host's cluster marker; `signs` are its files that only a node has
+  const clusterUid = hosts.find(({ host, mark }) => mark !== undefined && identityOf(record, host)?.joined === true)?.mark;
   return hosts
     .filter(
-      ({ host, mark, signs }) => mark !== undefined && mark === own && signs.length > 0 && identityOf(record, host) === undefined,
+      ({ host, mark, signs }) =>
+        mark !== undefined && mark === clusterUid && signs.length > 0 && identityOf(record, host) === undefined,
     )
     .map(({ host, signs }) => problem('cluster.left-before', { paths: signs }, { host }));
 }
@@ -259,15 +263,15 @@ function refuseUncleanedHosts({ hosts }: Observed, record: ClusterRecord): Probl
  * Refuses if the first master was wiped after others joined: a second `kubeadm init` there would create another cluster, or
  * disrupt the existing one.
  */
-function refuseWipedFirstMaster({ hosts }: Observed, { founder, nodes }: ClusterRecord): Problem[] {
-  const view = hosts.find(({ host }) => host === founder);
-  const others = hosts.filter((host) => host.host !== founder && nodes.some(({ name }) => name === host.host));
+function refuseWipedFirstMaster({ hosts }: Observed, { founder: bootstrapMaster, nodes }: ClusterRecord): Problem[] {
+  const view = hosts.find(({ host }) => host === bootstrapMaster);
+  const others = hosts.filter((host) => host.host !== bootstrapMaster && nodes.some(({ name }) => name === host.host));
   const joined = others.filter(
     (host) => host.signs.some((path) => path.endsWith('/kubelet.conf')) || host.api?.kind === 'answers',
   );
   const isEmpty = view?.reached === true && view.signs.length === 0 && view.etcd === undefined && !view.kubeadmStarted;
   return isEmpty && joined.length > 0
-    ? [problem('cluster.founder-lost', { others: joined.map(({ host }) => host) }, { host: founder })]
+    ? [problem('cluster.founder-lost', { others: joined.map(({ host }) => host) }, { host: bootstrapMaster })]
     : [];
 }
 

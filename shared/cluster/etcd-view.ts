@@ -25,9 +25,9 @@ const statuses = z
 
 /** Parses a member's output of `etcdOwnStatusQuery` and `etcdMembersQuery`; undefined if it did not answer. */
 export function parseEtcdView(statusOutput: string, membersOutput: string): EtcdView | undefined {
-  const own = statuses.safeParse(parseEtcdctlJson(statusOutput)).data?.[0]?.Status;
-  if (own === undefined) return undefined;
-  const { header, version, dbSize, dbSizeInUse, dbSizeQuota, errors, leader, isLearner } = own;
+  const ownStatus = statuses.safeParse(parseEtcdctlJson(statusOutput)).data?.[0]?.Status;
+  if (ownStatus === undefined) return undefined;
+  const { header, version, dbSize, dbSizeInUse, dbSizeQuota, errors, leader, isLearner } = ownStatus;
   const alarms = parseEtcdAlarms(errors);
   const members = parseEtcdMembers(membersOutput);
   return {

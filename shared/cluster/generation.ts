@@ -65,11 +65,11 @@ export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | u
   if (a === undefined || b === undefined) return a !== b;
   const sharedFields = ({
     stage,
-    founder,
+    founder: bootstrapMaster,
     nodes,
     attempted = [],
-    left = [],
-    gone = [],
+    left: skippedSteps = [],
+    gone: removedAddresses = [],
     restore,
     renewedAt,
   }: ClusterRecord): string => {
@@ -80,7 +80,17 @@ export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | u
       master,
       joined,
     ]);
-    return JSON.stringify([stage, founder, identities, attempted.length, left.toSorted(), gone, restore?.ordered, renewedAt]);
+    const restoreRequestedAt = restore?.ordered;
+    return JSON.stringify([
+      stage,
+      bootstrapMaster,
+      identities,
+      attempted.length,
+      skippedSteps.toSorted(),
+      removedAddresses,
+      restoreRequestedAt,
+      renewedAt,
+    ]);
   };
   return (
     sharedFields(a) !== sharedFields(b) ||
@@ -92,6 +102,7 @@ export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | u
 /** The Kubernetes nodes that are missing from a record. */
 export function unrecordedNodes({ nodes }: ClusterRecord, { hosts }: Observed): string[] {
   const known = new Set(nodes.map(({ hostname }) => hostname));
+  // the nodes according to each API server that responded
   const live = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
   return [...new Set(live.map(({ name }) => name))].filter((name) => !known.has(name));
 }
@@ -102,8 +113,9 @@ export function findSpecAppliedElsewhere(
   replicas: readonly Replica[],
   observed: Observed,
 ): ClusterSpec | undefined {
-  if (record.stage !== 'standing') return undefined;
-  // a master that was offline during a change has an older one
+  const isDeployed = record.stage === 'standing';
+  if (!isDeployed) return undefined;
+  // a master that was offline during a change has an older spec: its step is among the skipped ones (`left`)
   const current = replicas.filter(({ host }) => record.left?.includes(stepId(handover, { name: host })) !== true);
   const specs = [...new Set(current.flatMap(({ applied }) => applied ?? []))];
   const recorded = new Set(record.nodes.map(({ name }) => name));

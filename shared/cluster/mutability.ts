@@ -9,24 +9,24 @@ export type MutableSetting = SettingPath;
 
 /**
  * How a change to a setting is handled once the cluster may have data: it is applied through the named setting, takes effect only
- * when the node joins again (`rejoin`), or follows the rule in `Later`.
+ * when the node joins again (`rejoin`), or follows its `Mutability` rule.
  */
 export type ChangePolicy = MutableSetting | 'rejoin' | Extract<Mutability, 'operators-own' | 'not-yet' | 'never'>;
 
 /** The mutability rules declared in a schema, by path. */
 const collectRules = (schema: z.ZodType): ReadonlyMap<string, Mutability> =>
   new Map(
-    collectSettings(schema).flatMap(({ path, later, laterInside = {} }) => [
-      ...(later === undefined ? [] : [[path, later] as const]),
-      ...Object.entries(laterInside).map(([key, inside]) => [`${path}.${key}`, inside] as const),
+    collectSettings(schema).flatMap(({ path, later: mutability, laterInside: nestedMutability = {} }) => [
+      ...(mutability === undefined ? [] : [[path, mutability] as const]),
+      ...Object.entries(nestedMutability).map(([key, inside]) => [`${path}.${key}`, inside] as const),
     ]),
   );
 const [clusterRules, nodeRules] = [collectRules(clusterSpec), collectRules(nodeSpec)];
 const findRule = (path: string): Mutability | undefined => clusterRules.get(path) ?? nodeRules.get(path);
 
 export function isMutableSetting(path: string): path is MutableSetting {
-  const later = findRule(path);
-  return later === 'reconfigure' || later === 'deploy' || later === 'api';
+  const mutability = findRule(path);
+  return mutability === 'reconfigure' || mutability === 'deploy' || mutability === 'api';
 }
 
 /** All settings that an apply can change, in the order of the schema. */
@@ -46,10 +46,10 @@ export function findChangePolicy({ path, node }: Pick<Difference, 'path' | 'node
   const keys = (node === undefined ? path : path.slice(`nodes.${node}.`.length)).split('.');
   for (let length = keys.length; length > 0; length--) {
     const prefix = keys.slice(0, length).join('.');
-    const later = (node === undefined ? clusterRules : nodeRules).get(prefix);
-    if (later === undefined) continue;
-    if (later === 'operators-own' || later === 'not-yet' || later === 'never') return later;
-    const applied = typeof later === 'object' ? later.with : prefix;
+    const mutability = (node === undefined ? clusterRules : nodeRules).get(prefix);
+    if (mutability === undefined) continue;
+    if (mutability === 'operators-own' || mutability === 'not-yet' || mutability === 'never') return mutability;
+    const applied = typeof mutability === 'object' ? mutability.with : prefix;
     if (!isMutableSetting(applied)) throw new Error(`${prefix} is applied with ${applied}, which no apply changes`);
     return applied;
   }

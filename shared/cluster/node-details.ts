@@ -65,10 +65,10 @@ export function parseNodeDetails([nodeJson = '', eventsJson = '', ...podListsJso
   return nodeDetails.parse({
     system: { os: osImage, kernel: kernelVersion, runtime: containerRuntimeVersion },
     conditions: status.conditions,
-    pods: pods.flat().map(({ metadata, status: { phase, conditions: own, containerStatuses } }) => ({
+    pods: pods.flat().map(({ metadata, status: { phase, conditions: podConditions, containerStatuses } }) => ({
       ...metadata,
       state: containerStatuses.flatMap(({ state }) => state.waiting?.reason ?? [])[0] ?? phase,
-      ready: own.some(({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True'),
+      ready: podConditions.some(({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True'),
       restarts: Math.min(
         1e9,
         containerStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0),

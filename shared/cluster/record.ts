@@ -84,8 +84,8 @@ export function inRecordedOrder<T extends { readonly name: string }>(
 ): T[] {
   if (record === undefined) return [...rows];
   const positions = new Map(record.nodes.map((node, at) => [node.name, at]));
-  const at = ({ name }: T) => (name === record.founder ? -1 : (positions.get(name) ?? record.nodes.length));
-  return [...rows].sort((a, b) => at(a) - at(b));
+  const position = ({ name }: T) => (name === record.founder ? -1 : (positions.get(name) ?? record.nodes.length));
+  return [...rows].sort((a, b) => position(a) - position(b));
 }
 
 /** The nodes of a spec that the cluster does not have yet. */

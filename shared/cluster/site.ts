@@ -94,11 +94,11 @@ const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdent
 
 export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
   const identity = recordedIdentity(record, node.name);
-  const own = resolveNamedNode(spec, node, identity, facts.hostname);
-  const isNodeAddress = ({ address }: { address: string }) => address === own.nodeAddress;
+  const namedNode = resolveNamedNode(spec, node, identity, facts.hostname);
+  const isNodeAddress = ({ address }: { address: string }) => address === namedNode.nodeAddress;
   const nic = facts.cards.find((c) => c.addresses.some(isNodeAddress));
   return {
-    ...own,
+    ...namedNode,
     facts,
     card: nic,
     prefix: nic?.addresses.find(isNodeAddress)?.prefix ?? 32,
@@ -113,6 +113,7 @@ export function assembleSurveyedSite(
   facts: ReadonlyMap<string, HostFacts>,
   record?: ClusterRecord,
 ): SurveyedSite {
+  const isDeployed = record?.stage === 'standing';
   const rows = record === undefined || record.stage === 'preparing' ? spec.nodes : inRecordedOrder(spec.nodes, record);
   const nodes = rows.map((node) => {
     const found = facts.get(node.name);
@@ -125,7 +126,7 @@ export function assembleSurveyedSite(
     nodes,
     masters: nodes.filter((n) => n.master),
     unreachable: [],
-    ...(record?.stage === 'standing' && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
+    ...(isDeployed && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
   };
 }
 
@@ -145,6 +146,7 @@ export function assembleSite(
   const unreachable = spec.nodes
     .filter(isUnreachable)
     .map((node) => resolveNamedNode(spec, node, recordedIdentity(record, node.name), node.name));
+  // `standing`: the deployment has finished; `founder`: the master that ran `kubeadm init`
   const isBootstrapNode = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
   return {
     ...surveyed,

@@ -9,13 +9,13 @@ import { yaml } from '../model/text/yaml.ts';
 import type { ComponentContext } from './component.ts';
 
 /** A manifest that comes with the bundle: upstream's, or the operator's own. */
-export interface BundledManifest<Where = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'nodes'>> {
+export interface BundledManifest<Context = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'nodes'>> {
   /** Its name in the bundle. */
   readonly file: string;
   /** Whether nodes pull its images from a registry. They are then left as it names them. */
   readonly pull?: boolean | undefined;
   /** The changes for a cluster; everything else stays as it is. */
-  readonly changes: (context: Where) => readonly ManifestChange[];
+  readonly changes: (context: Context) => readonly ManifestChange[];
 }
 
 type Objects = readonly KubernetesObject[];
@@ -146,7 +146,7 @@ const parseCache = new WeakMap<
   { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: PodRequirements }
 >();
 
-const unfit = (file: string, lacks: string) => new ProblemError(problem('bundle.manifest-unfit', { file, lacks }));
+const unfit = (file: string, missing: string) => new ProblemError(problem('bundle.manifest-unfit', { file, lacks: missing }));
 
 /** @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
 function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: PodRequirements } {
@@ -175,7 +175,10 @@ function loadManifest({ parts }: BundleManifest, file: string): { readonly objec
 export const readManifestObjects = (bundle: BundleManifest, file: string): Objects => loadManifest(bundle, file).objects;
 
 /** The manifest with its changes. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
-export function renderManifest<Where>(context: Where & Pick<ComponentContext, 'bundle'>, source: BundledManifest<Where>): string {
+export function renderManifest<Context>(
+  context: Context & Pick<ComponentContext, 'bundle'>,
+  source: BundledManifest<Context>,
+): string {
   const { objects } = loadManifest(context.bundle, source.file);
   try {
     return yaml(
@@ -202,9 +205,9 @@ export function listManifestPods(
 }
 
 /** Why a manifest in the bundle cannot be used; empty if it can. */
-export function manifestFaults<Where>(
-  context: Where & Pick<ComponentContext, 'bundle'>,
-  source: BundledManifest<Where>,
+export function manifestFaults<Context>(
+  context: Context & Pick<ComponentContext, 'bundle'>,
+  source: BundledManifest<Context>,
 ): readonly Problem[] {
   try {
     renderManifest(context, source);

@@ -106,8 +106,8 @@ export const addOnIds = addOnChoices.map(({ id }) => id);
 export const registryIds = registryChoices.map(({ id }) => id);
 
 /** A schema for the settings of any component in a group, distinguished by `kind`. */
-const unionSchema = <C extends Component>([usual, ...others]: readonly [C, ...C[]]) => {
-  const schemas: readonly [C['schema'], ...C['schema'][]] = [usual.schema, ...others.map(({ schema }) => schema)];
+const unionSchema = <C extends Component>([defaultChoice, ...others]: readonly [C, ...C[]]) => {
+  const schemas: readonly [C['schema'], ...C['schema'][]] = [defaultChoice.schema, ...others.map(({ schema }) => schema)];
   return z.discriminatedUnion('kind', schemas);
 };
 export const endpointSchema = unionSchema(endpointChoices);

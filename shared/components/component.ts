@@ -119,4 +119,4 @@ export interface Peer extends Pick<ComponentNode, 'nodeAddress'> {
 }
 
 /** Plans the steps of a component. */
-export type StepPlanner = <Node extends ComponentNode>(place: ComponentContext<Node>) => StepDraft<Node>[];
+export type StepPlanner = <Node extends ComponentNode>(context: ComponentContext<Node>) => StepDraft<Node>[];

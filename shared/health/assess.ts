@@ -55,14 +55,17 @@ const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', 
  */
 export function assessHealth(evidence: Evidence): Assessment {
   const { status, record } = evidence;
-  const meaning = deriveDisplayState(status);
+  const displayState = deriveDisplayState(status);
   const diverged = findDivergedMaster(evidence);
   const isAbnormal =
-    meaning === 'shut-down' || meaning === 'locked-out' || meaning === 'foreign' || (meaning === 'split' && !diverged);
+    displayState === 'shut-down' ||
+    displayState === 'locked-out' ||
+    displayState === 'foreign' ||
+    (displayState === 'split' && !diverged);
   // other findings would only repeat this one
   const { diagnoses, components, plane } = isAbnormal
     ? {
-        diagnoses: [critical('works', problem('health.cluster-state', { state: meaning }))],
+        diagnoses: [critical('works', problem('health.cluster-state', { state: displayState }))],
         components: new Map(),
         plane: undefined,
       }
@@ -112,9 +115,10 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const examined = evidence.nodes.map((one) =>
     one.node.name === diverged ? { ...one, view: withoutControlPlane(one.view) } : one,
   );
+  // excludes wiped hosts, which have neither the cluster marker (`mark`) nor a node's files (`signs`)
   const nodes = examined.filter(({ view }) => view.mark !== undefined || view.signs.length > 0);
-  const [listed] = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []));
-  const objects = new Map(listed?.map((object) => [object.name, object]));
+  const [apiNodes] = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []));
+  const objects = new Map(apiNodes?.map((object) => [object.name, object]));
   // Kubernetes marks every pod on a NotReady node as not Ready, whether it runs or not
   const notReady = new Set(
     workloads?.pods.flatMap(({ isReady, name, node }) =>
@@ -189,9 +193,9 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   );
   const diagnoses = [
     ...nodeFindings,
-    ...membershipFindings(evidence, new Set(examined.map(({ node }) => node.name)), components, listed && objects),
+    ...membershipFindings(evidence, new Set(examined.map(({ node }) => node.name)), components, apiNodes && objects),
     ...clockFindings(nodes),
-    ...apiFindings(evidence, plane, listed !== undefined),
+    ...apiFindings(evidence, plane, apiNodes !== undefined),
     ...unknownMembers.map(({ id, name, peerAddresses }) =>
       warning(
         'redundancy',
@@ -302,10 +306,10 @@ function singlePointFindings({ record }: Evidence, plane: ControlPlane): Diagnos
   const now = componentsWithout(plane, []);
   const { balancer } = resolveEndpoint(record.spec.endpoint);
   return [
-    ...assessMasterLosses(plane).flatMap(({ host, survives, lacks: all }) => {
-      const lacks = all.filter((part) => now[part] !== 'no');
-      return when(survives === 'no' && lacks.length > 0, () =>
-        warning('redundancy', problem('health.single-point', { lacks }, { host })),
+    ...assessMasterLosses(plane).flatMap(({ host, survives, lacks: missing }) => {
+      const wouldLose = missing.filter((part) => now[part] !== 'no');
+      return when(survives === 'no' && wouldLose.length > 0, () =>
+        warning('redundancy', problem('health.single-point', { lacks: wouldLose }, { host })),
       );
     }),
     ...(balancer === undefined ? [] : [advice('redundancy', problem('health.balancer-unseen', { address: balancer }))]),

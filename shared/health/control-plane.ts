@@ -19,6 +19,7 @@ export const isListeningOn = ({ node }: Pick<ExaminedNode, 'node'>, port: number
   node.facts.listeners.some((one) => one.protocol === 'tcp' && one.port === port);
 
 /**
+ * Determines whether each control plane component of a node works: `yes`, `no` or `unknown`.
  * @param faulty the node's files that are lost or expired
  * @param isNotReady whether the API shows the mirror pod with this name as not Ready
  */

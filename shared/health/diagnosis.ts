@@ -31,6 +31,7 @@ export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
 
 type Details = Omit<Diagnosis, 'question' | 'severity' | 'problem'>;
 
+/** A finding's `question` is its category: whether the cluster `works` now, its `redundancy`, a `reboot`, or `upkeep`. */
 const diagnosis =
   (severity: Diagnosis['severity']) =>
   (question: Diagnosis['question'], problem: Problem, details: Details = {}): Diagnosis => ({

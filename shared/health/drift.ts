@@ -48,8 +48,8 @@ export function isExpected(examined: DriftInput, path: string): boolean {
 }
 
 /** The tail of a log, as evidence for a finding. */
-export const logEvidence = ({ logs }: Pick<Inspection, 'logs'>, user: string): string[] =>
-  diagnosticLines(logs.get(user) ?? [], 5);
+export const logEvidence = ({ logs }: Pick<Inspection, 'logs'>, consumer: string): string[] =>
+  diagnosticLines(logs.get(consumer) ?? [], 5);
 
 /** Compares a node's files, certificates and units with its baseline. @param now by the operator's clock, in ms since the epoch */
 export const detectDrift = (examined: ExaminedNode, now: number): Diagnosis[] => [
@@ -69,16 +69,18 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
   const { tracked, inspection } = examined;
   const entries = baselineEntries(examined);
   return tracked.files.flatMap((file): Diagnosis[] => {
-    const { path, user = '', required, isMinor } = file;
+    const { path, user: consumer = '', required, isMinor } = file;
     const size = inspection.files.get(path)?.size;
     const isInvalid = Number.isNaN(inspection.certificates.get(path));
     const how = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
     if (how === undefined || (how === 'missing' && !required && !(path in entries))) return [];
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markers.upgrade)) return [];
-    const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : user });
+    const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : consumer });
     const fix = { kind: 'file', file, why: 'lost' } as const;
-    return [isMinor ? advice('upkeep', found, { fix }) : warning(user.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix })];
+    return [
+      isMinor ? advice('upkeep', found, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix }),
+    ];
   });
 }
 

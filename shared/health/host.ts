@@ -37,9 +37,8 @@ function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode):
 }
 
 function checkAddress({ spec, node: { card, facts, nodeAddress }, inspection }: ExaminedNode): Diagnosis[] {
-  const found = facts.cards
-    .flatMap(({ addresses }) => addresses.map((one) => one.address))
-    .filter((one) => !one.startsWith('127.'));
+  const { cards: nics } = facts;
+  const found = nics.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter((one) => !one.startsWith('127.'));
   return [
     ...when(card === undefined, () =>
       critical('works', problem('health.address-gone', { expected: nodeAddress, found: found.slice(0, 10) }), {

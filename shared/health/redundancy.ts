@@ -30,9 +30,11 @@ export function componentsWithout(
   { masters, voters, dns }: ControlPlane,
   lost: readonly string[],
 ): Record<ControlPlanePart, Answer> {
-  const rest = masters.filter(({ host }) => !lost.includes(host));
-  const has = (select: (master: MasterParts) => readonly Answer[]): Answer => anyOf(rest.map((master) => allOf(select(master))));
-  const hasQuorum = (...answers: Answer[]): boolean => rest.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
+  const remaining = masters.filter(({ host }) => !lost.includes(host));
+  const has = (select: (master: MasterParts) => readonly Answer[]): Answer =>
+    anyOf(remaining.map((master) => allOf(select(master))));
+  const hasQuorum = (...answers: Answer[]): boolean =>
+    remaining.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
   const anyApiServer = has(({ apiServer }) => [apiServer]);
   return {
     quorum: hasQuorum('yes') ? 'yes' : hasQuorum('yes', 'unknown') ? 'unknown' : 'no',

@@ -57,16 +57,16 @@ const kubelet = layout.kubeletUnit;
 const pki = layout.kubernetesPki;
 const filesOfKind =
   (kind: TrackedFile['kind']) =>
-  (user: string | undefined, ...paths: readonly string[]): TrackedFile[] =>
-    paths.map((path) => ({ path, kind, user, required: true }));
+  (consumer: string | undefined, ...paths: readonly string[]): TrackedFile[] =>
+    paths.map((path) => ({ path, kind, user: consumer, required: true }));
 const [config, credential] = [filesOfKind('config'), filesOfKind('credential')];
-const binaries = (user: string | undefined, ...names: readonly string[]): TrackedFile[] =>
-  filesOfKind('program')(user, ...names.map((name) => `${layout.bin}/${name}`));
-const authority = (user: string, path: string): TrackedFile[] => [
-  { path, kind: 'credential', user, required: true, certificate: 'pem' },
+const binaries = (consumer: string | undefined, ...names: readonly string[]): TrackedFile[] =>
+  filesOfKind('program')(consumer, ...names.map((name) => `${layout.bin}/${name}`));
+const authority = (consumer: string, path: string): TrackedFile[] => [
+  { path, kind: 'credential', user: consumer, required: true, certificate: 'pem' },
 ];
 const optional = (files: readonly TrackedFile[]): TrackedFile[] => files.map((file) => ({ ...file, required: false }));
-const minor = (files: readonly TrackedFile[]): TrackedFile[] => optional(files).map((file) => ({ ...file, isMinor: true }));
+const nonCritical = (files: readonly TrackedFile[]): TrackedFile[] => optional(files).map((file) => ({ ...file, isMinor: true }));
 
 /**
  * What a node of a recorded cluster must have. After an unfinished apply, a file is required only if every attempted spec has it.
@@ -77,7 +77,8 @@ export function listTrackedResources(
   node: SiteNode,
   pendingSpecs: readonly ClusterSpec[] = [],
 ): TrackedResources {
-  const hasSkips = record.left?.some((step) => step.endsWith(`/${node.name}`)) === true;
+  const { left: skippedSteps } = record;
+  const hasSkips = skippedSteps?.some((step) => step.endsWith(`/${node.name}`)) === true;
   const all = [...listRecordedSpecs(record), ...pendingSpecs].map((spec) => trackedForSpec(spec, node, hasSkips));
   const files = new Map(all.flatMap((one) => one.files).map((file) => [file.path, file]));
   const isRequired = (path: string): boolean => all.every((one) => one.files.some((file) => file.path === path && file.required));
@@ -132,7 +133,7 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
     ...(facts.cniConfigurations === undefined || network.daemonSet === undefined
       ? []
       : filesOfKind('cni')('CNI', `/etc/cni/net.d/${network.configuration}`)),
-    ...minor([
+    ...nonCritical([
       ...[runtime.unit, kubelet, layout.etcdUnit].flatMap((unit) => config(undefined, noProxyDropIn(unit).path)),
       ...config(
         undefined,
@@ -169,7 +170,7 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
       // releases differ in the versions for which they write it
       return one.path.endsWith('/authentication.yaml') ? optional(files) : files;
     }),
-    ...minor([...binaries(undefined, 'helm'), ...config(undefined, ...startupProbePatches(spec).map(({ path }) => path))]),
+    ...nonCritical([...binaries(undefined, 'helm'), ...config(undefined, ...startupProbePatches(spec).map(({ path }) => path))]),
   ];
 }
 
@@ -207,7 +208,7 @@ function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
   if (leaf.group === 'registry') return optional(pair);
   if (leaf.group !== 'kubelet') return [...pair];
   // a kubelet can self-sign its serving certificate, and the API server verifies it only with strict hardening
-  return spec.hardening === 'strict' ? optional(pair) : minor(pair);
+  return spec.hardening === 'strict' ? optional(pair) : nonCritical(pair);
 }
 
 function findConsumer(spec: ClusterSpec, { group }: Leaf, path: string): string | undefined {

@@ -22,7 +22,7 @@ export const listener = z.strictObject({ protocol: z.enum(['tcp', 'udp']), addre
 const resolvers = ['/run/systemd/resolve/resolv.conf', '/etc/resolv.conf'] as const;
 
 /**
- * The result of testing the customer's registry from a host, by pushing a small image and pulling it back. `served`: it worked.
+ * The result of testing the site's registry from a host, by pushing a small image and pulling it back. `served`: it worked.
  * `unreachable`, or `untrusted` TLS; the `login` was refused; the `project` does not exist; pushing was `denied`; the content came back
  * `corrupt`. `not-asked`: the host allows no port forwarding. `no-secret`: the password is missing.
  */
@@ -139,7 +139,7 @@ export const hostFacts = z.strictObject({
   syncMs: z.number().min(0).optional(),
   /** The uid of the Barque cluster that this host belongs to (written by the first step), if there is one. */
   cluster: text.optional(),
-  /** The result of testing the customer's registry, if the spec has one. */
+  /** The result of testing the site's registry, if the spec has one. */
   registry: registryAnswer.optional(),
   /** The result of the connectivity check from this host; absent if it did not run. */
   neighbours: connectivityResult.optional(),

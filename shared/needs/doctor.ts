@@ -42,7 +42,10 @@ export function findBundleProblems(manifest: BundleManifest, spec: ClusterSpec, 
   ];
 }
 
-/** Checks that images have the tags that kubeadm uses. Another tag would not be found, and there is no registry to pull from. */
+/**
+ * Checks that images have the tags that kubeadm uses: an image with any other tag would not be found, and there is no registry to
+ * pull from. In a problem, `held` is what the bundle contains.
+ */
 function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch): Problem[] {
   const release = findRelease(spec.kubernetes.version);
   const tags = release && kubeadmTags(release);

@@ -13,8 +13,8 @@ export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): rea
 function checkCniManifest(bundle: BundleManifest, { endpoint, network }: ClusterSpec): readonly Problem[] {
   const { manifest, namespaces } = resolveNetwork(network.plugin);
   if (manifest === undefined) return [];
-  const faults = manifestFaults({ bundle, endpoint, podSubnet: network.podSubnet, nodes: [] }, manifest);
-  if (faults.length > 0) return faults;
+  const problems = manifestFaults({ bundle, endpoint, podSubnet: network.podSubnet, nodes: [] }, manifest);
+  if (problems.length > 0) return problems;
   const { file } = manifest;
   const undeclaredNamespaces = listManifestPods(bundle, manifest).namespaces.filter(
     (name) => !['kube-system', ...namespaces].includes(name),

@@ -77,6 +77,7 @@ const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
 /** The shell lines that move the VIP to another master, and that allow it back. No-ops if the endpoint has no VIP. */
 function releaseVipLines({ endpoint }: ClusterSpec): readonly [release: string, allow: string] {
   const healthCheck = resolveEndpoint(endpoint).vipRelease?.proof;
+  // `stands-aside` is the health check that releases the VIP; `until` is the file with the release deadline
   if (healthCheck?.name !== 'stands-aside') return [':', ':'];
   const markers = commandLine([healthCheck.until, healthCheck.marker]);
   return [

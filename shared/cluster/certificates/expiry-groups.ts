@@ -12,9 +12,9 @@ export function groupByExpiry<Certificate extends { readonly notAfter: string }>
   const expiryDay = ({ notAfter }: Certificate) => new Date(notAfter).toISOString().slice(0, 10);
   const expiries = certificates.map(({ notAfter }) => notAfter).sort((a, b) => Date.parse(a) - Date.parse(b));
   const days = new Map<string, ExpiryGroup<Certificate>>();
-  for (const end of expiries) {
-    const day = new Date(end).toISOString().slice(0, 10);
-    if (!days.has(day)) days.set(day, { end, ending: certificates.filter((one) => expiryDay(one) === day) });
+  for (const expiresAt of expiries) {
+    const day = new Date(expiresAt).toISOString().slice(0, 10);
+    if (!days.has(day)) days.set(day, { end: expiresAt, ending: certificates.filter((one) => expiryDay(one) === day) });
   }
   return [...days.values()];
 }

@@ -21,15 +21,15 @@ export interface CertificateLocation {
 
 /** Lists the location of every certificate in a cluster. */
 export function listCertificateLocations(cluster: LeafCluster): CertificateLocation[] {
-  const leaves = listLeafCertificates(cluster).flatMap(({ on, group, names, signer }): CertificateLocation[] => {
-    if (on === undefined) return [];
-    const { storage } = on;
+  const leaves = listLeafCertificates(cluster).flatMap(({ on: placement, group, names, signer }): CertificateLocation[] => {
+    if (placement === undefined) return [];
+    const { storage } = placement;
     const path = storage.as === 'pair' ? storage.certificate : storage.path;
     const as = storage.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
     // a kubelet without a serving certificate generates a self-signed one
     const signers: CertificateLocation['signers'] = group === 'kubelet' && storage.as === 'pair' ? [signer, 'itself'] : [signer];
-    const rotates = storage.as === 'bundle' || isAutoRenewed(cluster.spec, { on, group });
-    return [{ host: on.host, path, as, group, storedNames: [names.certificate], signers, rotates }];
+    const rotates = storage.as === 'bundle' || isAutoRenewed(cluster.spec, { on: placement, group });
+    return [{ host: placement.host, path, as, group, storedNames: [names.certificate], signers, rotates }];
   });
   return [...cluster.nodes.flatMap((node) => caLocations(cluster, node)), ...leaves];
 }

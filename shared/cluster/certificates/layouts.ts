@@ -35,15 +35,21 @@ export function kubeadmLayout(cluster: LeafCluster): LayoutFile[] {
   return [...authorities, ...listLeafCertificates(cluster).flatMap(leafFiles)];
 }
 
-function leafFiles({ on, names }: Leaf): LayoutFile[] {
-  if (on === undefined || on.storage.as === 'bundle') return [];
-  if (on.storage.as === 'kubeconfig')
-    return names.kubeconfig === undefined ? [] : [{ host: on.host, path: on.storage.path, of: { secret: names.kubeconfig } }];
+function leafFiles({ on: location, names }: Leaf): LayoutFile[] {
+  if (location === undefined || location.storage.as === 'bundle') return [];
+  if (location.storage.as === 'kubeconfig')
+    return names.kubeconfig === undefined
+      ? []
+      : [{ host: location.host, path: location.storage.path, of: { secret: names.kubeconfig } }];
   const pki = layout.kubernetesPki;
-  if (names === pkiNames.etcdClient) return pairFiles(on.host, `${pki}/apiserver-etcd-client`, names);
+  if (names === pkiNames.etcdClient) return pairFiles(location.host, `${pki}/apiserver-etcd-client`, names);
   // the members of an external etcd may have their certificates elsewhere
-  const [, member] = /\/(server|peer)\.(crt|pem)$/.exec(on.storage.certificate) ?? [];
-  return pairFiles(on.host, member === undefined ? on.storage.certificate.replace(/\.crt$/, '') : `${pki}/etcd/${member}`, names);
+  const [, member] = /\/(server|peer)\.(crt|pem)$/.exec(location.storage.certificate) ?? [];
+  return pairFiles(
+    location.host,
+    member === undefined ? location.storage.certificate.replace(/\.crt$/, '') : `${pki}/etcd/${member}`,
+    names,
+  );
 }
 
 /** The classic layout: etcd's certificates with the names that cfssl gives them. Only for an external etcd. */

@@ -29,31 +29,32 @@ export function selectLeavesToIssue(
   stage: LeafStage,
   newGroups: readonly LeafGroup[] = [],
 ): WantedLeaf[] {
+  const isDeployed = stage === 'standing';
   const installedOnce = new Set(listPreinstalledLeaves(cluster).map(({ names }) => names.certificate));
   const customValidity = new Set(listCustomValidityLeaves(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
-  const chooseReissuePolicy = ({ group, names, on }: Leaf): WantedLeaf['reissue'] | undefined => {
-    if (on === undefined || newGroups.includes(group)) return 'in-time';
+  const chooseReissuePolicy = ({ group, names, on: location }: Leaf): WantedLeaf['reissue'] | undefined => {
+    if (location === undefined || newGroups.includes(group)) return 'in-time';
     // once installed, it is renewed on its node, and the workspace stores a copy
-    if (installedOnce.has(names.certificate)) return stage === 'preparing' || joining.has(on.host) ? 'in-time' : 'never';
+    if (installedOnce.has(names.certificate)) return stage === 'preparing' || joining.has(location.host) ? 'in-time' : 'never';
     if (customValidity.has(names.certificate)) {
-      if (stage === 'preparing' || joining.has(on.host)) return 'in-time';
+      if (stage === 'preparing' || joining.has(location.host)) return 'in-time';
       return stage === 'founding' ? 'never' : undefined;
     }
     // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
-    if (group === 'etcd') return stage === 'standing' && !joining.has(on.host) ? undefined : 'when-ended';
+    if (group === 'etcd') return isDeployed && !joining.has(location.host) ? undefined : 'when-ended';
     // installed before the kubelet first starts
-    if (group === 'kubelet' && on.storage.as === 'pair' && cluster.spec.hardening !== undefined)
-      return stage !== 'standing' || joining.has(on.host) ? 'in-time' : undefined;
+    if (group === 'kubelet' && location.storage.as === 'pair' && cluster.spec.hardening !== undefined)
+      return !isDeployed || joining.has(location.host) ? 'in-time' : undefined;
     // the kubelet of a joining master starts the API server that it talks to, so it cannot request a certificate from it
-    const kubeletClient = group === 'kubelet' && on.storage.as === 'bundle';
-    return kubeletClient && masters.has(on.host) && joining.has(on.host) ? 'in-time' : undefined;
+    const kubeletClient = group === 'kubelet' && location.storage.as === 'bundle';
+    return kubeletClient && masters.has(location.host) && joining.has(location.host) ? 'in-time' : undefined;
   };
   const wanted = new Map<string, WantedLeaf>();
   for (const leaf of listLeafCertificates(cluster)) {
     const reissue = chooseReissuePolicy(leaf);
-    const { names, signer, identity, on } = leaf;
-    if (reissue !== undefined) wanted.set(names.certificate, { names, signer, identity, on, reissue });
+    const { names, signer, identity, on: location } = leaf;
+    if (reissue !== undefined) wanted.set(names.certificate, { names, signer, identity, on: location, reissue });
   }
   return [...wanted.values()];
 }

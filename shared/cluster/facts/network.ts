@@ -19,11 +19,20 @@ export function parseNics(sections: Sections): Nic[] {
   const addresses = fromIp.size > 0 ? fromIp : parseFibAddresses(sections, routes);
   return sectionLines(sections, 'cards').flatMap((line): Nic[] => {
     const [name = '', flags = '', mtu = '', mac = '', state = '', driver = '-'] = line.split(' ').map(oneLine);
-    const own = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
-    if (name === '' || (name === 'lo' && own.length === 0)) return [];
+    const localAddresses = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
+    if (name === '' || (name === 'lo' && localAddresses.length === 0)) return [];
     // IFF_UP is 1; a NIC without a cable is up, but its state is down
     const up = (parseInt(flags, 16) & 1) === 1 && !/down/.test(state);
-    return [{ name, mac: mac === '-' ? '' : mac, mtu: wholeNumber(mtu), up, ...(driver !== '-' && { driver }), addresses: own }];
+    return [
+      {
+        name,
+        mac: mac === '-' ? '' : mac,
+        mtu: wholeNumber(mtu),
+        up,
+        ...(driver !== '-' && { driver }),
+        addresses: localAddresses,
+      },
+    ];
   });
 }
 
@@ -44,13 +53,13 @@ function parseIpAddrOutput(sections: Sections): Addresses {
 function parseFibAddresses(sections: Sections, routes: readonly Route[]): Addresses {
   const found = new Map<string, Nic['addresses']>();
   const connected = routes.filter((r) => r.gateway === '0.0.0.0' && r.prefix > 0).sort((a, b) => b.prefix - a.prefix);
-  const own = new Set<string>();
+  const localAddresses = new Set<string>();
   let last = '';
   for (const line of sectionLines(sections, 'fib')) {
     last = /\|-- ([\d.]+)$/.exec(line)?.[1] ?? last;
-    if (line.trim() === '/32 host LOCAL') own.add(last);
+    if (line.trim() === '/32 host LOCAL') localAddresses.add(last);
   }
-  for (const address of own) {
+  for (const address of localAddresses) {
     if (!ipaddr.IPv4.isValidFourPartDecimal(address)) continue;
     const route = connected.find((r) => ipaddr.IPv4.parse(address).match(ipaddr.IPv4.parse(r.network), r.prefix));
     if (route) addAddress(found, route.nic, address, route.prefix);

@@ -48,12 +48,12 @@ export function parseRespondingMemberId(output: string): string | undefined {
 }
 
 /** Members in the format of ETCD_INITIAL_CLUSTER. */
-export const initialCluster = (named: readonly EtcdMemberName[]): string =>
-  named.map(({ name, address }) => `${name}=${etcdPeerUrl(address)}`).join(',');
+export const initialCluster = (memberNames: readonly EtcdMemberName[]): string =>
+  memberNames.map(({ name, address }) => `${name}=${etcdPeerUrl(address)}`).join(',');
 
 /** The ETCD_INITIAL_CLUSTER of a joining member: the listed members, and itself with its future name. */
-export const initialClusterWith = (own: EtcdMemberName, listed: readonly EtcdMember[]): string =>
+export const initialClusterWith = (joining: EtcdMemberName, listed: readonly EtcdMember[]): string =>
   initialCluster([
-    ...listed.flatMap(({ name, peerAddresses: [address = ''] }) => (address === own.address ? [] : [{ name, address }])),
-    own,
+    ...listed.flatMap(({ name, peerAddresses: [address = ''] }) => (address === joining.address ? [] : [{ name, address }])),
+    joining,
   ]);

@@ -75,8 +75,8 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
   if (findMemberStage(members, desired).isWanted) return nothing;
   const add = (): NextChange => {
     const obstacles = obstaclesToNewMember(membership, member.address);
-    const words = ['member', 'add', member.name, `--peer-urls=${etcdPeerUrl(member.address)}`, '--learner'];
-    return obstacles.length > 0 ? wait(...obstacles) : { kind: 'change', words };
+    const args = ['member', 'add', member.name, `--peer-urls=${etcdPeerUrl(member.address)}`, '--learner'];
+    return obstacles.length > 0 ? wait(...obstacles) : { kind: 'change', words: args };
   };
   switch (wanted) {
     case 'listed':
@@ -106,8 +106,8 @@ function planRemoval(target: EtcdMember, { members, states, queriedId }: Members
 
 /** A learner's progress as a percentage of the leader's applied index; undefined if either does not answer. */
 export function formatLearnerProgress({ member }: DesiredMember, { members, states }: Membership): string | undefined {
-  const own = states.find(({ id }) => id === findByAddress(members, member.address)?.id);
+  const learner = states.find(({ id }) => id === findByAddress(members, member.address)?.id);
   const leader = states.find(({ leads }) => leads);
-  if (own === undefined || leader === undefined || leader.applied === 0) return undefined;
-  return unmet('etcd-learns', `${member.name} ${Math.min(100, Math.floor((100 * own.applied) / leader.applied))}%`);
+  if (learner === undefined || leader === undefined || leader.applied === 0) return undefined;
+  return unmet('etcd-learns', `${member.name} ${Math.min(100, Math.floor((100 * learner.applied) / leader.applied))}%`);
 }

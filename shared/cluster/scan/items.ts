@@ -80,17 +80,17 @@ const flag = (id: string, component: string, name: string, wanted: string, passe
   id,
   on: 'masters',
   check: ({ flags }) => {
-    const own = flags.get(component);
-    return own && result(`${component} --${name}`, own.get(name), wanted, passes(own.get(name)));
+    const settings = flags.get(component);
+    return settings && result(`${component} --${name}`, settings.get(name), wanted, passes(settings.get(name)));
   },
 });
 
 const kubelet = (id: string, setting: string, wanted: string, passes: Predicate): Item => ({
   id,
   on: 'nodes',
-  check: ({ kubelet: own }) => {
-    if (own === undefined) return undefined;
-    const value = setting.split('.').reduce<unknown>((inside, key) => (isRecord(inside) ? inside[key] : undefined), own);
+  check: ({ kubelet: settings }) => {
+    if (settings === undefined) return undefined;
+    const value = setting.split('.').reduce<unknown>((inside, key) => (isRecord(inside) ? inside[key] : undefined), settings);
     const found =
       value === undefined
         ? undefined
@@ -187,8 +187,8 @@ export const buildBenchmarkItems = ({ layout, etcdData, cni }: ScanPaths): reado
 ];
 
 /** Evaluates every item for a node, in the benchmark's order. Omits items for which there is no data. */
-export const evaluateBenchmark = (data: NodeScanData, places: ScanPaths): ScannedItem[] =>
-  buildBenchmarkItems(places)
+export const evaluateBenchmark = (data: NodeScanData, paths: ScanPaths): ScannedItem[] =>
+  buildBenchmarkItems(paths)
     .filter(({ on }) => on === 'nodes' || data.master)
     .flatMap(({ id, check }) => {
       const found = check(data);

@@ -18,7 +18,7 @@ export const applyObjects = (file: string, ...objects: readonly object[]): Resou
   content: yaml(...objects),
 });
 
-/** Waits until the pods of these workloads are Ready. */
+/** A health check (resource kind `proof`) that waits until the pods of these workloads are Ready. */
 export const waitForPods = (namespace: string, workloads: readonly string[]): Resource => ({
   kind: 'proof',
   proof: { name: 'system-pods-ready', namespaces: [namespace], of: workloads },

@@ -55,10 +55,10 @@ export interface EndpointPart {
    * The resources with a master's list of peers. Existing masters get them when masters are added or removed. A joining master
    * runs its own step only after that: if the others did not know it, it would take the VIP from its holder.
    */
-  readonly peers?: (place: Pick<ComponentContext, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
+  readonly peers?: (context: Pick<ComponentContext, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
   /** The resources with a master's list of load balancer backends; absent if it only uses its own API server. */
   readonly serving?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
-  /** Makes a master release the VIP for a while (`proof`), and makes it eligible again (`back`). */
+  /** The health check that makes a master release the VIP for a while, and the resources that make it eligible again. */
   readonly vipRelease?: { readonly proof: HealthCheck; readonly back: readonly Resource[] };
 }
 

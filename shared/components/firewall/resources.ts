@@ -33,6 +33,7 @@ export function firewallResources(running: readonly string[], rules: readonly Ru
       unit: firewallUnit,
       started: true,
       watch: [rulesFile, script, unit],
+      // the readiness probe
       serves: { argv: ['sh', script, 'check'], restart: true, timeoutSeconds: 60 },
     },
   ];

@@ -9,13 +9,13 @@ type Host = Pick<ComponentNode, 'card'> & { readonly facts: Pick<HostFacts, 'car
 /** The prefixes of MAC addresses that VMware assigns, also to NICs that imitate Intel's. */
 const vmwareMac = /^00:(50:56|0c:29|05:69):/i;
 
-export const isOnVmware = ({ facts }: Host): boolean =>
-  facts.cards.some(({ driver, mac }) => driver === 'vmxnet3' || vmwareMac.test(mac));
+export const isOnVmware = ({ facts: { cards: nics } }: Host): boolean =>
+  nics.some(({ driver, mac }) => driver === 'vmxnet3' || vmwareMac.test(mac));
 
 /** Whether the node's traffic leaves by vmxnet3. A bond, a VLAN or a bridge has no driver, so any NIC may be below it. */
-export function usesVmxnet3({ card, facts: { cards } }: Host): boolean {
-  const driver = cards.find(({ name }) => name === card?.name)?.driver;
-  return driver === undefined ? cards.some((one) => one.driver === 'vmxnet3') : driver === 'vmxnet3';
+export function usesVmxnet3({ card, facts: { cards: nics } }: Host): boolean {
+  const driver = nics.find(({ name }) => name === card?.name)?.driver;
+  return driver === undefined ? nics.some((one) => one.driver === 'vmxnet3') : driver === 'vmxnet3';
 }
 
 const ethtool = '/sbin/ethtool';

@@ -24,7 +24,7 @@ export interface Mirror {
 
 /** A registry's mirror configuration, binaries, ports and steps, computed from its settings. */
 export interface RegistryPart {
-  readonly mirror?: (place: ComponentContext, node: ComponentNode) => Mirror;
+  readonly mirror?: (context: ComponentContext, node: ComponentNode) => Mirror;
   /** The binaries that a bundle must have for it. */
   readonly programs: readonly string[];
   /** The ports that it uses on every master. */

@@ -14,9 +14,9 @@ export interface RuntimePart {
   /** The systemd unit that the kubelet starts after. */
   readonly unit: string;
   /** Everything to install and run it on a node. @param mirror the registry to try first, if there is one */
-  readonly resources: (place: ComponentContext, node: ComponentNode, mirror: Mirror | undefined) => Resource[];
+  readonly resources: (context: ComponentContext, node: ComponentNode, mirror: Mirror | undefined) => Resource[];
   /** The files with the servers of a registry. Nodes get them again when masters join or leave. */
-  readonly servers: (place: ComponentContext, mirror: Mirror) => Resource[];
+  readonly servers: (context: ComponentContext, mirror: Mirror) => Resource[];
 }
 
 /** Defines a container runtime. */

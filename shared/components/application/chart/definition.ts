@@ -68,11 +68,13 @@ export const chart = application({
             ...[`${layout.bin}/helm`, 'upgrade', '--install', release, archive, ...access, '--create-namespace'],
             ...['--values', valuesFile, '--labels', `barque=${revision}`, '--wait', '--timeout', `${timeoutMinutes}m`],
           ],
+          // the command is skipped if `done` prints `donePrints`
           done: [
             ...[`${layout.bin}/helm`, 'list', ...access, '--deployed', '--short'],
             ...['--filter', `^${release}$`, '--selector', `barque=${revision}`],
           ],
           donePrints: release,
+          // diagnostics for a failure
           tells: [
             [...kubectl, 'pods', '-o', 'wide'],
             [...kubectl, 'events', '--field-selector', 'type=Warning'],

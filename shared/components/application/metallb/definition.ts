@@ -70,7 +70,7 @@ export const metallb = application({
         { protocol: 'udp', port: 7946, component: 'metallb', clients: speakers },
       ],
       // the API accepts the pool only once MetalLB's controller answers
-      resources: (place) => [...part.resources(place), pool],
+      resources: (context) => [...part.resources(context), pool],
     };
   },
 });

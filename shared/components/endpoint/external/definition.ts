@@ -17,6 +17,6 @@ export const external = endpoint({
   leftovers: [],
   images: [],
   steps: [],
-  // the load balancer's own port may be another one
+  // the API servers always listen on 6443, whichever port the load balancer uses
   with: ({ address }) => ({ balancer: address, apiPort: 6443, steps: () => [] }),
 });

@@ -139,6 +139,7 @@ export const keepalived = endpoint({
     ],
     ...(settings.balancer !== 'none' && { serving: (masters, node) => balancerConfigResources(settings, masters, node) }),
     vipRelease: {
+      // writes the release files, then waits until the VIP has left this master
       proof: {
         name: 'stands-aside',
         until: keepalivedPaths.aside,
@@ -173,6 +174,7 @@ const keepalivedFiles = (...[settings, peers, node]: ConfigArgs): Resource[] => 
 const reload = (...args: ConfigArgs): Resource => ({
   kind: 'reload',
   container: keepalivedContainer,
+  // the file in which the running process records its revision
   noted: keepalivedPaths.revision,
   revision: keepalivedRevision(...args),
   timeoutSeconds: 60,

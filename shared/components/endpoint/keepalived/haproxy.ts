@@ -27,7 +27,7 @@ export const balancer: Balancer = {
 export const balancerConfiguration = (
   { address, port }: Settings,
   masters: readonly Peer[],
-  { nodeAddress: own }: Peer,
+  { nodeAddress: ownAddress }: Peer,
 ): Configuration =>
   haproxyConfiguration(
     balancer,
@@ -41,9 +41,9 @@ backend masters
     option httpchk GET /readyz
     default-server check check-ssl verify required ca-file ${caPathInPod} inter 1s fastinter 500ms fall 2 rise 2 on-marked-down shutdown-sessions
 ${haproxyServers(
-  masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
+  masters.flatMap(({ nodeAddress, gone: isRemoved }) => (isRemoved ? [] : [nodeAddress])),
   port,
 )}
 backend own
-${haproxyServers([own], port)}`,
+${haproxyServers([ownAddress], port)}`,
   );

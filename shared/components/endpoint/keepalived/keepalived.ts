@@ -96,7 +96,7 @@ function renderConfig(settings: Settings, peerList: readonly Peer[], node: Compo
   const unicast = unicastLines(addresses, node, settings.peersOnly === true);
   // a healthy master has 150 either way, so the VIP stays where it is while `peersOnly` is being switched
   const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
-  const ended = unicast && {
+  const exitTracking = unicast && {
     file: `track_file ended {\n    file "${keepalivedPaths.ended}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
     tracked: '    track_file {\n        ended\n    }\n',
   };
@@ -117,7 +117,7 @@ vrrp_script api {
     init_fail
 }
 
-${ended && ended.file}vrrp_instance api {
+${exitTracking && exitTracking.file}vrrp_instance api {
     state BACKUP
     interface ${node.card.name}
     virtual_router_id ${settings.virtualRouterId}
@@ -129,7 +129,7 @@ ${unicast}    virtual_ipaddress {
     track_script {
         api
     }
-${ended && ended.tracked}}
+${exitTracking && exitTracking.tracked}}
 `;
 }
 

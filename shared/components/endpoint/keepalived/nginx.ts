@@ -52,7 +52,9 @@ stream {
 
 /** The masters that may get connections: not those that have left the cluster. */
 export function nginxMasters(masters: readonly Peer[]): Configuration {
-  const addresses = [...new Set(masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])))].join(' ');
+  const addresses = [...new Set(masters.flatMap(({ nodeAddress, gone: isRemoved }) => (isRemoved ? [] : [nodeAddress])))].join(
+    ' ',
+  );
   const revision = hashRevision(addresses);
   return { text: `${revision} ${addresses}\n`, revision };
 }
@@ -69,7 +71,7 @@ export function nginxMasters(masters: readonly Peer[]): Configuration {
  *
  * An unreachable master is detected after 2 s at most. One that is slow in the TLS handshake but accepts connections gets a second, longer try.
  */
-export const nginxScript = ({ address, port }: Settings, { nodeAddress: own }: Peer): string => `#!/bin/sh
+export const nginxScript = ({ address, port }: Settings, { nodeAddress: ownAddress }: Peer): string => `#!/bin/sh
 nginx -v || exit
 trap exit TERM
 trap : HUP
@@ -96,7 +98,7 @@ while :; do
   ready=
   if ip -o -4 address | grep -qF ' ${address}/'; then
     ready=$(for one in $masters; do { answers "$one" 0.5 || { accepts "$one" && answers "$one" 2; }; } && echo "$one" & done)
-    ready=\${ready:-${own}}
+    ready=\${ready:-${ownAddress}}
   fi
   before=$running running= ending=
   for one in $before; do

@@ -34,7 +34,7 @@ backend masters
     option httpchk GET /readyz
     default-server check check-ssl verify none inter 3s fastinter 1s fall 2 rise 2 observe layer4 on-error fastinter on-marked-down shutdown-sessions
 ${haproxyServers(
-  masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
+  masters.flatMap(({ nodeAddress, gone: isRemoved }) => (isRemoved ? [] : [nodeAddress])),
   port,
   ['tcp-ut 1500ms'],
 )}`,

@@ -79,6 +79,7 @@ export const nodeLocal = endpoint({
           ...configResources,
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
           { kind: 'file', path: podFile, mode: 0o600, content: pod },
+          // a health check
           { kind: 'proof', proof: apiHealthCheck(settings.port), timeoutSeconds: 60 },
           // restart the kubelet: it joined directly through a master, and would stay connected to it
           { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [podFile] },
@@ -97,7 +98,7 @@ const apiHealthCheck = (port: number): HealthCheck => {
   return { name: 'serves', certificate, query };
 };
 
-/** HAProxy's configuration on a worker, and the reload that applies it. */
+/** HAProxy's configuration on a worker, and the reload that applies it (`noted`: the file with the running revision). */
 function haproxyResources(port: number, masters: readonly Peer[]): Resource[] {
   const { text, revision } = balancerConfiguration(port, masters);
   return [

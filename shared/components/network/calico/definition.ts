@@ -77,6 +77,7 @@ export const calico = network({
     namespaces: [],
     daemonSet: 'calico-node',
     watching: ['calico-node', 'calico-kube-controllers'],
+    // removed from a host that leaves the cluster: NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'cards', of: ['vxlan.calico'] },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration, 'calico-kubeconfig'] },

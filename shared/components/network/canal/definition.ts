@@ -44,6 +44,7 @@ export const canal = network({
     namespaces: [],
     daemonSet: 'canal',
     watching: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
+    // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
       { kind: 'cleared', what: 'cards', of: ['flannel.1'] },

@@ -65,6 +65,7 @@ export const flannel = network({
     configuration,
     namespaces: ['kube-flannel'],
     daemonSet: 'kube-flannel-ds',
+    // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
       { kind: 'cleared', what: 'cards', of: ['flannel.1', 'cni0'] },

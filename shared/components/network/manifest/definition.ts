@@ -77,6 +77,7 @@ export const manifest = network({
     modules: [],
     namespaces: namespace === 'kube-system' ? [] : [namespace],
     configuration,
+    // removed from a host that leaves the cluster: NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'cards', of: knownNics },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration] },

@@ -5,7 +5,6 @@ import { registryBinaryName } from '../../../catalog/binaries.ts';
 import { certificate, secret } from '../../../model/content.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
 import { pkiNames } from '../../../model/pki-names.ts';
-import type { HealthCheck } from '../../../plan/resources/health-check.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { port } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
@@ -109,13 +108,13 @@ export const cluster = registry({
         node,
         needs: [stepId(install, node)],
         risk: 'read-only',
-        resources: [{ kind: 'proof', proof: registryHealthCheck(port, node, path), timeoutSeconds: 60 }],
+        resources: [registryHealthCheck(port, node, path)],
       }));
     },
     serves: {
       ...registryPair,
       // nodes use another master's registry while this one restarts
-      renewed: (node) => [service(port, node), { kind: 'proof', proof: registryHealthCheck(port, node, ''), timeoutSeconds: 60 }],
+      renewed: (node) => [service(port, node), registryHealthCheck(port, node, '')],
     },
   }),
 });
@@ -135,14 +134,15 @@ const service = (port: number, node: ComponentNode): Resource => ({
   unit: layout.registryUnit,
   started: true,
   watch: [binary, config, certificatePath, key, unit],
+  // the readiness probe
   serves: { argv: query(port, node, ''), restart: true, timeoutSeconds: 60 },
 });
 
-/** Checks that the registry on a master uses the certificate on the host and serves a path. */
-const registryHealthCheck = (port: number, node: ComponentNode, path: string): HealthCheck => ({
-  name: 'serves',
-  certificate: certificatePath,
-  query: query(port, node, path),
+/** A health check (resource kind `proof`): the registry on a master uses the certificate on the host and serves a path. */
+const registryHealthCheck = (port: number, node: ComponentNode, path: string): Resource => ({
+  kind: 'proof',
+  proof: { name: 'serves', certificate: certificatePath, query: query(port, node, path) },
+  timeoutSeconds: 60,
 });
 
 /**

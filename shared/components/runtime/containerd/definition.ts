@@ -83,6 +83,7 @@ export const containerd = runtime({
           unit: layout.containerdUnit,
           started: true,
           watch: [...binaries.map(({ path }) => path), layout.containerdConfig, unit],
+          // the readiness probe
           serves: criProbe,
         },
       ];
