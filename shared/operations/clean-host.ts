@@ -11,7 +11,7 @@ import { trust } from './planner/trust.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { defaultStorage } from '../spec/resolve.ts';
-import * as leaving from '../plan/steps/node-lifecycle.ts';
+import * as lifecycle from '../plan/steps/node-lifecycle.ts';
 import { autoRenewal } from '../templates/auto-renewal.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
 import { laterSysctlFiles } from '../templates/sysctl.ts';
@@ -52,16 +52,16 @@ export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: re
   return [
     {
       ...step,
-      kind: leaving.clean,
+      kind: lifecycle.clean,
       needs,
       risk: 'irreversible',
       resources: [...stopAndRelease(spec, node), ...removeTrees(kubernetesPaths(spec, node))],
     },
-    { ...step, kind: leaving.restoreHost, needs: [stepId(leaving.clean, node)], resources: restoreHostSettings(spec, node) },
+    { ...step, kind: lifecycle.restoreHost, needs: [stepId(lifecycle.clean, node)], resources: restoreHostSettings(spec, node) },
     {
       ...step,
-      kind: leaving.removeBarqueFiles,
-      needs: [stepId(leaving.restoreHost, node)],
+      kind: lifecycle.removeBarqueFiles,
+      needs: [stepId(lifecycle.restoreHost, node)],
       risk: 'irreversible',
       resources: [...backups, ...removeTrees([...installationPaths(spec), ...statePaths])],
     },
@@ -76,6 +76,7 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
     cleared('pods', layout.containerdSocket),
     cleared('rules', 'KUBE-|CNI-', layout.containerdSocket),
     ...resolveNetwork(network.plugin).traces,
+    // `cards` are network interfaces
     cleared('cards', 'kube-ipvs0'),
     noService(layout.etcdUnit),
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),

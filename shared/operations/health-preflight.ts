@@ -40,10 +40,12 @@ export function healthPreflight(
       : [];
   });
   // the cluster's state is checked separately, against the operation's `allowedIn`
-  const faults = diagnoses.filter(({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state');
-  const isEndpointDown = faults.some(({ problem: { code } }) => code === 'health.endpoint-down');
-  const blockers = faults.filter((one) => blocksOperation(one, operation, isEndpointDown));
-  const others = faults.filter((one) => !blockers.includes(one)).slice(0, maxWarnings);
+  const findings = diagnoses.filter(
+    ({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state',
+  );
+  const isEndpointDown = findings.some(({ problem: { code } }) => code === 'health.endpoint-down');
+  const blockers = findings.filter((one) => blocksOperation(one, operation, isEndpointDown));
+  const others = findings.filter((one) => !blockers.includes(one)).slice(0, maxWarnings);
   return {
     refused: [
       ...blockers.map(({ problem: finding }) => withReleasedCode(finding)),
@@ -79,6 +81,7 @@ export function ignoreDownNodesInChecks(
   if (downNodes.length === 0) return [...steps];
   const isUp = ({ name }: HealthCheckHost): boolean => !downNodes.some((one) => one.name === name);
   const ignoreDownNodes = (resource: Resource): Resource => {
+    // `proof` is the resource kind of a health check
     if (resource.kind !== 'proof') return resource;
     const { proof: check } = resource;
     if (check.name === 'nodes-ready') return { ...resource, proof: { ...check, nodes: check.nodes.filter(isUp) } };
@@ -106,14 +109,14 @@ function writesFile(layout: HostLayout, resource: Resource, path: string): boole
  */
 function startsWithoutFile(
   layout: HostLayout,
-  { path, user }: TrackedFile,
+  { path, user: consumer }: TrackedFile,
   changes: readonly Resource[],
   isEndpointDown: boolean,
 ): boolean {
   const isAwaited = ({ component }: { readonly component: string }): boolean =>
-    component === user || (isEndpointDown && path.startsWith(layout.staticPods));
+    component === consumer || (isEndpointDown && path.startsWith(layout.staticPods));
   const starts = (one: Resource): boolean =>
-    one.kind === 'service' ? one.unit === user : one.kind === 'static-pods' && one.pods.some(isAwaited);
+    one.kind === 'service' ? one.unit === consumer : one.kind === 'static-pods' && one.pods.some(isAwaited);
   const checksVip = (one: Resource): boolean => one.kind === 'proof' && one.proof.name === 'single-vip';
   const isNeeded = changes.some(starts) || (isEndpointDown && path.startsWith(layout.staticPods) && changes.some(checksVip));
   return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved' && one.to === path));
@@ -144,6 +147,7 @@ function blocksOperation(
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
   if (isLost && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
+  // `lacks` lists the components without redundancy
   if (code === 'health.single-point') return !isResumed && [params['lacks']].flat().includes('endpoint');
   // a mount may be made persistent in ways that the health check does not detect
   if (restarts === 'hosts') return question === 'reboot' && code !== 'health.mount-transient';

@@ -15,7 +15,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Site } from '../cluster/site.ts';
 import type { NamedNode } from '../spec/resolve.ts';
 import * as core from '../plan/steps/core.ts';
-import * as leaving from '../plan/steps/node-lifecycle.ts';
+import * as lifecycle from '../plan/steps/node-lifecycle.ts';
 import { type MembershipResources, stepId } from '../plan/step-draft.ts';
 import type { FoundCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
@@ -85,7 +85,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
   const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: 'leave',
-    kind: leaving.updateNodeLists,
+    kind: lifecycle.updateNodeLists,
     node,
     needs,
     resources: [

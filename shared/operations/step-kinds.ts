@@ -5,7 +5,7 @@ import type { Language } from '../model/language.ts';
 import * as backup from '../plan/steps/backup.ts';
 import * as core from '../plan/steps/core.ts';
 import * as etcd from '../plan/steps/etcd.ts';
-import * as leaving from '../plan/steps/node-lifecycle.ts';
+import * as lifecycle from '../plan/steps/node-lifecycle.ts';
 import * as healthChecks from '../plan/steps/health-checks.ts';
 import * as renewal from '../plan/steps/renewal.ts';
 import * as settings from '../plan/steps/settings.ts';
@@ -19,7 +19,7 @@ export const stepKinds: readonly StepKind[] = [
   ...[...endpointChoices, ...networkChoices, ...runtimeChoices, ...registryChoices].flatMap(({ steps }) => steps),
   ...Object.values(healthChecks),
   ...Object.values(renewal),
-  ...Object.values(leaving),
+  ...Object.values(lifecycle),
   ...Object.values(backup),
   ...Object.values(settings),
   ...Object.values(etcd),

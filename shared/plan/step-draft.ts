@@ -14,7 +14,7 @@ export interface StepDraft<Node extends Named = Named> {
   /** The node where it runs. */
   readonly node: Node;
   /** The node that the step acts on, if it runs on another one. That node may be unreachable, or not exist yet. */
-  readonly of?: Named;
+  readonly target?: Named;
   readonly needs?: readonly string[];
   readonly risk?: Risk;
   readonly gated?: true;
@@ -41,8 +41,8 @@ export interface MembershipResources {
 export const stepId = ({ title }: StepKind, node: Named): StepId => `${title}/${node.name}`;
 
 /** Builds a step from its draft. @param priority among the steps that are ready, the highest starts first */
-export const step = ({ kind, node, of = node, ...draft }: StepDraft, priority: number): Step => ({
-  id: stepId(kind, of),
+export const step = ({ kind, node, target = node, ...draft }: StepDraft, priority: number): Step => ({
+  id: stepId(kind, target),
   phase: draft.phase,
   title: kind.title,
   host: node.name,

@@ -3,6 +3,7 @@ import { backUpRequest } from './request.ts';
 
 export const backUpOperation = clusterOperation(backUpRequest, {
   planner: async () => (await import('./back-up.ts')).backUp,
+  // `standing`: running, `silent`: unresponsive, `locked-out`: rejects all credentials
   allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
   readOnly: true,
   resumable: 'until-done',

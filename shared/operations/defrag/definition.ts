@@ -3,6 +3,7 @@ import { defragRequest } from './request.ts';
 
 export const defragOperation = clusterOperation(defragRequest, {
   planner: async () => (await import('./defrag.ts')).defrag,
+  // `standing`: running, `silent`: unresponsive
   allowedIn: ['standing', 'degraded', 'silent'],
   titles: {
     en: {

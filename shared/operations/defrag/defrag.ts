@@ -127,6 +127,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
 /** A worker that was already not Ready must not fail the defragmentation. */
 function excludeUnhealthyWorkers(cluster: FoundCluster): FoundCluster {
   const { state, nodes, unreachable } = cluster;
+  // `away` lists the unhealthy hosts
   const unhealthyHosts = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
   const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);
   return {

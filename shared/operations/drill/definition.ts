@@ -5,6 +5,7 @@ import { drillSteps } from './steps.ts';
 export const drillOperation = clusterOperation(drillRequest, {
   planner: async () => (await import('./drill.ts')).drill,
   // its own preflight refuses a degraded cluster, with the cause
+  // `standing`: running
   allowedIn: ['standing', 'degraded'],
   steps: drillSteps,
   readOnly: true,

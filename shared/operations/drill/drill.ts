@@ -95,11 +95,11 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
     // named after the cluster, because the master that runs these steps need not be the fault's target
     const injections = faults.map((one) => ({
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
-      of: spec,
+      target: spec,
     }));
     const steps = [start, ...injections, end].map((one, at, all) => ({
       ...one,
-      needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, of: subject = node }) => stepId(kind, subject)),
+      needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, target = node }) => stepId(kind, target)),
     }));
     const cleanup = { after: stepId(kinds.startProbes, first), unless: stepId(kinds.deleteProbes, first), timeoutSeconds: 60 };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
@@ -119,7 +119,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
         ...[...nodes, ...endpointHosts]
           .filter(({ name }) => affectedHosts(faults).has(name))
           .map((node): CleanupStep => ({ ...step(kinds.healFault, [healCommand]), node, ...cleanup })),
-        { ...end, of: { name: `${first.name}@cleanup` }, ...cleanup },
+        { ...end, target: { name: `${first.name}@cleanup` }, ...cleanup },
       ],
       setup,
       notes: () => buildNotes(setup, faults, worker),
@@ -161,6 +161,7 @@ function buildSetup(
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
     podSubnet: spec.network.podSubnet,
+    // `ordered` is the time of the request
     namespace: `barque-drill-${request.ordered}`,
     probes,
   };
@@ -168,6 +169,7 @@ function buildSetup(
 
 const buildHealthChecks = (cluster: FoundCluster): HealthCheckResource[] => [
   healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => apiServerUrl(cluster, node)) }, 240),
+  // keeps only the health checks (`proof`)
   ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'proof')),
 ];
 

@@ -76,7 +76,8 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
   const endpointHostCount = listedEndpointHosts(spec).length;
   const declared = findDeclaredHosts(spec.endpoint.kind);
   if (declared && endpointHostCount === 1) return [declared.problems.single()];
-  return state.kind === 'standing' && unreachable.length === 0 && wantedEndpointHosts(cluster).length === endpointHostCount
+  const isRunning = state.kind === 'standing';
+  return isRunning && unreachable.length === 0 && wantedEndpointHosts(cluster).length === endpointHostCount
     ? []
     : [problem('drill.degraded', {})];
 }

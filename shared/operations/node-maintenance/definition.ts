@@ -18,6 +18,7 @@ const zh = {
 
 export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   planner: async () => (await import('./maintenance.ts')).maintenance,
+  // `standing`: running
   allowedIn: ['standing', 'degraded'],
   titles: {
     en: {

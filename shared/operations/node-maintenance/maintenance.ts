@@ -67,13 +67,13 @@ function buildSteps(
   if (action === 'uncordon')
     return nodes.map((node) => ({
       ...onMaster,
-      of: node,
+      target: node,
       kind: kinds.uncordon,
       resources: labels.map((label) => uncordonCommand(first.layout, node, label)),
     }));
   const cordons = nodes.map((node): StepDraft => ({
     ...onMaster,
-    of: node,
+    target: node,
     kind: kinds.cordon,
     resources: [cordonCommand(first.layout, node, cordonLabels.maintenance)],
   }));

@@ -32,15 +32,15 @@ export const endpointNeeds: FactsNeeds = { paths: endpointChoices.flatMap(({ rev
 /** Phase 9: the endpoint. Its steps on the first master come before init. */
 export function endpoint(site: Site): StepDraft[] {
   const { spec } = site;
-  const place = componentContext(site);
+  const context = componentContext(site);
   const { steps, peers } = resolveEndpoint(spec.endpoint);
   const { revisionFile } = findChoice(endpointChoices, spec.endpoint.kind);
-  return steps(place).map((draft): StepDraft => {
+  return steps(context).map((draft): StepDraft => {
     const { node, resources } = draft;
     if (!peers) return draft;
     const canReload = revisionFile === undefined || node.facts.present.includes(revisionFile);
     const restartResources = runningEndpointResources(site, node, resources);
-    return { ...draft, names: { whom: 'masters', resources: canReload ? peers(place, node) : restartResources, first: true } };
+    return { ...draft, names: { whom: 'masters', resources: canReload ? peers(context, node) : restartResources, first: true } };
   });
 }
 
@@ -126,4 +126,5 @@ function applications({ spec, bundle, first }: Site): StepDraft[] {
 }
 
 /** The ids of these steps, for steps that wait for them. */
-export const stepIds = (drafts: readonly StepDraft[]): StepId[] => drafts.map(({ kind, node, of = node }) => stepId(kind, of));
+export const stepIds = (drafts: readonly StepDraft[]): StepId[] =>
+  drafts.map(({ kind, node, target = node }) => stepId(kind, target));

@@ -25,6 +25,7 @@ import { leafCertificateFiles } from './leaf-files.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
+import { healthCheck } from './restart.ts';
 
 const kubeadm = `${layout.bin}/kubeadm`;
 const kubeletConf = '/etc/kubernetes/kubelet.conf';
@@ -118,6 +119,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
         kind: 'command',
         unit: 'kubeadm',
         argv,
+        // runs instead of `argv` after an interrupted attempt
         again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
         // init installs the add-ons last
         done: kubectl(
@@ -127,6 +129,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
         guard: {
           absent: layout.completed,
           // with stacked etcd kubeadm itself refuses a data directory that is not empty
+          // `silent` is a command that must print nothing
           ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
         },
         tells: diagnostics,
@@ -189,11 +192,10 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
 const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
     ? { kind: 'absent', path: layout.etcdFounding }
-    : {
-        kind: 'proof',
-        proof: { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPki(spec, layout) },
-        timeoutSeconds: 60,
-      };
+    : healthCheck(
+        { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPki(spec, layout) },
+        60,
+      );
 
 /** The kubeadm configuration, the API server's extra files, and this node's kubelet files. */
 function configuration(site: Site, node: SiteNode, renderConfig: typeof kubeadmInit): Resource[] {
@@ -280,7 +282,7 @@ function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandRes
     inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
     tells: diagnostics,
     // A load balancer may route to an API server that has just started, which denies everything until it has loaded the RBAC
-    // roles
+    // roles, so this failure is retried
     passing: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },
     timeoutSeconds: 600,
     undo: 'irreversible',

@@ -24,6 +24,7 @@ import type { DrainFields } from '../drain-fields.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
 import type { StepDraft } from './step.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
+import { healthCheck } from './restart.ts';
 
 type DrainedNode = Pick<NamedNode, 'name' | 'hostname'>;
 /** The master that runs kubectl. */
@@ -57,7 +58,7 @@ export interface DrainOptions {
   /** Whether pods without a controller may be lost. */
   readonly losePods?: boolean | undefined;
   /** Whether the hosts are permanently down, along with their pods. */
-  readonly isOff?: boolean;
+  readonly isHostLost?: boolean;
   /** How long each drain waits, in seconds. */
   readonly seconds?: number;
   /** The time of the answers, in ms since the epoch. Without it every terminating pod counts as stuck. */
@@ -72,15 +73,16 @@ export function checkDrain(
   { name: master, layout }: Master,
   nodes: readonly DrainedNode[],
   answerTo: AnswerTo,
-  { losePods = false, isOff = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
+  { losePods = false, isHostLost = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<Intent, 'refused' | 'warnings'> {
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
   const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
   const nodeImages = parseNodeImages(answer(nodeImagesQuery(layout)).output);
+  // the problem codes of a drain begin with `leave`
   const problems = nodes.flatMap(({ name: host, hostname }): Problem[] => {
     const pods = answer(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);
-    const eviction = isOff ? undefined : analyzeEviction(pods, budgets.output);
+    const eviction = isHostLost ? undefined : analyzeEviction(pods, budgets.output);
     const { bare: barePods = [], scratch: emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
     const evicted = eviction?.leaving.map(({ name }) => name) ?? [];
@@ -102,7 +104,7 @@ export function checkDrain(
   ];
   return {
     refused: [
-      ...failedQueryProblems([['persistentvolumes', volumes], ...(isOff ? [] : podAnswers)]),
+      ...failedQueryProblems([['persistentvolumes', volumes], ...(isHostLost ? [] : podAnswers)]),
       ...problems.filter(({ code }) => code === 'leave.bare-pods'),
     ],
     warnings: problems.filter(({ code }) => code !== 'leave.bare-pods'),
@@ -111,6 +113,7 @@ export function checkDrain(
 
 /** The Node objects, as listed by the first API server that responds. */
 export const listKubeNodes = ({ observed }: Pick<FoundCluster, 'observed'>): readonly KubeNode[] =>
+  // `answers`: the API server responded
   observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
 
 /** Reports NotReady nodes: an evicted pod is deleted only when its kubelet confirms the termination. */
@@ -124,7 +127,7 @@ export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
   host,
   argv: [
     ...kubectl(layout, 'get', 'nodes', '-o'),
-    `jsonpath={range .items[*]}{.metadata.name} {.spec.unschedulable}/{.metadata.labels.${cordonLabels.turn}}{"\\n"}{end}`,
+    `jsonpath={range .items[*]}{.metadata.name} {.spec.unschedulable}/{.metadata.labels.${cordonLabels.rollingUpdate}}{"\\n"}{end}`,
   ],
 });
 
@@ -145,11 +148,8 @@ export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) =>
 }
 
 /** Waits until the workloads that were evicted from a node are as available as before. @param sharedWith only those with pods on these nodes */
-export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: readonly string[]): Resource => ({
-  kind: 'proof',
-  proof: { name: 'workloads-available', node: hostname, ...(sharedWith && { sharedWith }) },
-  timeoutSeconds: drainSeconds,
-});
+export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: readonly string[]): Resource =>
+  healthCheck({ name: 'workloads-available', node: hostname, ...(sharedWith && { sharedWith }) }, drainSeconds);
 
 /** Removes the annotation that a drain wrote for `workloadsAvailable`. */
 export const clearEvictedAnnotation = (layout: HostLayout, { name, hostname }: DrainedNode): CommandResource => ({
@@ -179,14 +179,15 @@ export function sequentialDrains(
     const drainStep: StepDraft = {
       ...{
         ...placement,
-        of: target,
+        target,
         kind: kinds.drain,
         needs: previous ? [stepId(kinds.awaitSharedWorkloads, previous)] : needs,
       },
+      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       resources: [{ kind: 'drained', node: target.hostname, isOff: false, notesWorkloads: hasNext, ...drain }],
     };
     const waitStep: StepDraft = {
-      ...{ ...placement, of: target, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, target)] },
+      ...{ ...placement, target, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, target)] },
       resources: [workloadsAvailable(target, hostnames), clearEvictedAnnotation(placement.node.layout, target)],
     };
     return hasNext ? [drainStep, waitStep] : [drainStep];
@@ -213,11 +214,11 @@ function failedQueryProblems(answers: readonly ListAnswer[]): Problem[] {
 }
 
 /**
- * The labels on nodes that Barque has cordoned: during a rolling update (`turn`), or until the operator uncordons them
+ * The labels on nodes that Barque has cordoned: during a rolling update, or until the operator uncordons them
  * (`maintenance`). A label is set and removed in the same request as the cordon, so the two stay consistent after any
  * interruption.
  */
-export const cordonLabels = { turn: 'barque-cordoned', maintenance: 'barque-maintenance' } as const;
+export const cordonLabels = { rollingUpdate: 'barque-cordoned', maintenance: 'barque-maintenance' } as const;
 type CordonLabel = (typeof cordonLabels)[keyof typeof cordonLabels];
 
 /** Cordons and labels a node. A node that is already cordoned does not get the label. */

@@ -37,6 +37,7 @@ export function etcd(site: Site): StepDraft[] {
       risk: 'read-only',
       resources: [
         {
+          // a health check
           kind: 'proof',
           proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPki(site.spec, site.first.layout) },
           timeoutSeconds: 60,
@@ -149,7 +150,7 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
       phase: 'etcd',
       kind: core.etcdAddLearner,
       node: first,
-      of: node,
+      target: node,
       needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdPromoteLearner, previous)])],
       resources: [change(hasData(node) ? 'listed' : 'unstarted', addMemberTimeoutSeconds)],
     },
@@ -157,7 +158,7 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
       phase: 'etcd',
       kind: core.etcdPromoteLearner,
       node: first,
-      of: node,
+      target: node,
       needs: [stepId(core.etcd, node)],
       resources: [change('voter', catchUpTimeoutSeconds)],
     },

@@ -8,6 +8,7 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 
 /** Opens a node's firewalls for cluster traffic. Empty if none is active, or if the spec leaves them to the operator. */
 export const nodeFirewallResources = (site: Site, node: SiteNode): Resource[] =>
+  // `leave`: the operator manages the firewall
   site.spec.firewall === 'leave' || node.facts.firewalls.length === 0
     ? []
     : firewallResources(node.facts.firewalls, nodeFirewallRules(site, node));

@@ -1,5 +1,5 @@
 import { resolveEndpoint } from '../../components/chosen.ts';
-import { healthCheckHosts, type HealthCheckResource } from '../../plan/resources/health-check.ts';
+import { healthCheckHosts, type HealthCheck } from '../../plan/resources/health-check.ts';
 import type { Site } from '../../cluster/site.ts';
 import * as healthCheckKinds from '../../plan/steps/health-checks.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -8,6 +8,7 @@ import { etcdClientPki } from './etcd.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 import { verifyEndpointHosts } from './endpoint-hosts.ts';
+import { healthCheck } from './restart.ts';
 
 /** Verifies after all of these steps that the cluster still works. The etcd check is skipped while a master is unreachable. */
 export function healthChecksAfter(
@@ -22,14 +23,14 @@ export function healthChecksAfter(
   steps: readonly StepDraft[],
 ): StepDraft[] {
   const { vip } = resolveEndpoint(spec.endpoint);
-  const needs = steps.map(({ kind, node, of = node }) => stepId(kind, of));
-  const checkStep = (kind: StepKind, healthCheck: HealthCheckResource['proof'], timeoutSeconds: number): StepDraft => ({
+  const needs = steps.map(({ kind, node, target = node }) => stepId(kind, target));
+  const checkStep = (kind: StepKind, check: HealthCheck, timeoutSeconds: number): StepDraft => ({
     phase: 'verify',
     kind,
     node: first,
     needs,
     risk: 'read-only',
-    resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
+    resources: [healthCheck(check, timeoutSeconds)],
   });
   return [
     checkStep(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),

@@ -22,18 +22,18 @@ export function packages(site: Site): StepDraft[] {
 
 export function runtime(site: Site, node: SiteNode): StepDraft {
   const { runtime, registry } = site.spec;
-  const place = componentContext(site);
-  const { mirror: buildMirror, serves } = resolveRegistry(registry);
-  const mirror = buildMirror?.(place, node);
+  const context = componentContext(site);
+  const { mirror: buildMirror, serves: clusterRegistry } = resolveRegistry(registry);
+  const mirror = buildMirror?.(context, node);
   const { resources, servers } = resolveRuntime(runtime);
   return {
     phase: 'packages',
     kind: core.runtime,
     node,
-    resources: resources(place, node, mirror),
+    resources: resources(context, node, mirror),
     ...(mirror &&
-      (serves || mirror.login !== undefined) && {
-        names: { whom: serves ? 'masters' : 'always', resources: servers(place, mirror) },
+      (clusterRegistry || mirror.login !== undefined) && {
+        names: { whom: clusterRegistry ? 'masters' : 'always', resources: servers(context, mirror) },
       }),
   };
 }

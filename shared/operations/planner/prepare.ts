@@ -48,7 +48,7 @@ type PrepareStep = Pick<StepDraft, 'kind' | 'resources' | 'names'>;
 /** The optional preparation steps of a node, in order. They depend on the spec and on what already runs on the host. */
 function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
   const { packages } = preparations;
-  const place = componentContext(site);
+  const context = componentContext(site);
   const rules = nodeFirewallResources(site, node);
   const setsPermissive = site.spec.selinux === 'permissive' && ['enforcing', 'permissive'].includes(node.facts.selinux);
   return [
@@ -58,7 +58,7 @@ function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
     {
       kind: packages.step,
       resources: [
-        ...packages.resources(site.spec.packages, place, node),
+        ...packages.resources(site.spec.packages, context, node),
         ...(waitsForModules(site, node) ? kernelResources(site, node) : []),
       ],
     },
@@ -98,6 +98,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   // before any change, so that every changed host shows which cluster it belongs to
   { kind: 'file', path: layout.mark, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
+  // saves their original values
   { kind: 'noted', settings: changedSysctls },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName

@@ -2,7 +2,7 @@ import { resolveEndpoint } from '../../components/chosen.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import * as leaving from '../../plan/steps/node-lifecycle.ts';
+import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import type { Risk, StepId } from '../../plan/plan.ts';
 import type { Phase } from '../../plan/phases.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -67,7 +67,7 @@ export function rollingUpdate(
 ): StepDraft[] {
   const batches = splitIntoBatches(nodes, update.batch ?? 1);
   return batches.flatMap((batch, i) => {
-    const last = update.drain ? leaving.awaitWorkloads : update.returnStep;
+    const last = update.drain ? lifecycle.awaitWorkloads : update.returnStep;
     const needs = batches[i - 1]?.map((previous) => stepId(last, previous)) ?? update.needs;
     const nodeUpdates = batch.map((node) => ({ node, nodeUpdate: planNode(node) }));
     // nodes in a batch may run replicas of the same workload, so each drain waits for the workloads that the previous one evicted
@@ -76,10 +76,10 @@ export function rollingUpdate(
       const index = drained.indexOf(node);
       const previous = drained[index - 1];
       const laterHostnames = index < 0 ? [] : drained.slice(index + 1).map(({ hostname }) => hostname);
-      const nodeNeeds = previous ? [stepId(leaving.awaitSharedWorkloads, previous)] : needs;
+      const nodeNeeds = previous ? [stepId(lifecycle.awaitSharedWorkloads, previous)] : needs;
       const waitStep: StepDraft = {
-        ...{ phase: update.phase, kind: leaving.awaitSharedWorkloads, node: site.first, of: node, risk: 'read-only' },
-        ...{ needs: [stepId(leaving.drain, node)], resources: [workloadsAvailable(node, laterHostnames)] },
+        ...{ phase: update.phase, kind: lifecycle.awaitSharedWorkloads, node: site.first, target: node, risk: 'read-only' },
+        ...{ needs: [stepId(lifecycle.drain, node)], resources: [workloadsAvailable(node, laterHostnames)] },
       };
       return [
         ...nodeSteps(site, node, { ...update, needs: nodeNeeds }, nodeUpdate),
@@ -110,7 +110,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = nodeUpdate;
   const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // only masters have credentials for kubectl and etcdctl
-  const onMaster = { phase, node: node.master ? node : site.first, of: node };
+  const onMaster = { phase, node: node.master ? node : site.first, target: node };
   const { layout } = onMaster.node;
   const pki = etcdClientPki(site.spec, layout);
   const others = site.masters.filter((master) => master !== node);
@@ -127,6 +127,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
     hasPeers && releasesVip
       ? [ready(others), ...(vipRelease ? [{ ...healthCheck(vipRelease.proof, 60), ...skipUnderNospace }] : [])]
       : [];
+  // the check `follows` transfers the leadership if this member has it
   const moveLeader = hasPeers ? [healthCheck({ name: 'follows', pki }, 60)] : [];
   const changeEtcd =
     node.master && etcdChanges.length > 0
@@ -137,7 +138,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
     ...(drain
       ? [
           healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
-          uncordonCommand(layout, node, cordonLabels.turn),
+          uncordonCommand(layout, node, cordonLabels.rollingUpdate),
         ]
       : []),
     // after the uncordon: system pods may have no other node to run on
@@ -146,11 +147,12 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
 
   const drainResources = drain &&
     needsEviction(nodeUpdate) && [
-      cordonCommand(layout, node, cordonLabels.turn),
+      cordonCommand(layout, node, cordonLabels.rollingUpdate),
+      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [
-    ...(drainResources ? [{ ...onMaster, kind: leaving.drain, resources: drainResources }] : []),
+    ...(drainResources ? [{ ...onMaster, kind: lifecycle.drain, resources: drainResources }] : []),
     ...(before ? [{ phase, node, ...before }] : []),
     { phase, kind, node, ...(risk && { risk }), resources: [...releaseVip, ...changeEtcd, ...changes] },
     ...(after ? [{ phase, node, ...after }] : []),
@@ -160,7 +162,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
       ? [
           {
             ...onMaster,
-            kind: leaving.awaitWorkloads,
+            kind: lifecycle.awaitWorkloads,
             resources: [workloadsAvailable(node), clearEvictedAnnotation(layout, node)],
           },
         ]
@@ -174,12 +176,14 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
 
 /** Uncordons a node whose drain fails or is cancelled. A node whose change fails stays cordoned. */
 export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupStep[] =>
-  steps.flatMap(({ phase, kind, node, of = node, resources }) =>
+  steps.flatMap(({ phase, kind, node, target = node, resources }) =>
     resources.flatMap((resource): CleanupStep[] => {
       if (resource.kind !== 'drained') return [];
-      const drain = stepId(kind, of);
-      const resources = [uncordonCommand(node.layout, { name: of.name, hostname: resource.node }, cordonLabels.turn)];
-      return [{ phase, kind: leaving.uncordon, node, of, after: drain, unless: drain, timeoutSeconds: 60, resources }];
+      const drain = stepId(kind, target);
+      const resources = [
+        uncordonCommand(node.layout, { name: target.name, hostname: resource.node }, cordonLabels.rollingUpdate),
+      ];
+      return [{ phase, kind: lifecycle.uncordon, node, target, after: drain, unless: drain, timeoutSeconds: 60, resources }];
     }),
   );
 

@@ -23,6 +23,7 @@ import type { StepDraft } from './step.ts';
  */
 export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
   const { scope } = site;
+  // `create` plans a new cluster; `follow` updates an existing one
   const selected =
     scope.kind === 'create' ? drafts.filter((draft) => !isServing(scope, draft)) : stepsForExistingCluster(site, scope, drafts);
   const ids = new Set(selected.map(idOf));
@@ -30,8 +31,8 @@ export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
 }
 
 /** The name of the node that a step acts on. */
-const targetName = ({ node, of = node }: StepDraft): string => of.name;
-const idOf = ({ kind, node, of = node }: StepDraft): StepId => stepId(kind, of);
+const targetName = ({ node, target = node }: StepDraft): string => target.name;
+const idOf = ({ kind, node, target = node }: StepDraft): StepId => stepId(kind, target);
 
 /** A healthy etcd member is never changed when a deployment is resumed. */
 const isServing = ({ serving }: Extract<Scope, { kind: 'create' }>, { kind, node }: StepDraft): boolean =>

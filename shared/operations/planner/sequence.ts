@@ -19,7 +19,7 @@ export function inSequence(stages: readonly Stage[]): { readonly steps: StepDraf
     const labelled = (name: string): string => (label === undefined ? name : `${name}@${label}`);
     const renamed = <S extends Omit<StepDraft, 'needs'>>(step: S): S => ({
       ...step,
-      of: { name: labelled((step.of ?? step.node).name) },
+      target: { name: labelled((step.target ?? step.node).name) },
     });
     const stageIds = new Set(stepIds(steps));
     const drafts = steps.map((step): StepDraft => {

@@ -5,10 +5,10 @@ import type { HostLayout } from '../../model/host-layout.ts';
 // Go accepts a certificate that is itself in the trust store (crypto/x509, Certificate.Verify). If a client trusts only one leaf
 // certificate and no CA, a successful connection shows that exactly this certificate is served, without openssl on the host.
 
-type Serves = Extract<HealthCheck, { name: 'serves' }>;
+type ServedCertificateCheck = Extract<HealthCheck, { name: 'serves' }>;
 
 /** The API server at a URL serves the certificate that is on its node. */
-export function apiServerServes(layout: HostLayout, server: string): Serves {
+export function apiServerServes(layout: HostLayout, server: string): ServedCertificateCheck {
   const certificate = `${layout.kubernetesPki}/apiserver.crt`;
   return {
     name: 'serves',
@@ -22,7 +22,7 @@ export function apiServerServes(layout: HostLayout, server: string): Serves {
 }
 
 /** This host's etcd member serves this certificate, and accepts the client certificate. */
-export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): Serves => ({
+export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): ServedCertificateCheck => ({
   name: 'serves',
   certificate,
   query: [layout.etcdctl, ...etcdctl({ ...pki, ca: certificate }), 'endpoint', 'health'],
@@ -32,7 +32,7 @@ export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: 
  * The kubelet at an address serves the certificate that is on its node. The token is invalid on purpose: the kubelet refuses it,
  * but the TLS connection has shown the certificate. Without a token kubectl would ask for a user name.
  */
-export function kubeletServes(layout: HostLayout, address: string): Serves {
+export function kubeletServes(layout: HostLayout, address: string): ServedCertificateCheck {
   const certificate = `${layout.kubeletPki}/kubelet.crt`;
   return {
     name: 'serves',

@@ -44,19 +44,20 @@ export function findUnreadyPods(
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
   const ignoreUnreadyPods = (resource: Resource): Resource | [] => {
+    // `proof` is the resource kind of a health check
     if (resource.kind !== 'proof') return resource;
-    const { proof } = resource;
-    if (proof.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
+    const { proof: check } = resource;
+    if (check.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
     // an application's own check covers what this run installs, so it stays strict
-    if (proof.name !== 'rolled-out' && (proof.name !== 'system-pods-ready' || proof.of)) return resource;
-    const podsInScope = pods.filter(({ namespace }) => proof.namespaces.includes(namespace));
-    if (proof.name === 'system-pods-ready')
+    if (check.name !== 'rolled-out' && (check.name !== 'system-pods-ready' || check.of)) return resource;
+    const podsInScope = pods.filter(({ namespace }) => check.namespaces.includes(namespace));
+    if (check.name === 'system-pods-ready')
       return answer.status === 0
-        ? { ...resource, proof: { ...proof, except: podsInScope.map(toPodPattern), only: undefined } }
+        ? { ...resource, proof: { ...check, except: podsInScope.map(toPodPattern), only: undefined } }
         : resource;
     if (podsInScope.length === 0) return resource;
     const except = podsInScope.flatMap((pod) => (pod.owner?.kind === 'DaemonSet' && !isNetwork(pod) ? [pod.owner.name] : []));
-    return { ...resource, proof: { ...proof, except } };
+    return { ...resource, proof: { ...check, except } };
   };
   const descriptions = pods
     .filter(({ state }) => state !== 'Terminating')

@@ -15,6 +15,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts, verifyEndpointHosts } from './endpoint-hosts.ts';
 import { barqueFiles } from '../../model/layout.ts';
+import { healthCheck } from './restart.ts';
 
 /**
  * The workloads that Barque installs in kube-system. The user's own may be broken for reasons that no run can fix. Undefined with
@@ -33,6 +34,7 @@ export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' 
   namespaces: ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces],
   only: systemWorkloads(spec),
   hosts: healthCheckHosts(nodes),
+  // `away`: the nodes whose pods are ignored
   ...(unreachable.length > 0 && { away: unreachable.map(({ hostname }) => hostname) }),
 });
 
@@ -53,7 +55,7 @@ function balancerChecks({ spec, masters, unreachable, scope }: Site, needs: read
   const hasNewMaster = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
   if (balancer === undefined || !hasNewMaster || unreachable.some(({ master }) => master)) return [];
   const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
-  const resources = [{ kind: 'proof', proof: { name: 'api-servers-ready', servers }, timeoutSeconds: 90 } as const];
+  const resources = [healthCheck({ name: 'api-servers-ready', servers }, 90)];
   return masters.map((node) => ({
     phase: 'verify',
     kind: healthChecks.balancerServes,
@@ -70,13 +72,13 @@ export function verify(site: Site): StepDraft[] {
   const { vip } = resolveEndpoint(spec.endpoint);
   const { vxlanPort } = resolveNetwork(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
-  const checkStep = (kind: StepKind, healthCheck: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
+  const checkStep = (kind: StepKind, check: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
     kind,
     node: first,
     needs,
     risk: 'read-only',
-    resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
+    resources: [healthCheck(check, timeoutSeconds)],
   });
   // only in a new cluster: nodes that join later restart nothing elsewhere
   const spreadsDns = site.scope.kind === 'create' && nodes.length > 1;
@@ -112,19 +114,18 @@ export function verify(site: Site): StepDraft[] {
       node: first,
       needs: [stepId(healthChecks.systemPodsReady, first)],
       resources: [
-        ...(spreadsDns ? [{ kind: 'proof', proof: { name: 'dns-spread' }, timeoutSeconds: 60 } as const] : []),
-        {
-          kind: 'proof',
-          proof: {
+        ...(spreadsDns ? [healthCheck({ name: 'dns-spread' }, 60)] : []),
+        healthCheck(
+          {
             name: 'pod-network',
             nodes: nodes.map((n) => n.hostname),
             image: requireImage(site.bundle, archOf(site.first), repositories.busybox).name,
             dnsDomain: spec.network.dnsDomain,
             ...(vxlanPort !== undefined && nodes.length > 1 && { vxlanPort }),
           },
-          timeoutSeconds: 120,
-        },
-        ...(spreadsDns ? [{ kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 120 } as const] : []),
+          120,
+        ),
+        ...(spreadsDns ? [healthCheck({ name: 'dns-settled' }, 120)] : []),
         // this test runs pods, so it runs once for the same nodes; this file records that it passed
         { kind: 'file', path: `${barqueFiles.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
       ],

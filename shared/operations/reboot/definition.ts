@@ -6,6 +6,7 @@ import * as steps from './steps.ts';
 export const rebootOperation = clusterOperation(rebootRequest, {
   planner: async () => (await import('./reboot.ts')).reboot,
   // an interrupted reboot may leave the only API server unresponsive (`silent`)
+  // `standing`: running
   allowedIn: ['standing', 'degraded', 'silent'],
   steps: Object.values(steps),
   rebootsHosts: true,

@@ -60,7 +60,7 @@ export const reboot: Planner<RebootRequest> = {
     const requested = nodes.filter((node) => answerTo(requestedQuery(node, request)).status === 0);
     const rebooted = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
     const drain = drainPolicy(cluster, request);
-    const costs = drain
+    const drainFindings = drain
       ? checkDrain(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
     const remaining = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter(
@@ -91,10 +91,10 @@ export const reboot: Planner<RebootRequest> = {
         ...checkReachable(cluster, request),
         ...unknownServices,
         // a resumed run may find no API server; its drains still stop at pods without a controller
-        ...(isResumed ? [] : costs.refused),
+        ...(isResumed ? [] : drainFindings.refused),
       ],
       warnings: [
-        ...costs.warnings,
+        ...drainFindings.warnings,
         ...(drain ? cordonedNodeWarnings(cordons) : []),
         ...unready.warnings,
         ...(nodes.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),

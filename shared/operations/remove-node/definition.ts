@@ -4,6 +4,7 @@ import { removeNodeRequest } from './request.ts';
 
 export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   planner: async () => (await import('./remove-node.ts')).removeNodes,
+  // `standing`: running
   allowedIn: ['standing', 'degraded'],
   // an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,

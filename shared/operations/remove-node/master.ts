@@ -8,7 +8,7 @@ import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
-import * as leaving from '../../plan/steps/node-lifecycle.ts';
+import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { memberName } from '../../templates/etcd.ts';
 import type { FoundCluster } from '../operation.ts';
@@ -55,7 +55,7 @@ export function removeMasterSteps(
   needs: readonly StepId[],
 ): StepDraft[] {
   const pki = etcdClientPki(site.spec, layout);
-  const step = { phase: 'leave', of: target } as const;
+  const step = { phase: 'leave', target } as const;
   const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // after an interrupted run, a cleaned master has no leadership to give away
   const hasEtcdMember = cluster.observed.hosts.some(({ host: name, etcd }) => name === target.name && etcd !== undefined);
@@ -64,10 +64,11 @@ export function removeMasterSteps(
       ? []
       : [
           {
-            ...{ ...step, kind: leaving.releaseVip, node: host, needs },
+            ...{ ...step, kind: lifecycle.releaseVip, node: host, needs },
             resources: [
               healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => apiServerUrl(site, one)) }, 120),
               ...(vipRelease ? [healthCheck(vipRelease.proof, 60)] : []),
+              // transfers the etcd leadership if this member has it
               healthCheck({ name: 'follows', pki }, 60),
             ],
           },
@@ -75,8 +76,8 @@ export function removeMasterSteps(
   return [
     ...releaseSteps,
     {
-      ...{ ...step, kind: leaving.removeEtcdMember, node: site.first, risk: 'irreversible' as const },
-      needs: releaseSteps.length > 0 ? [stepId(leaving.releaseVip, target)] : needs,
+      ...{ ...step, kind: lifecycle.removeEtcdMember, node: site.first, risk: 'irreversible' as const },
+      needs: releaseSteps.length > 0 ? [stepId(lifecycle.releaseVip, target)] : needs,
       resources: [{ kind: 'etcd-member', member: memberName(target), wanted: 'absent', pki, timeoutSeconds: 120 }],
     },
   ];

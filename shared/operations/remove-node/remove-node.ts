@@ -8,7 +8,7 @@ import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Site } from '../../cluster/site.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
-import * as leaving from '../../plan/steps/node-lifecycle.ts';
+import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { cleanHostSteps } from '../clean-host.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
@@ -32,25 +32,26 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
     const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
+    // the addresses of the masters that were removed as lost
     const gone = isGone(request)
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;
     const site = remaining && { ...remaining, gone };
-    const options = { losePods: request.losePods, isOff: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
-    const costs = checkDrain(cluster.first, nodes, answerTo, options);
+    const options = { losePods: request.losePods, isHostLost: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
+    const drainFindings = checkDrain(cluster.first, nodes, answerTo, options);
     const unready = findUnreadyPods(cluster, answerTo, false);
     const refused = [
       ...checkRemovable(cluster, request),
       ...(masters.length > 0 ? checkQuorumAfterRemoval(cluster, request) : []),
-      ...costs.refused,
+      ...drainFindings.refused,
       // not checked for a lost master, which must go anyway: the nodes' clocks run free until the time source is changed
       ...(masters.length > 0 && site && !isGone(request) ? checkNextTimeSource(site) : []),
     ];
     return {
       refused,
       warnings: [
-        ...costs.warnings,
-        // both are expected of a lost host
+        ...drainFindings.warnings,
+        // a lost host is expected to be NotReady and to have unready pods
         ...(isGone(request) ? [] : [...notReadyNodeProblems(cluster, nodes), ...unready.warnings]),
         ...(removesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
         ...masters.flatMap((node) => loadBalancerWarnings(cluster, node)),
@@ -60,6 +61,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       ...(request.gone === 'replaced' && { replaced: request.nodes }),
       after: (record) => {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(gone && { gone: [...gone] }) };
+        // `left` lists the steps that the next apply must still run
         return site
           ? { ...updated, left: [...new Set([...(updated.left ?? []), ...missedByUnreachable(site, masters.length > 0)])] }
           : updated;
@@ -97,8 +99,10 @@ function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Prob
  */
 function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
   const host = { host: node };
+  // `signs` are the traces of the cluster on a host
   if (hosts.some((view) => view.host === node && view.signs.length > 0)) return [problem('leave.answers', {}, host)];
   const { hostname } = identityOf(record, node) ?? {};
+  // `answers`: the API server responded
   const isReady = hosts.some(
     ({ api }) => api?.kind === 'answers' && api.nodes.some(({ name, ready }) => name === hostname && ready),
   );
@@ -112,8 +116,9 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
     ? nodes.map((target): StepDraft[] => [
         {
           ...onFirstMaster,
-          of: target,
-          kind: leaving.drain,
+          target,
+          kind: lifecycle.drain,
+          // `isOff`: the host is permanently lost
           resources: [{ kind: 'drained', node: target.hostname, timeoutSeconds: drainSeconds, losesPods: true, isOff: true }],
         },
       ])
@@ -124,11 +129,15 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
     const drainIds = stepIds(drain.slice(-1));
     // masters are removed one at a time, because each removal changes the etcd quorum
     const master = target.master ? removeMasterSteps(cluster, site, target, host, [...drainIds, ...previousMasterIds]) : [];
-    const prerequisites = target.master ? [stepId(leaving.removeEtcdMember, target)] : drainIds;
+    const prerequisites = target.master ? [stepId(lifecycle.removeEtcdMember, target)] : drainIds;
     const hostCleanup = host === undefined ? [] : cleanHostSteps(cluster, host, prerequisites);
     // only after its kubelet has stopped, because a running kubelet would register the Node again
-    const nodeDeletion = deleteNodeStep(site, target, hostCleanup.length === 0 ? prerequisites : [stepId(leaving.clean, target)]);
-    if (target.master) previousMasterIds = [stepId(leaving.removeNode, target)];
+    const nodeDeletion = deleteNodeStep(
+      site,
+      target,
+      hostCleanup.length === 0 ? prerequisites : [stepId(lifecycle.clean, target)],
+    );
+    if (target.master) previousMasterIds = [stepId(lifecycle.removeNode, target)];
     return [...drain, ...master, ...hostCleanup, nodeDeletion];
   });
   const removesMasters = nodes.some(({ master }) => master);
@@ -137,16 +146,16 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
     ...updateRemainingNodes(
       site,
       removesMasters,
-      nodes.map((node) => stepId(leaving.removeNode, node)),
+      nodes.map((node) => stepId(lifecycle.removeNode, node)),
     ),
   ];
 }
 
 const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({
   phase: 'leave',
-  kind: leaving.removeNode,
+  kind: lifecycle.removeNode,
   node: first,
-  of: target,
+  target,
   needs,
   risk: 'irreversible',
   resources: [

@@ -12,6 +12,7 @@ const request = z.object({
 
 /** Replaces leaf certificates with new ones from the cluster's CAs. */
 export const renewOperation = engineOperation(request, {
+  // `standing`: running, `locked-out`: rejects all credentials
   allowedIn: ['standing', 'degraded', 'locked-out'],
   resumable: 'until-done',
   titles: {

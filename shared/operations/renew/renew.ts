@@ -37,7 +37,7 @@ export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): L
 }
 
 /**
- * Plans a renewal as a rolling update: each master in turn is taken out of service, receives its new certificates, restarts the
+ * Plans a renewal as a rolling update: one master at a time is taken out of service, receives its new certificates, restarts the
  * components that use them, passes its health checks, and returns to service. The kubelets follow. With `together`, all masters
  * are updated at once. Pure: an interrupted renewal is resumed by planning again and diffing against the hosts.
  */

@@ -66,7 +66,7 @@ export function registryResources({ spec }: RestartSite, node: SiteNode, leaves:
 export function kubeletResources({ spec }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
   const files = nodeCertificates(leaves, node, 'kubelet').flatMap(leafCertificateFiles);
   if (files.length === 0) return [];
-  const serves = kubeletHealthProbe(spec, node.layout);
+  const probe = kubeletHealthProbe(spec, node.layout);
   const client = kubeletClientCertPath(node.layout);
   return [
     ...files,
@@ -76,13 +76,13 @@ export function kubeletResources({ spec }: RestartSite, node: SiteNode, leaves: 
       unit: node.layout.kubeletUnit,
       started: true,
       watch: files.map((file) => file.path),
-      ...(serves && { serves }),
+      ...(probe && { serves: probe }),
     },
     ...(servesDefaultCertificate(spec) ? [healthCheck(kubeletServes(node.layout, node.nodeAddress), 60)] : []),
   ];
 }
 
-/** Whether the kubelets serve the certificate in their own directory. The spec's kubelet settings may select another one. */
+/** Whether the kubelets serve the certificate in their own directory. The spec may set `tlsCertFile` or `serverTLSBootstrap` instead. */
 const servesDefaultCertificate = ({ merge: { kubeadm } }: RestartSite['spec']): boolean =>
   kubeadm.kubelet['serverTLSBootstrap'] !== true && kubeadm.kubelet['tlsCertFile'] === undefined;
 

@@ -17,6 +17,7 @@ export type RepairRequest = z.infer<typeof repairRequest>;
 
 /** Fixes the health findings that need no manual action. It succeeds only if the cluster is healthy afterwards. */
 export const repairOperation = engineOperation(repairRequest, {
+  // `standing`: running, `silent`: unresponsive, `split`: diverged etcd data
   allowedIn: ['standing', 'degraded', 'silent', 'split'],
   steps: Object.values(steps),
   titles: {

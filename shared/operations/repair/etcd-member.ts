@@ -71,7 +71,7 @@ export function planMemberRebuild(
   });
   const [onTarget, onDonor] = [
     { phase: 'etcd', node },
-    { phase: 'etcd', node: donor, of: node },
+    { phase: 'etcd', node: donor, target: node },
   ] as const;
   const removeBootstrapMarker: Resource = { kind: 'absent', path: layout.etcdFounding };
   const promotion: StepDraft = { ...onDonor, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
@@ -122,6 +122,7 @@ export function planMemberRebuild(
       ...{ ...onTarget, kind: kinds.retireMember },
       resources: [
         healthCheck({ name: 'etcd-takes-member', asked: donor.name, member, pki }, 120),
+        // a healthy member first transfers the leadership, if it has it
         ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'follows', pki }, 60)] : []),
         ...stopResources,
         { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },

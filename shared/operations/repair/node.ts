@@ -16,7 +16,7 @@ import { kubeletSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { staticPods } from '../planner/restart.ts';
 import { type FileSource, workDirectory } from './sources.ts';
 
-/** The context that all parts of a repair share. */
+/** The context that all steps of a repair share. */
 export interface RepairContext {
   readonly site: Site;
   readonly source: FileSource;
@@ -24,7 +24,7 @@ export interface RepairContext {
   readonly requestedAt: string;
 }
 
-/** A node to repair, with the health of each of its components. */
+/** A node to repair, with whether each of its components is healthy (`yes` or `no`). */
 export interface RepairTarget extends ExaminedNode {
   readonly components: Components;
 }
@@ -37,24 +37,25 @@ function interruptedBy(fix: Fix): string | undefined {
 
 /** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
 export function findDisruption({ spec, node, components }: RepairTarget, fix: Fix): 'etcd' | 'api' | undefined {
-  const user = interruptedBy(fix);
-  if (user === undefined || !node.master) return undefined;
-  if (user === etcdUnitOrPod(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
-  const servesApi = user === 'kube-apiserver' || resolveEndpoint(spec.endpoint).pods?.some(({ name }) => name === user) === true;
-  return servesApi && components.get(user) !== 'no' ? 'api' : undefined;
+  const consumer = interruptedBy(fix);
+  if (consumer === undefined || !node.master) return undefined;
+  if (consumer === etcdUnitOrPod(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
+  const servesApi =
+    consumer === 'kube-apiserver' || resolveEndpoint(spec.endpoint).pods?.some(({ name }) => name === consumer) === true;
+  return servesApi && components.get(consumer) !== 'no' ? 'api' : undefined;
 }
 
 /** A marker file. Services and pods that started before it was written are restarted. */
-const restartMarker = ({ requestedAt }: RepairContext, part: string): FileResource => ({
+const restartMarker = ({ requestedAt }: RepairContext, markerName: string): FileResource => ({
   kind: 'file',
-  path: `${workDirectory}/${part}`,
+  path: `${workDirectory}/${markerName}`,
   mode: 0o600,
   content: `${requestedAt}\n`,
 });
 
-/** Restarts a unit once in each part of a repair. */
-export function restartUnitOnce(context: RepairContext, unit: string, part: string): Resource[] {
-  const marker = restartMarker(context, part);
+/** Restarts a unit once per marker name: the restart is repeated only for another name, or in a later repair. */
+export function restartUnitOnce(context: RepairContext, unit: string, markerName: string): Resource[] {
+  const marker = restartMarker(context, markerName);
   return [marker, { ...startService(context.site, unit), watch: [marker.path] }];
 }
 
@@ -62,14 +63,14 @@ export function restartUnitOnce(context: RepairContext, unit: string, part: stri
  * Restarts the API server. Without its stacked member it accepts requests but answers none, so a restarted kubelet waits for it
  * and never starts the member.
  */
-export function restartApiServer(context: RepairContext, node: SiteNode, part: string): Resource[] {
-  const marker = restartMarker(context, part);
+export function restartApiServer(context: RepairContext, node: SiteNode, markerName: string): Resource[] {
+  const marker = restartMarker(context, markerName);
   return [marker, { ...staticPods(node, [{ component: 'kube-apiserver', watch: [marker.path] }]), graceSeconds: 2 }];
 }
 
 function startService({ spec }: Site, unit: string): ServiceResource {
-  const serves = unit === layout.kubeletUnit ? kubeletHealthProbe(spec, layout) : undefined;
-  return { kind: 'service', unit, started: true, watch: [], ...(serves && { serves }) };
+  const probe = unit === layout.kubeletUnit ? kubeletHealthProbe(spec, layout) : undefined;
+  return { kind: 'service', unit, started: true, watch: [], ...(probe && { serves: probe }) };
 }
 
 /**
@@ -81,13 +82,18 @@ export const reconnectApiServer = (context: RepairContext, node: SiteNode): Reso
 ];
 
 /** Builds the resources for these fixes on a node: host settings first, then files, then the services and pods that read them. */
-export function planNodeFixes(context: RepairContext, target: RepairTarget, fixes: readonly Fix[], part: string): Resource[] {
+export function planNodeFixes(
+  context: RepairContext,
+  target: RepairTarget,
+  fixes: readonly Fix[],
+  markerName: string,
+): Resource[] {
   const { site, source } = context;
   const { node, tracked, inspection: observed, components } = target;
   // a manifest starts its pod at once, so everything that the pod reads comes first
   const isManifest = (path: string): number => Number(path.startsWith(`${layout.staticPods}/`));
   const files = fixes.filter((fix) => fix.kind === 'file').toSorted((a, b) => isManifest(a.file.path) - isManifest(b.file.path));
-  const filesUsedBy = (user: string) => files.filter(({ file }) => file.user === user);
+  const filesUsedBy = (consumer: string) => files.filter(({ file }) => file.user === consumer);
   const hasFix = (kind: 'start' | 'enable', unit: string): boolean => fixes.some((fix) => fix.kind === kind && fix.unit === unit);
   const isDown = (pod: string): boolean =>
     components.get(pod) === 'no' && (observed.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
@@ -104,7 +110,7 @@ export function planNodeFixes(context: RepairContext, target: RepairTarget, fixe
       ? components.get('etcd') !== 'no' && changed.some(({ why: reason }) => reason !== 'lost')
       : changed.length > 0;
     if (hasFix('start', unit) && !isMember) return [startService(site, unit)];
-    if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, part);
+    if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, markerName);
     const needsEnabling = hasFix('enable', unit) || files.some(({ file }) => file.path === unitPath(unit));
     return needsEnabling ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
   });
@@ -120,7 +126,7 @@ export function planNodeFixes(context: RepairContext, target: RepairTarget, fixe
     ...fixes.flatMap((fix) => planHostFix(context, fix)),
     ...dedupe(restored),
     ...dedupe(services),
-    ...(isApiHanging && restartsKubelet ? restartApiServer(context, node, `${part}-api`) : []),
+    ...(isApiHanging && restartsKubelet ? restartApiServer(context, node, `${markerName}-api`) : []),
     ...(pods.length > 0 ? [{ ...staticPods(node, pods), kubeletSeconds }] : []),
   ];
 }

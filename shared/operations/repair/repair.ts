@@ -124,6 +124,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
 
   const affectsEtcd = (fix: Fix): boolean =>
     (fix.kind === 'file' ? fix.file.user : fix.kind === 'start' && fix.unit) === etcdUnitOrPod(site.spec, layout);
+  // `components` says whether each is healthy: `yes` or `no`
   const revivesEtcd = repairs.some(({ target, fixes }) => target.components.get('etcd') === 'no' && fixes.some(affectsEtcd));
   const reconnectSteps = targets
     .filter(({ node: { name }, components }) => revivesEtcd && components.get('kube-apiserver') === 'no' && !isDamaged(name))
@@ -219,7 +220,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   };
 }
 
-/** Returns the site with all other nodes treated as unreachable. */
+/** Returns the site with all nodes except the targets treated as unreachable. */
 function restrictSite(site: Site, targets: readonly RepairTarget[]): Site {
   const nodes = targets.map(({ node }) => node);
   const included = new Set(nodes);

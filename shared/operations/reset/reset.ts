@@ -20,7 +20,7 @@ export const reset: Planner<ResetRequest> = {
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
-  // after an interruption, a partly deleted cluster keeps degrading
+  // after an interruption, a partly deleted cluster keeps degrading; `silent` means unresponsive
   toleratesState: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, request) => {
     const { nodes, unreachable } = cluster;
@@ -53,7 +53,7 @@ function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   const isRegistered = listKubeNodes(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
   if (isRecorded || !isRegistered || first === node) return [];
   const resources = [deleteNodeCommand(layout, node.hostname, `remove-${node.name}`)];
-  return [{ phase: 'leave', kind: removeNode, node: first, of: node, needs: [stepId(clean, node)], resources }];
+  return [{ phase: 'leave', kind: removeNode, node: first, target: node, needs: [stepId(clean, node)], resources }];
 }
 
 const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
@@ -68,7 +68,7 @@ function checkResettable(
   names: readonly string[],
 ): Problem[] {
   const known = [...nodes, ...unreachable].map(({ name }) => name);
-  // an unresponsive cluster may recover once its other hosts are back
+  // an unresponsive cluster may recover once its other hosts are back; `begun` is a partly deployed cluster
   const isClusterAlive = isDeleted !== true && state.kind !== 'begun' && state.kind !== 'absent';
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];

@@ -6,6 +6,7 @@ import { restoreRequest } from './request.ts';
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
   // if the masters' data has diverged (`split`), the operator may choose a backup instead
+  // `standing`: running, `silent`: unresponsive, `locked-out`: rejects all credentials
   allowedIn: ['absent', 'standing', 'degraded', 'locked-out', 'silent', 'split'],
   confirmByName: {
     prompt: (name) => ({

@@ -37,6 +37,7 @@ export function checkExcludedMasters(
   answers: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
 ): Problem[] {
+  // `answers`: the API server responded
   const isReady = (name: string): boolean =>
     hosts.some(
       ({ api }) =>
@@ -56,7 +57,8 @@ const effectiveSpecs = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] 
 function requiredKeys({ name, record, encryption }: Backup): readonly string[] {
   const specs = effectiveSpecs(record);
   if (encryption === undefined) return specs.some(encryptsSecrets) ? [encryptedPrefix] : [];
-  // freed pages keep ciphertext long after encryption has ended; only the settings of a scheduled backup are not known for sure
+  // freed pages keep ciphertext after encryption is turned off, so the spec decides,
+  // except for a scheduled backup, whose spec is uncertain
   return isScheduled(name) || specs.some(encryptsSecrets)
     ? encryption.keys
     : encryption.keys.filter((key) => key !== encryptedPrefix && specs.some(encryptionConfigPath));

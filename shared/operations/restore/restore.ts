@@ -108,11 +108,12 @@ export const restore: Planner<RestoreRequest> = {
         ...unready.warnings,
         ...describeConsequences(restoreContext, leftOut),
       ],
-      // the backup's pods are not those that were listed, so only Barque's own are waited for
+      // the restored pods differ from the current ones, so the health checks wait only for Barque's system pods
       steps: restoreSteps(cluster, restoreContext),
       backup: originalPeers === undefined && hasCurrentData(cluster) ? 'if-etcd-answers' : 'none',
       begun: (current) => ({
         ...markSettingsAttempted(backup, current),
+        // `ordered` is the time of the request
         restore: { ordered: requestedAt, revision: String(revision) },
       }),
       after: (current) => current,

@@ -91,6 +91,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
       ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const),
+      // waits until they have stopped
       healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
     ]),
     ...stepsOn(steps.clearPodCidr, nodesToClearRange, stepIds(steps.stopControlPlane, masters), () => clearPodRange),
@@ -137,7 +138,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
       nodes.filter((node) => joined.has(node)),
       stepIds(steps.restartKubelet, nodes),
       (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), joinLabelsAndTaints(spec, node)],
-    ).map((step): StepDraft => ({ ...step, node: coordinator, of: step.node })),
+    ).map((step): StepDraft => ({ ...step, node: coordinator, target: step.node })),
     ...stepsOn(
       steps.removeFormerNodes,
       removedNodes.length > 0 ? [coordinator] : [],

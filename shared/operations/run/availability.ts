@@ -35,7 +35,7 @@ export interface Monitoring {
   readonly timeoutMs: number;
   /** The nodes that may send the requests; the first one does. */
   readonly from: readonly string[];
-  /** When a step with one of these titles starts, its host becomes the last choice. */
+  /** The titles of disruptive steps. When one starts, its host becomes the last choice for sending requests. */
   readonly disturbing: readonly string[];
 }
 

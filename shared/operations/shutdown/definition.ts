@@ -5,6 +5,7 @@ import * as steps from './steps.ts';
 export const shutDownOperation = clusterOperation(shutDownRequest, {
   planner: async () => (await import('./shut-down.ts')).shutDown,
   // an interrupted shutdown leaves the cluster unresponsive (`silent`)
+  // `standing`: running, `locked-out`: rejects all credentials
   allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
   button: { request: { operation: 'shut-down' }, shownIn: ['standing', 'degraded', 'locked-out'] },
   steps: Object.values(steps),

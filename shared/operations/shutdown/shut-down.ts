@@ -52,6 +52,7 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
   const system = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
   const workloads = stepsOn(power.stopWorkloads, nodes, [], (node) => [
     stopKubelet(node),
+    // stops all containers except these
     { kind: 'no-containers', but: system },
   ]);
   const etcd = isStacked ? [{ namespace: 'kube-system', container: 'etcd' }] : [];

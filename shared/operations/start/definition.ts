@@ -4,6 +4,7 @@ import { startNode } from './steps.ts';
 
 export const startOperation = clusterOperation(startRequest, {
   planner: async () => (await import('./start.ts')).start,
+  // `standing`: running, `silent`: unresponsive
   allowedIn: ['standing', 'degraded', 'silent'],
   // if no API server answers, the overview's advice has the button
   button: { request: { operation: 'start' }, shownIn: ['degraded'] },

@@ -40,11 +40,11 @@ export const start: Planner<StartRequest> = {
 
 function buildResources(cluster: FoundCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;
-  const serves = kubeletHealthProbe(spec, node.layout);
+  const probe = kubeletHealthProbe(spec, node.layout);
   return [
     // a running member is not restarted even if its files are newer, because all members would restart at once
     ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
-    { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
+    { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { serves: probe }) },
     ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 300)] : []),
   ];
 }

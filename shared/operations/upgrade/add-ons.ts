@@ -112,7 +112,7 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
   const addOns = addOnSteps(site);
   const registry = spec.registry?.kind === 'cluster' ? addOns.filter(({ kind }) => registryStepKinds.includes(kind)) : [];
   return [
-    // its key pair is in place, and this workspace may not have the keys
+    // the registry's key pair is already installed, and may be missing from this workspace
     {
       steps: registry.map((step) => ({
         ...step,

@@ -149,7 +149,7 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
     resources: [
       // a cancel leaves a command running
       ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: manifestCommandUnit(pod) })),
-      // the previous API server may not know their new API versions
+      // the previous API server may not know the API versions in the new hardening files
       ...hardeningFiles({ ...site, spec: withVersion(site.spec, previous) }),
       ...controlPlanePods.map((pod) => restoreManifest(pod, `v${version}`)),
       ...awaitControlPlane(site, node),

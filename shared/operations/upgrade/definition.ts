@@ -6,6 +6,7 @@ import * as steps from './steps.ts';
 export const upgradeOperation = clusterOperation(upgradeRequest, {
   planner: async () => (await import('./upgrade.ts')).upgrade,
   // an interrupted upgrade may leave the only API server unresponsive (`silent`)
+  // `standing`: running
   allowedIn: ['standing', 'degraded', 'silent'],
   steps: Object.values(steps),
   resumable: 'until-done',

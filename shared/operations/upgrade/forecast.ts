@@ -19,7 +19,7 @@ export function buildUpgradeNotes(
     [from, ...kubernetes].some((version) => minorOf(version) !== minorOf(from)) ||
     etcd.some((version) => minorOf(version) !== minorOf(etcdFrom ?? version));
   const firstIrreversible = steps.find(({ risk }) => risk === 'irreversible');
-  const pointOfNoReturn = firstIrreversible && stepId(firstIrreversible.kind, firstIrreversible.of ?? firstIrreversible.node);
+  const pointOfNoReturn = firstIrreversible && stepId(firstIrreversible.kind, firstIrreversible.target ?? firstIrreversible.node);
   return [
     ...formatVersions('Kubernetes', [from, ...kubernetes]),
     ...(etcdFrom === undefined ? [] : formatVersions('etcd', [etcdFrom, ...etcd])),
@@ -46,7 +46,7 @@ export function buildUpgradeNotes(
 /** The longest chain of steps, by their usual durations. @param steps each after those that it needs */
 function criticalPathMs(steps: readonly StepDraft[]): number {
   const ends = new Map<string, number>();
-  for (const { kind, node, of: subject = node, needs = [] } of steps)
-    ends.set(stepId(kind, subject), (kind.usualMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
+  for (const { kind, node, target = node, needs = [] } of steps)
+    ends.set(stepId(kind, target), (kind.usualMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
   return Math.max(0, ...ends.values());
 }

@@ -76,12 +76,13 @@ export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: 
   } = cluster;
   const reportedEtcdVersion = findReportedEtcdVersion(cluster, node.name);
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: node.name, argv });
+  // `answers`: the API server responded
   const kubeNode = hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
     .find(({ name }) => name === node.hostname);
   const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery(layout))];
   const isEdited = (pod: string): boolean => {
-    // a repair writes it later than kubeadm did
+    // a repaired manifest is newer than kubeadm's, but matches the baseline
     const { digest = '', adopted } = parseBaseline(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
     if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
     const successful = newerQueries(pod)

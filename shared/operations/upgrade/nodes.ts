@@ -57,9 +57,9 @@ function planNodeUpgrade(site: Site, installed: Installed): NodeUpdate {
   const { node, kubelet } = installed;
   const isNewKubelet = kubelet !== site.bundle.kubernetes || binaryDiffers(site, installed, 'kubelet');
   const restarts = isNewKubelet || serviceBinaries.some((binary) => binaryDiffers(site, installed, binary));
-  const serves = kubeletHealthProbe(site.spec, layout);
+  const probe = kubeletHealthProbe(site.spec, layout);
   const restartKubelet: Resource = {
-    ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(serves && { serves }) },
+    ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(probe && { serves: probe }) },
     watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
   };
   const changes: Resource[] = [

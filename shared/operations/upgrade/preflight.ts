@@ -48,6 +48,7 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  */
 export function unavailableNodes({ unreachable, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
   const isResumed = installed.some((one) => one.isUpgradeInProgress);
+  // `away` lists the unhealthy hosts; in a `silent` cluster no API server responds
   const unhealthy =
     state.kind === 'degraded'
       ? state.away.map(({ host }) => host)

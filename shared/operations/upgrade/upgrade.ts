@@ -74,6 +74,7 @@ const refuse = (refused: readonly Problem[]): Intent => ({ refused, warnings: []
 export const upgrade: Planner<UpgradeRequest> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
+  // `silent` is an unresponsive cluster
   toleratesState: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, answerTo) => {
@@ -95,7 +96,7 @@ export const upgrade: Planner<UpgradeRequest> = {
 
     const drain = drainPolicy(cluster, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
-    const costs =
+    const drainFindings =
       drained.length > 0
         ? checkDrain(cluster.first, drained, answerTo, { ...request, now: cluster.observed.at })
         : { refused: [], warnings: [] };
@@ -134,7 +135,7 @@ export const upgrade: Planner<UpgradeRequest> = {
     const backup = backups.get(path.kubernetes[0] ?? path.etcd.at(-1) ?? '');
     const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
     const unready = findUnreadyPods(cluster, answerTo, isResumed);
-    // it was accepted when the upgrade began
+    // a resumed upgrade accepted the unmanaged nodes when it began
     const allowsUnmanaged = request.allowUnmanaged === true || isResumed;
     // already upgraded components keep their former settings until the next apply
     const needsApplyAfterwards = settings.isReconfigured && masters.some((master) => !isBehind(master, version));
@@ -145,7 +146,7 @@ export const upgrade: Planner<UpgradeRequest> = {
         ...unknownServices,
         ...(request.discardEdits ? [] : edited),
         // without an API server nothing can be listed; a drain still stops at pods without a controller
-        ...(cluster.state.kind === 'silent' ? [] : costs.refused),
+        ...(cluster.state.kind === 'silent' ? [] : drainFindings.refused),
         ...(backup?.refused ?? []),
       ],
       warnings: [
@@ -156,7 +157,7 @@ export const upgrade: Planner<UpgradeRequest> = {
         ...customImageWarnings(site, answerTo),
         ...(request.discardEdits ? edited : []),
         ...(minorOf(path.from) < minorOf(version) ? checkRemovedApis(cluster, version, answerTo) : []),
-        ...costs.warnings,
+        ...drainFindings.warnings,
         ...(drained.length > 0 ? [...cordonedNodeWarnings(cordons), ...singleReplicaWarnings(cluster, answerTo)] : []),
         ...unready.warnings,
         ...(path.kubernetes.length + path.etcd.length > 0 ? apiOutageWarnings(cluster) : []),
@@ -184,6 +185,7 @@ function buildTarget(
   const { bundle, spec, wanted = spec } = cluster;
   if (bundle === undefined) throw new Error('the runner opens the bundle of a request');
   const none = new Set<never>();
+  // the scope of an existing cluster in which nothing changes
   const scope = { kind: 'follow', joining: none, started: none, settings: none, brokenMasters: none, left: none } as const;
   const settings = upgradeSettings(spec, wanted, oldestMinor(installed, spec.kubernetes.version), minorOf(bundle.kubernetes));
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
@@ -245,7 +247,7 @@ function prePullStage(site: Site, installed: readonly Installed[], path: Upgrade
         ...{ phase: 'images', kind: kinds.stage, node, needs: previous ? [stepId(kinds.stage, previous)] : [] },
         resources: [
           { kind: 'directory', path: workDirectory, mode: 0o700 },
-          // after a run that was killed
+          // a killed run may have left the API server stopped
           ...(node.master ? [restoreApiServerManifest] : []),
           ...(node.master ? [...kubeadms].map((version) => versionedKubeadmBinary(site, node, version)) : []),
           { kind: 'images', images: [...new Map(images.map((image) => [image.name, image])).values()] },

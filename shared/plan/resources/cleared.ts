@@ -20,7 +20,7 @@ export interface ClearedResource {
 const backupDirectory = `${barqueFiles.state}/before/kept`;
 
 /** The manual commands for the runbook. They omit the node helper's checks for mounts and for third-party changes. */
-const manualCommands: Readonly<Record<Leftovers, (of: readonly string[]) => string>> = {
+const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) => string>> = {
   pods: ([socket = '']) => `crictl --runtime-endpoint ${quoted(`unix://${socket}`)} rmp --all --force`,
   mounts: ([parent = '']) =>
     `grep -o ${quoted(` ${parent}/[^ ]*`)} /proc/self/mounts | sort -r | while read -r mounted; do umount "$mounted"; done`,
@@ -40,13 +40,13 @@ const manualCommands: Readonly<Record<Leftovers, (of: readonly string[]) => stri
 };
 
 export const cleared: ResourceKind<ClearedResource> = {
-  subject: ({ what, of }) => [what, ...of].join(' ').slice(0, 100),
+  subject: ({ what, of: targets }) => [what, ...targets].join(' ').slice(0, 100),
   words: { en: 'removal of', zh: '清除' },
-  line: ({ what, of }) => `nothing left of ${[what, ...of].join(' ')}`,
+  line: ({ what, of: targets }) => `nothing left of ${[what, ...targets].join(' ')}`,
   action: {
     en: 'removes the leftovers of a cluster, and restores the original files and settings',
     zh: '清除集群留下的内容，并恢复原有的文件与设置',
   },
   chinese: { left: '残留', nothing: '无' },
-  shell: ({ what, of }) => manualCommands[what](of),
+  shell: ({ what, of: targets }) => manualCommands[what](targets),
 };

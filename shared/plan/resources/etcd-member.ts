@@ -4,7 +4,7 @@ import { type EtcdClientPki, etcdctl } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * An entry in etcd's member list. It is changed through the member on this host, which must be a different one. A change that
+ * An entry in etcd's member list. It is changed through this host's own member, so `member` is on another host. A change that
  * would endanger the quorum waits.
  * - `unstarted`: a learner that has never run, for a host without data. A member that has run and lost its data is removed and
  *   added again.

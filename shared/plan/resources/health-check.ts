@@ -4,7 +4,8 @@ import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A cluster health check. It has to pass while its step runs, and is not a persistent state. It is read-only, except for
+ * A cluster health check; `proof` is its stored name.
+ * It has to pass while its step runs, and is not a persistent state. It is read-only, except for
  * `pod-network`, which runs temporary pods, and `stands-aside`, `follows`, `dns-spread`, `etcd-compacted` and `etcd-disarmed`,
  * which bring about the state that they check.
  */

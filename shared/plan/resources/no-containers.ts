@@ -12,8 +12,8 @@ export interface NoContainersResource {
   readonly but: readonly ContainerSelector[];
 }
 
-const exceptions = ({ but }: NoContainersResource): string =>
-  but.length === 0 ? '' : ` but those of ${but.map(({ namespace, container }) => container ?? namespace).join(', ')}`;
+const exceptions = ({ but: exempt }: NoContainersResource): string =>
+  exempt.length === 0 ? '' : ` but those of ${exempt.map(({ namespace, container }) => container ?? namespace).join(', ')}`;
 
 export const noContainers: ResourceKind<NoContainersResource> = {
   words: { en: 'stop of containers', zh: '停止容器' },

@@ -6,7 +6,7 @@ export interface ResourceKind<R extends { readonly kind: string }> {
   readonly namePrefix?: string;
   /** The rest of a resource's name: `/etc/hosts` in `file /etc/hosts`. */
   readonly subject?: (resource: R) => string;
-  /** The translation of the first word. */
+  /** The localised form of the name's prefix. */
   readonly words: LocalizedText;
   /** Formats the resource for a printed plan, if the name alone is not enough. */
   readonly line?: (resource: R) => string;

@@ -26,6 +26,7 @@ export const staticPods: ResourceKind<StaticPodsResource> = {
   words: { en: 'static pods', zh: '静态 Pod' },
   line: (resource) => `static pods ${components(resource).join(' ')}`,
   action: { en: "restarts the control plane's pods", zh: '重启控制平面的 Pod' },
+  // the terms of its diff: a pod `runs with older files`, and should run `with these`
   chinese: {
     'not seen running': '未见运行',
     'runs with older files': '使用旧文件运行',

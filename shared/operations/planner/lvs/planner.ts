@@ -31,6 +31,7 @@ import { endpointHostAddresses } from '../../../spec/endpoint-hosts.ts';
 import { type OwnedPaths, tempFilePattern, statePaths } from '../owned-paths.ts';
 import type { EndpointHostPlanner, StepDraft } from '../step.ts';
 import { directorPaths, directorUnit } from '../../../components/endpoint/lvs/hosts.ts';
+import { healthCheck } from '../restart.ts';
 
 /**
  * Reconciles the LVS directors, one at a time. A director that receives no VRRP advertisements takes the VIP. So running
@@ -80,7 +81,7 @@ function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>
     // an unreachable director may hold the VIP
     ...(hosts.length === endpointHostAddresses(spec).length ? [{ name: 'single-vip', address, hosts } as const] : []),
   ];
-  const resources = checks.map((proof): Resource => ({ kind: 'proof', proof, timeoutSeconds: 60 }));
+  const resources = checks.map((check) => healthCheck(check, 60));
   return [{ phase: 'verify', kind: directorSteps.verify, node: first, needs, risk: 'read-only', resources }];
 }
 
@@ -105,6 +106,7 @@ const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
 const markerResources = (cluster: string): Resource[] => [
   { kind: 'inventory', directories: directorOwnedPaths.map(([directory]) => directory) },
   { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
+  // saves their original values
   { kind: 'noted', settings: directorSysctls },
 ];
 
@@ -143,12 +145,14 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
   const { config, script, revision: revisionFile } = directorPaths;
   const { text, revision } = directorConfiguration(virtualService, members, node);
   return [
+    // `leave`: the operator manages the firewall
     ...(spec.firewall === 'leave' ? [] : firewallResources(node.facts.firewalls, firewallRules(virtualService, members, node))),
     { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService) },
     { kind: 'file', path: config, mode: 0o644, content: text },
     { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },
     {
       ...{ kind: 'service', unit: directorUnit, started: true, watch: [] },
+      // the readiness probe
       serves: { argv: ['sh', script, 'ready'], restart: true, timeoutSeconds: 60 },
     },
     {

@@ -33,7 +33,7 @@ export const rewriteSecretsCommand: CommandResource = {
   done: ['find', marker, '-newer', controlPlaneConfigPath],
   donePrints: marker,
   watch: [controlPlaneConfigPath],
-  // a Secret that was deleted meanwhile
+  // a Secret that was deleted meanwhile; this failure is retried
   passing: { text: '(NotFound)', times: 5, pauseSeconds: 1 },
   timeoutSeconds: 7200,
   undo: 'none-needed',

@@ -19,7 +19,7 @@ export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: rea
     const resource = buildLabelsResource(node, previous);
     if (previous.every((row) => isSame(row, node))) return [];
     const phase = node.master ? 'control-plane' : 'workers';
-    return [{ phase, kind: kinds.changeLabels, node: site.first, of: node, needs, resources: [resource] }];
+    return [{ phase, kind: kinds.changeLabels, node: site.first, target: node, needs, resources: [resource] }];
   });
 }
 
@@ -32,7 +32,7 @@ export const topologyLabels = ({ nodes, first }: Site): StepDraft[] =>
     return [
       {
         phase: node.master ? 'control-plane' : 'workers',
-        ...{ kind: kinds.changeLabels, node: first, of: node },
+        ...{ kind: kinds.changeLabels, node: first, target: node },
         needs: [stepId(node === first ? core.init : core.join, node)],
         resources: [{ kind: 'labels', node: node.hostname, labels, ...none }],
       },

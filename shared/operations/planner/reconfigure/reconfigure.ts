@@ -19,6 +19,7 @@ import { changeQuota } from './etcd.ts';
 import { changeKubelets } from './kubelets.ts';
 import { changeLabels } from './labels.ts';
 import { systemWorkloads } from '../verify.ts';
+import { healthCheck } from '../restart.ts';
 
 /** Settings that kubeadm reads from the cluster: when a master joins, and when the cluster is upgraded. */
 const kubeadmConfigSettings: readonly MutableSetting[] = [
@@ -143,11 +144,7 @@ export function rolloutCheckSteps({ spec, nodes, first }: Site, steps: readonly 
       needs: stepIds(daemonSetSteps),
       risk: 'read-only',
       resources: [
-        {
-          kind: 'proof',
-          proof: { name: 'rolled-out', namespaces, only: systemWorkloads(spec) },
-          timeoutSeconds: rolloutTimeoutSeconds(nodes.length),
-        },
+        healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rolloutTimeoutSeconds(nodes.length)),
       ],
     },
   ];

@@ -8,6 +8,7 @@ import { wasUnhardened } from '../hardening.ts';
  */
 export function certificatesToReissue(site: Pick<Site, 'spec' | 'nodes' | 'scope' | 'previousSpecs'>): Leaf[] {
   const { scope } = site;
+  // `follow`: the plan updates an existing cluster
   if (scope.kind !== 'follow') return [];
   const { settings, joining } = scope;
   return listLeafCertificates(site).filter(({ group, identity, on: location }) => {

@@ -3,6 +3,7 @@ import type { ClusterSpec } from '../../../spec/cluster-spec.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { SiteNode } from '../../../cluster/site.ts';
 import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
+import { healthCheck } from '../restart.ts';
 
 /** The temporary directory for the test restore of a snapshot. */
 export const testRestoreDirectory = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');
@@ -39,9 +40,8 @@ export const testRestore = (
       timeoutSeconds: seconds,
       undo: 'none-needed',
     },
-    {
-      kind: 'proof',
-      proof: {
+    healthCheck(
+      {
         name: 'snapshot-serves',
         pki,
         seconds,
@@ -55,7 +55,7 @@ export const testRestore = (
         ],
         ...(kubeSystem !== undefined && { kubeSystem }),
       },
-      timeoutSeconds: snapshotTimeoutSeconds(size, 120),
-    },
+      snapshotTimeoutSeconds(size, 120),
+    ),
   ];
 };
