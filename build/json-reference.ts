@@ -75,8 +75,8 @@ export const renderSchemaBlock = (schema: z.ZodType, names = named): string => {
 
 /** docs/json.md: what each command prints with `--json`, made from the schemas of those lines. */
 export function jsonReference(definitions: readonly CommandDefinition[]): string {
-  const rows = definitions.flatMap(({ words, json }) =>
-    json ? [`| \`${words}\` | ${json.map((type) => `[${type}](#${type})`).join(', ')} |`] : [],
+  const rows = definitions.flatMap(({ commandName, json }) =>
+    json ? [`| \`${commandName}\` | ${json.map((type) => `[${type}](#${type})`).join(', ')} |`] : [],
   );
   const lines = Object.entries(jsonLines).map(([type, schema]) => `### ${type}\n\n${renderSchemaBlock(schema)}`);
   return `# What \`--json\` prints

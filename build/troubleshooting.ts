@@ -47,13 +47,13 @@ const bulletList = (title: string, items: readonly string[]) =>
 function causes(language: Language): string[] {
   const labels = labelsByLanguage[language];
   return knownCauses.flatMap(({ id, source: component, pattern, messages, commands }) => {
-    const { what, todo } = messages[language]('…', '…', '…');
+    const { what, remedies } = messages[language]('…', '…', '…');
     return [
       `### ${id}`,
       `${escapeMarkdown(what)}${language === 'zh' ? '。' : '.'}`,
       '',
       `- ${labels.pattern} (${component}): \`${pattern.source.replaceAll('`', "'")}\``,
-      ...bulletList(labels.todo, selectMessages('cli', todo).map(escapeMarkdown)),
+      ...bulletList(labels.todo, selectMessages('cli', remedies).map(escapeMarkdown)),
       ...bulletList(
         labels.commands,
         (commands?.('…', '…', '…') ?? []).map((command) => `\`${command}\``),

@@ -4,6 +4,6 @@ import { parseCommandLine } from './command-line/program.ts';
 /** Parses a command line into the arguments that its command receives. */
 export function parseTestArguments(...argv: string[]) {
   const parsed = parseCommandLine(argv, 'en');
-  if ('prints' in parsed) throw new Error(parsed.prints);
-  return parseArguments(parsed.given.operands[0], parsed.given.values);
+  if ('output' in parsed) throw new Error(parsed.output);
+  return parseArguments(parsed.args.operands[0], parsed.args.values);
 }

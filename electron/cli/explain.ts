@@ -10,7 +10,7 @@ const messages = {
     run: 'on the host',
     found: 'found',
     expected: 'expected',
-    todo: 'to do',
+    remedy: 'to do',
     evidence: 'it said',
     line: (line: number) => `line ${line}: `,
   },
@@ -20,7 +20,7 @@ const messages = {
     run: '在主机上',
     found: '实际',
     expected: '期望',
-    todo: '处理',
+    remedy: '处理',
     evidence: '输出',
     line: (line: number) => `第 ${line} 行：`,
   },
@@ -42,7 +42,7 @@ export function formatProblem(problem: Problem, language: Language): string[] {
       ? [text.found, text.expected]
       : [`${msg.found}: ${text.found}`, `${msg.expected}: ${text.expected}`]
     ).map((detail) => `    ${detail}`),
-    ...text.remedies.map((remedy) => `    ${msg.todo}: ${remedy}`),
+    ...text.remedies.map((remedy) => `    ${msg.remedy}: ${remedy}`),
     ...(problem.code === 'drift.file-edited'
       ? (problem.evidence ?? []).map((line) => `        ${line}`)
       : (problem.evidence ?? []).slice(-maxEvidenceLines).map((line) => `    ${msg.evidence}: ${line}`)),
@@ -52,13 +52,13 @@ export function formatProblem(problem: Problem, language: Language): string[] {
 function formatCause(problem: Problem, language: Language): string[] {
   const [first] = findProblemCauses(problem);
   if (first === undefined) return [];
-  const { cause, line, named: captures } = first;
-  const { what, todo } = cause.messages[language](...captures);
+  const { cause, line, captures } = first;
+  const { what, remedies } = cause.messages[language](...captures);
   const msg = messages[language];
   return [
     `    ${msg.cause}: ${what}`,
     `    ${cause.source} ${msg.logged}: ${line}`,
-    ...selectMessages('cli', todo).map((one) => `    ${msg.todo}: ${one}`),
+    ...selectMessages('cli', remedies).map((one) => `    ${msg.remedy}: ${one}`),
     ...(cause.commands?.(...captures) ?? []).map((command) => `    ${msg.run}: ${command}`),
   ];
 }

@@ -19,14 +19,14 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
   let commandWords: readonly string[] = argv;
   try {
     const parsed = parseCommandLine(argv, language);
-    if ('prints' in parsed) {
-      console.print(parsed.prints);
+    if ('output' in parsed) {
+      console.print(parsed.output);
       return exit.success;
     }
-    commandWords = parsed.definition.words.split(' ');
-    const ignored = [...parsed.given.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
-    for (const name of ignored) console.note(programMessages[language].ignored(`--${name}`, parsed.definition.words));
-    return await parsed.definition.run(parsed.given, console, cancel.signal);
+    commandWords = parsed.definition.commandName.split(' ');
+    const ignored = [...parsed.args.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
+    for (const name of ignored) console.note(programMessages[language].ignored(`--${name}`, parsed.definition.commandName));
+    return await parsed.definition.run(parsed.args, console, cancel.signal);
   } catch (error) {
     if (error instanceof UsageError) {
       process.stderr.write(

@@ -202,7 +202,9 @@ const findHostProblems = ({ problems }: Imported, draft: Draft): readonly Proble
 
 function findProblemsAt(draft: Draft, matches: (location: FieldLocation) => boolean): readonly Problem[] {
   const result = draftToSpec(draft);
-  return 'problems' in result ? result.problems.flatMap(({ problem, places }) => (places.some(matches) ? [problem] : [])) : [];
+  return 'problems' in result
+    ? result.problems.flatMap(({ problem, locations }) => (locations.some(matches) ? [problem] : []))
+    : [];
 }
 
 /** Writes the spec of a valid draft; returns false if the file exists. */

@@ -35,7 +35,7 @@ test('takes the node that Barque itself runs on only from --local, never from th
   await writeFile(join(dir, 'intent.json'), JSON.stringify(intent), { mode: 0o600 });
   const open = async (...argv: string[]) =>
     await openSession(parseTestArguments('status', '-w', dir, ...argv), nonInteractiveConsole, false, signal);
-  expect((await open()).reach.local).toBeUndefined();
+  expect((await open()).connectOptions.local).toBeUndefined();
   expect((await open()).deployed?.bundle).toBe('/media/site.barque');
-  expect((await open('--local', 'master-2')).reach.local).toBe('master-2');
+  expect((await open('--local', 'master-2')).connectOptions.local).toBe('master-2');
 });

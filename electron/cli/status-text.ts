@@ -175,7 +175,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     ...apiServers.map((api) => row(api.host, msg.apis[api.state])),
     ...(vip === undefined ? [] : [msg.vip, row(vip.address, vip.holders.join(', ') || msg.noHolder)]),
     ...endpointHostStatuses(status).flatMap((one, index) => {
-      const { plural, status: describeHost } = declarationOfHost(one.host).words;
+      const { plural, status: describeHost } = declarationOfHost(one.host).labels;
       return [...(index === 0 ? [plural[language]] : []), row(one.host, describeHost(one)[language])];
     }),
     ...(lastBackupAt === undefined ? [] : [msg.backup, row(...backupTimeCells(lastBackupAt))]),

@@ -19,11 +19,11 @@ export const expiryWarningDays = 60;
 /** The cluster's certificates, sorted by expiry. */
 export function CertificatesTable({
   certificates,
-  first,
+  limit,
 }: {
   readonly certificates: readonly CertificateSummary[];
   /** The number of rows shown initially. */
-  readonly first?: number;
+  readonly limit?: number;
 }) {
   const messages = useMessages(handoverMessages);
   const language = useLanguage();
@@ -34,7 +34,7 @@ export function CertificatesTable({
       title={messages.certificates}
       headers={[messages.name, messages.host, messages.validUntil, '']}
       rows={sorted}
-      {...(first !== undefined && { first })}
+      {...(limit !== undefined && { limit })}
     >
       {({ name, host, notAfter, authority }) => {
         const days = daysUntil(notAfter, now);

@@ -7,14 +7,14 @@ import { Prose } from './prose.tsx';
 
 /** The known cause of a problem: its description, the matching log line, and the remedies. */
 export function KnownCause({
-  recognised: { cause, line, named: captures },
+  recognised: { cause, line, captures },
   renderName,
 }: {
   readonly recognised: RecognisedCause;
   readonly renderName?: ((name: string) => ReactNode) | undefined;
 }) {
-  // `todo` has the remedies; 'window' selects their wording for the UI instead of the CLI
-  const { what, todo } = cause.messages[useLanguage()](...captures);
+  // 'window' selects the remedies' wording for the UI instead of the CLI
+  const { what, remedies } = cause.messages[useLanguage()](...captures);
   const commands = cause.commands?.(...captures) ?? [];
   return (
     <div className="cause">
@@ -27,7 +27,7 @@ export function KnownCause({
         <span className="chip">{cause.source}</span> <mark>{line}</mark>
       </p>
       <ul>
-        {selectMessages('window', todo).map((sentence) => (
+        {selectMessages('window', remedies).map((sentence) => (
           <li key={sentence}>
             <Prose text={sentence} renderName={renderName} />
           </li>

@@ -11,7 +11,7 @@ const rowsPerFrame = 15;
 
 export interface ListOptions<Row> {
   /** How many rows are shown initially. */
-  readonly first?: number;
+  readonly limit?: number;
   /** The text that the filter matches; by default all values of the row. */
   readonly getSearchText?: (row: Row) => string;
   /** How much a row needs attention. A truncated list shows the most urgent rows first. */
@@ -32,16 +32,16 @@ export interface LongList<Row> {
  */
 export function useLongList<Row>(
   rows: readonly Row[],
-  { first = defaultInitialRows, getSearchText = toSearchText, urgency }: ListOptions<Row> = {},
+  { limit = defaultInitialRows, getSearchText = toSearchText, urgency }: ListOptions<Row> = {},
 ): LongList<Row> {
   const messages = useMessages(commonMessages);
   const [showAll, setShowAll] = useState(false);
   const [query, setQuery] = useState('');
   const isLong = rows.length > maxRowsWithoutFilter;
-  const sorted = urgency && rows.length > first ? sortByUrgency(rows, urgency) : rows;
+  const sorted = urgency && rows.length > limit ? sortByUrgency(rows, urgency) : rows;
   const matches = isLong ? filterRows(sorted, query, getSearchText) : sorted;
-  const isTruncated = !showAll && matches.length > first;
-  const count = useIncrementalCount(isTruncated ? first : matches.length, first);
+  const isTruncated = !showAll && matches.length > limit;
+  const count = useIncrementalCount(isTruncated ? limit : matches.length, limit);
   return {
     visibleRows: matches.slice(0, count),
     filter: isLong && (

@@ -119,7 +119,7 @@ function Entries({
 }) {
   const messages = useMessages(commonMessages);
   const language = useLanguage();
-  const { visibleRows, filter, showMore } = useLongList(entries, { first: maxEntries, getSearchText: ({ name }) => name });
+  const { visibleRows, filter, showMore } = useLongList(entries, { limit: maxEntries, getSearchText: ({ name }) => name });
   return (
     <>
       {filter}

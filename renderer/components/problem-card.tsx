@@ -125,7 +125,7 @@ export function ProblemCard({
 }
 
 function Hosts({ names }: { readonly names: readonly string[] }) {
-  const { visibleRows, filter, showMore } = useLongList(names, { first: maxRowsWithoutFilter });
+  const { visibleRows, filter, showMore } = useLongList(names, { limit: maxRowsWithoutFilter });
   return (
     <dd className="hosts">
       {filter}
@@ -146,7 +146,7 @@ const initialFoundCount = 5;
 function FoundValues({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
   const found = [...new Set(problems.map((one) => explainForUi(one, language).found))];
-  const { visibleRows, filter, showMore } = useLongList(found, { first: initialFoundCount });
+  const { visibleRows, filter, showMore } = useLongList(found, { limit: initialFoundCount });
   return (
     <dd>
       {filter}

@@ -37,8 +37,8 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     ...networkChoices.map((choice) => ({ choice, part: 'network', title: network.networks })),
     ...registryChoices.map((choice) => ({ choice, part: 'registry', title: registry.registry })),
   ].flatMap(({ choice, part, title }) =>
-    fieldsOf(choice).flatMap(({ key, words }) =>
-      words === undefined ? [] : [networkField(`${part}.${key}`, title, words.label[language])],
+    fieldsOf(choice).flatMap(({ key, labels }) =>
+      labels === undefined ? [] : [networkField(`${part}.${key}`, title, labels.label[language])],
     ),
   );
   const all: readonly (readonly [string, Setting])[] = [
@@ -61,7 +61,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     networkField('endpoint.kind', endpoint),
     networkField('endpoint.address', endpoint, network.address),
     networkField('endpoint.name', endpoint, network.name),
-    ...declaredHosts.map(({ words }) => networkField(`endpoint.${endpointHostsKey}`, endpoint, words.field.label[language])),
+    ...declaredHosts.map(({ labels }) => networkField(`endpoint.${endpointHostsKey}`, endpoint, labels.field.label[language])),
     networkField('endpoint.port', endpoint, network.port),
     // the field is only shown if there are several CNI plugins
     ...(networkChoices.length > 1 ? [networkField('podNetwork', network.podNetwork)] : []),

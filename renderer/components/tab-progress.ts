@@ -3,10 +3,10 @@ export interface TabProgress {
   readonly text: string;
   /** How much of the icon is filled, between 0 and 1. */
   readonly share: number;
-  readonly tone: 'going' | 'good' | 'bad';
+  readonly tone: 'busy' | 'good' | 'bad';
 }
 
-const colours: Readonly<Record<TabProgress['tone'], string>> = { going: '#1d5fbf', good: '#1c7445', bad: '#b3261e' };
+const colours: Readonly<Record<TabProgress['tone'], string>> = { busy: '#1d5fbf', good: '#1c7445', bad: '#b3261e' };
 const radius = 11;
 const circumference = 2 * Math.PI * radius;
 
@@ -29,5 +29,5 @@ export function setTabProgress(progress: TabProgress | undefined): void {
 /** Shows a run's progress in the tab. */
 export const setTabRunProgress = (cluster: string, done: number, total: number, hasFailed: boolean): void => {
   const share = total === 0 ? 0 : done / total;
-  setTabProgress({ text: `${Math.floor(share * 100)} % ${cluster}`, share, tone: hasFailed ? 'bad' : 'going' });
+  setTabProgress({ text: `${Math.floor(share * 100)} % ${cluster}`, share, tone: hasFailed ? 'bad' : 'busy' });
 };

@@ -60,7 +60,7 @@ const en = {
   packagesHint:
     'None is required. One name per line: chrony, or rocky9/conntrack-tools for one system. Dependencies are included.',
   system: 'System',
-  unproven: 'experimental: never deployed',
+  untested: 'experimental: never deployed',
   systemAdd: 'Add a system',
   systemRemove: (system: string) => `Remove ${system}`,
   repositories: 'Repositories',
@@ -75,12 +75,12 @@ const en = {
   resume: 'Resume',
   another: 'Make another',
   stop: 'Stop',
-  why: {
+  missingInput: {
     out: 'Enter the file to write.',
     archs: 'Choose an architecture.',
     manifest: 'Add the manifest of the pod network to the files.',
     systems: 'OS packages need a system and the keys of its repositories.',
-    order: 'An entry in the lists is invalid.',
+    invalid: 'An entry in the lists is invalid.',
   },
   stages: { resolve: 'Finding the images', fetch: 'Downloading', write: 'Writing', verify: 'Verifying the written file' },
   progress: (done: string, total: string) => `${done} of ${total}`,
@@ -159,7 +159,7 @@ export const buildBundleMessages = dictionary({
     packages: '操作系统软件包',
     packagesHint: '默认不需要。名称每行一个：chrony；只用于某个系统则写 rocky9/conntrack-tools。依赖会一并放入。',
     system: '系统',
-    unproven: '实验性：未实际部署过',
+    untested: '实验性：未实际部署过',
     systemAdd: '添加系统',
     systemRemove: (system) => `去掉 ${system}`,
     repositories: '软件仓库',
@@ -173,12 +173,12 @@ export const buildBundleMessages = dictionary({
     resume: '继续制作',
     another: '再制作一个',
     stop: '停止',
-    why: {
+    missingInput: {
       out: '请指定保存到哪个文件。',
       archs: '请选择架构。',
       manifest: '请在文件中加入 Pod 网络的清单。',
       systems: '操作系统软件包需要指定系统，以及为其仓库签名的密钥。',
-      order: '有输入内容不正确，请检查各列表。',
+      invalid: '有输入内容不正确，请检查各列表。',
     },
     stages: { resolve: '正在查找镜像', fetch: '正在下载', write: '正在写入', verify: '正在读回并校验全部内容' },
     progress: (done, total) => `${done} / ${total}`,

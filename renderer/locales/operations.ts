@@ -5,24 +5,24 @@ import { formatClockTime, formatDay } from './format.ts';
 
 /** The label of an operation's button. */
 export const operationButtonLabel = (operation: OperationId, language: Language): string =>
-  clusterOperationOf({ operation }).dialog[language].offer;
+  clusterOperationOf({ operation }).dialog[language].buttonLabel;
 
 /** The title of a request's dialog, what it does in a sentence, and the button that starts it. */
 export function operationDialogText(
   request: OperationRequest,
   language: Language,
 ): Readonly<Record<'title' | 'lead' | 'confirm', string>> {
-  const { title, lead, offer, confirm } = clusterOperationOf(request).dialog[language];
+  const { title, description, buttonLabel, confirm } = clusterOperationOf(request).dialog[language];
   return {
     title: title(request, (at) => `${formatDay(at, language)} ${formatClockTime(at, language)}`),
-    lead: lead(request),
-    confirm: confirm?.(request) ?? offer.replace('…', ''),
+    lead: description(request),
+    confirm: confirm?.(request) ?? buttonLabel.replace('…', ''),
   };
 }
 
 export const operationDialogMessages = dictionary({
   en: {
-    doing: {
+    activities: {
       reach: 'Connecting to the hosts',
       survey: 'Checking the cluster',
       check: 'Checking',
@@ -45,7 +45,7 @@ export const operationDialogMessages = dictionary({
     servicesInvalid: 'Write each as namespace/name.',
   },
   zh: {
-    doing: { reach: '正在连接主机', survey: '正在查看集群', check: '正在检查', plan: '正在制定计划', compare: '正在比对' },
+    activities: { reach: '正在连接主机', survey: '正在查看集群', check: '正在检查', plan: '正在制定计划', compare: '正在比对' },
     steps: '将要执行',
     nothing: '无需执行：已是所需状态。',
     replace: '替换…',

@@ -5,7 +5,7 @@ import { dictionary } from './dictionary.ts';
 /** The meaning of a cluster state, and what can be done next. */
 type StateExplanation = readonly [means: string, next: string];
 
-const says: Readonly<Record<DisplayState, StateExplanation>> = {
+const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   absent: [
     'Every host answered, and none has any part of this cluster.',
     'Deploy the cluster. If it was deployed before, its hosts have been reset or reinstalled since.',
@@ -47,7 +47,7 @@ const says: Readonly<Record<DisplayState, StateExplanation>> = {
 };
 
 /** The text after a master's name: what the cluster would lose without that master. */
-const without: Readonly<Record<Answer, (missing: string) => string>> = {
+const masterLoss: Readonly<Record<Answer, (missing: string) => string>> = {
   yes: () => 'can be lost',
   no: (missing) => `is needed: without it no ${missing}`,
   unknown: (missing) => (missing === '' ? 'unknown' : `unknown: without it possibly no ${missing}`),
@@ -74,7 +74,7 @@ const en = {
   meaning: 'Meaning',
   next: 'What to do',
   details: 'Reason',
-  says,
+  stateExplanations,
   hosts: 'Hosts',
   name: 'Name',
   host: 'Host',
@@ -141,7 +141,7 @@ const en = {
   cause: 'Cause',
   consequence: 'Consequence',
   resolve: 'Resolve the findings below.',
-  without,
+  masterLoss,
   reboots: {
     no: (hosts: string) => `Would not come back: ${hosts}.`,
     unknown: (hosts: string) => `Not checked: ${hosts}.`,
@@ -182,7 +182,7 @@ export const statusPageMessages = dictionary({
     meaning: '含义',
     next: '处理方法',
     details: '原因',
-    says: {
+    stateExplanations: {
       absent: [
         '所有主机均已连接，但都没有本集群的 Kubernetes 或 etcd。',
         '可以部署。如果以前部署过，则这些主机之后已被重置或重装。',
@@ -266,7 +266,7 @@ export const statusPageMessages = dictionary({
     cause: '原因',
     consequence: '影响',
     resolve: '请处理下方列出的问题。',
-    without: {
+    masterLoss: {
       yes: () => '故障时可以承受',
       no: (missing) => `故障时将失去：${missing}`,
       unknown: (missing) => (missing === '' ? '未知' : `未知，故障时可能失去：${missing}`),

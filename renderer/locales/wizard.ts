@@ -4,7 +4,7 @@ import { dictionary } from './dictionary.ts';
 type Activity = Extract<RunFollowEvent, { type: 'doing' }>['what'];
 
 const en = {
-  doing: {
+  activities: {
     reach: 'Connecting to the hosts',
     'await-hosts': 'Waiting for hosts that do not answer yet, for 10 minutes at most',
     survey: 'Probing the hosts',
@@ -108,7 +108,7 @@ const en = {
 export const wizardMessages = dictionary({
   en,
   zh: {
-    doing: {
+    activities: {
       reach: '正在连接主机',
       'await-hosts': '正在等待尚未应答的主机，最多 10 分钟',
       survey: '正在勘察主机',

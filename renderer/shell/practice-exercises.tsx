@@ -12,7 +12,7 @@ import { goTo } from '../router/use-route.tsx';
 import { useOpenDialog, useCluster, useClusterStore } from '../store/use-cluster.tsx';
 import { useLiveStatus } from '../store/use-live-status.ts';
 
-type Hint = 'joinWillFail' | 'isOff' | 'isFull' | 'isDamaged';
+type Hint = 'joinWillFail' | 'isPoweredOff' | 'isFull' | 'isDamaged';
 
 /** A menu of one-click practice exercises. Each opens the page on which the fault is handled. */
 export function PracticeExercises() {
@@ -66,7 +66,7 @@ export function PracticeExercises() {
             {messages.failedJoin}
           </Menu.Item>
           <Menu.Label>{messages.deployed}</Menu.Label>
-          <Menu.Item disabled={!isDeployed} onClick={() => inject.run(masters[0], 'power-off', 'isOff')}>
+          <Menu.Item disabled={!isDeployed} onClick={() => inject.run(masters[0], 'power-off', 'isPoweredOff')}>
             {messages.loseMaster}
           </Menu.Item>
           <Menu.Item disabled={!isDeployed} onClick={() => inject.run(nodes.at(-1), 'disk-full', 'isFull')}>

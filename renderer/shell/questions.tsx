@@ -60,7 +60,7 @@ function Fingerprints({ pending }: { readonly pending: readonly Trust[] }) {
   const questions = [...new Map(pending.map((question) => [questionKey(question), question])).values()];
   const answer = (question: Trust, answers: readonly string[] | null) =>
     pending.filter((other) => questionKey(other) === questionKey(question)).forEach((duplicate) => answerOne(duplicate, answers));
-  const { visibleRows, filter, showMore } = useLongList(questions, { first: 50 });
+  const { visibleRows, filter, showMore } = useLongList(questions, { limit: 50 });
   const connectingCount = useStillConnecting(questions);
   const answerAll = (answers: readonly string[] | null) => pending.forEach((question) => answerOne(question, answers));
   return (

@@ -46,8 +46,8 @@ function ConsolePages(props: Props) {
   const { stepState } = useMessages(shellMessages);
   const language = useLanguage();
   const summary = useCluster((state) => state.summary);
-  const lost = useCluster((state) => state.lost);
-  const state = runState({ summary, lost });
+  const isDisconnected = useCluster((state) => state.isDisconnected);
+  const state = runState({ summary, isDisconnected });
   const inSettings = settings.some((step) => step === current);
   return (
     <nav className="rail" aria-label={messages.rail}>

@@ -19,8 +19,8 @@ const stateWith = (change: Partial<Draft>, overrides: Partial<WizardState> = {})
     bundle: { state: 'none' },
     hosts: new Map(),
     surveying: false,
-    lost: false,
-    refused: false,
+    isDisconnected: false,
+    isPlanRefused: false,
     visited: new Set(['network', 'checks']),
     record: undefined,
     ...overrides,
@@ -71,7 +71,7 @@ test('a paused run is distinguished from one in progress', () => {
 test('the state of a run is unknown after the engine disconnects', () => {
   const running = { summary: { ...stateWith({}).summary, stage: 'running' as const } };
   expect(stepState('deploy', stateWith({}, running))).toBe('busy');
-  expect(stepState('deploy', stateWith({}, { ...running, lost: true }))).toBe('unknown');
+  expect(stepState('deploy', stateWith({}, { ...running, isDisconnected: true }))).toBe('unknown');
 });
 
 test('a cluster received in a handover has no run, but its wizard steps are done', () => {

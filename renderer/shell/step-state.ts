@@ -13,7 +13,16 @@ export type StepState = 'todo' | 'busy' | 'paused' | 'unknown' | 'attention' | '
 
 export type WizardState = Pick<
   ClusterState,
-  'summary' | 'record' | 'draft' | 'storedSecrets' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused' | 'visited'
+  | 'summary'
+  | 'record'
+  | 'draft'
+  | 'storedSecrets'
+  | 'bundle'
+  | 'hosts'
+  | 'surveying'
+  | 'isDisconnected'
+  | 'isPlanRefused'
+  | 'visited'
 >;
 
 /** Derives a wizard step's state from the cluster store. */
@@ -45,14 +54,14 @@ function deriveState(step: StepName, cluster: WizardState): StepState {
   }
 }
 
-function confirmState({ refused, summary: { stage } }: WizardState): StepState {
-  if (refused && stage !== 'running') return 'attention';
+function confirmState({ isPlanRefused, summary: { stage } }: WizardState): StepState {
+  if (isPlanRefused && stage !== 'running') return 'attention';
   return stage === 'draft' ? 'todo' : 'done';
 }
 
 const verification: Readonly<Record<BundleVerification['state'], StepState>> = {
-  'going-on': 'busy',
-  sound: 'done',
+  verifying: 'busy',
+  valid: 'done',
   failed: 'attention',
 };
 
@@ -88,7 +97,7 @@ function nodesState({ draft, hosts, surveying, summary }: WizardState): StepStat
 function networkState({ draft, storedSecrets, summary }: WizardState): StepState {
   if (endpointAddress(draft) === '') return 'todo';
   const draftSpec = cachedSpec(draft);
-  const places = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.places) : [];
+  const places = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.locations) : [];
   return places.some(isNetworkScreenField) || findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length > 0
     ? 'attention'
     : 'done';
@@ -103,14 +112,14 @@ function checksState(cluster: WizardState): StepState {
   return missingHosts.length === 0 ? 'done' : 'todo';
 }
 
-export function runState({ summary, lost }: Pick<WizardState, 'summary' | 'lost'>): StepState {
+export function runState({ summary, isDisconnected }: Pick<WizardState, 'summary' | 'isDisconnected'>): StepState {
   switch (summary.stage) {
     case 'survey':
     case 'draft':
       return 'todo';
     case 'running':
       // without the engine its state is unknown
-      if (lost) return 'unknown';
+      if (isDisconnected) return 'unknown';
       return summary.run?.paused === true ? 'paused' : 'busy';
     case 'interrupted':
     case 'failed':

@@ -17,10 +17,20 @@ const icons: Readonly<Record<StepState, string | undefined>> = {
 /** The steps of a deployment or a survey with their states. All of them can be opened at any time. */
 export function WizardSteps({ dir, current }: { readonly dir: string; readonly current: ScreenName | undefined }) {
   // with hundreds of nodes, running all checks would delay typing
-  const { summary, record, draft, storedSecrets, bundle, hosts, surveying, lost, refused, visited } = useDeferredValue(
-    useCluster((state) => state),
-  );
-  const cluster: WizardState = { summary, record, draft, storedSecrets, bundle, hosts, surveying, lost, refused, visited };
+  const { summary, record, draft, storedSecrets, bundle, hosts, surveying, isDisconnected, isPlanRefused, visited } =
+    useDeferredValue(useCluster((state) => state));
+  const cluster: WizardState = {
+    summary,
+    record,
+    draft,
+    storedSecrets,
+    bundle,
+    hosts,
+    surveying,
+    isDisconnected,
+    isPlanRefused,
+    visited,
+  };
   const names: readonly StepName[] = draft.purpose === 'survey' ? surveySteps : deploymentSteps;
   return (
     <ol>

@@ -15,7 +15,7 @@ test('accepted findings are valid only for the bundle that they were accepted fo
     manifest,
     digest,
     signatureProblems: [],
-    verified: { state: 'sound' },
+    verified: { state: 'valid' },
   });
   expect(currentAcceptances({ draft, bundle: open(digestA) })).toEqual([acceptance]);
   expect(currentAcceptances({ draft, bundle: open(digestB) })).toEqual([]);

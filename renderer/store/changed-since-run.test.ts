@@ -17,7 +17,7 @@ const accepted: Acceptance = {
   manifest: digestA,
 };
 const open = (digest: string): OpenedBundle => ({
-  ...{ state: 'open', digest, signatureProblems: [], verified: { state: 'sound' } },
+  ...{ state: 'open', digest, signatureProblems: [], verified: { state: 'valid' } },
   manifest: { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] },
 });
 

@@ -28,8 +28,8 @@ export type OpenedBundle =
       readonly verified: BundleVerification;
     };
 export type BundleVerification =
-  | { readonly state: 'going-on'; readonly done: number; readonly total: number }
-  | { readonly state: 'sound' }
+  | { readonly state: 'verifying'; readonly done: number; readonly total: number }
+  | { readonly state: 'valid' }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] };
 
 /** A host with a different key than the known one. */
@@ -75,9 +75,9 @@ export interface ClusterState {
   /** The problems of a survey that do not belong to a host. */
   readonly surveyProblems: readonly Problem[];
   /** Whether the connection to the engine was lost while the run was followed; this page will not get it back. */
-  readonly lost: boolean;
+  readonly isDisconnected: boolean;
   /** Whether the latest plan was refused, with no edit or survey since. */
-  readonly refused: boolean;
+  readonly isPlanRefused: boolean;
   /** Open questions to the operator, shown on every screen. */
   readonly questions: readonly Question[];
 
@@ -109,7 +109,7 @@ export interface ClusterState {
   /** Replaces a host's known key after the operator has compared the new one, without asking again. */
   readonly acceptKey: (changed: ChangedKey) => Promise<void>;
   /** Records whether the latest plan was refused. */
-  readonly setPlanRefused: (refused: boolean) => void;
+  readonly setPlanRefused: (isPlanRefused: boolean) => void;
   /** Records whether the latest run is paused. */
   readonly setRunPaused: (paused: boolean) => void;
   /** To be called when the connection to the engine is lost. */
@@ -228,7 +228,7 @@ export function createClusterStore(
           manifest,
           digest,
           signatureProblems,
-          verified: { state: 'going-on', done: 0, total: 0 },
+          verified: { state: 'verifying', done: 0, total: 0 },
         },
       });
       if (get().draft.kubernetes !== manifest.kubernetes)
@@ -240,8 +240,8 @@ export function createClusterStore(
       const setVerified = (verified: BundleVerification) => updateBundle({ verified }, abortSignal);
       try {
         for await (const { done, total } of engine['bundles.verify']({ path }, abortSignal))
-          setVerified({ state: 'going-on', done, total });
-        setVerified({ state: 'sound' });
+          setVerified({ state: 'verifying', done, total });
+        setVerified({ state: 'valid' });
       } catch (error) {
         setVerified({ state: 'failed', problems: toProblems(error) });
       }
@@ -260,8 +260,8 @@ export function createClusterStore(
       hosts: new Map(),
       surveying: false,
       surveyProblems: [],
-      lost: false,
-      refused: false,
+      isDisconnected: false,
+      isPlanRefused: false,
       questions: [],
 
       loadStoredSecrets: async () => {
@@ -274,7 +274,7 @@ export function createClusterStore(
       visit: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
 
       edit: (change) => {
-        set((previous) => ({ draft: change(previous.draft), refused: false }));
+        set((previous) => ({ draft: change(previous.draft), isPlanRefused: false }));
         saver.put(get().draft);
       },
       flush: () => saver.flush(),
@@ -295,7 +295,7 @@ export function createClusterStore(
         const abortSignal = AbortSignal.any([bundleController.signal, signal]);
         const signatureProblems = await engine['bundles.signatureProblems']({ path: get().draft.bundle, practice }, abortSignal);
         updateBundle({ signatureProblems }, abortSignal);
-        set({ refused: false });
+        set({ isPlanRefused: false });
       },
 
       survey: async (spec, hosts) => {
@@ -306,7 +306,7 @@ export function createClusterStore(
         const reprobed = new Set(hosts);
         set((previous) => ({
           surveying: true,
-          refused: false,
+          isPlanRefused: false,
           surveyProblems: [],
           questions: [],
           hosts: new Map([...settledHosts(previous.hosts)].filter(([name]) => hosts !== undefined && !reprobed.has(name))),
@@ -367,9 +367,9 @@ export function createClusterStore(
           previous.run === undefined ? {} : { summary: { ...previous, run: { ...previous.run, paused } } },
         ),
 
-      setPlanRefused: (refused) => set({ refused }),
+      setPlanRefused: (isPlanRefused) => set({ isPlanRefused }),
 
-      markDisconnected: () => set({ lost: true }),
+      markDisconnected: () => set({ isDisconnected: true }),
 
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);

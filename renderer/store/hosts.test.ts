@@ -28,12 +28,12 @@ const facts: HostFacts = {
 
 test('changing the registry discards its test results, and no other facts', () => {
   const before = new Map<string, HostState>([
-    ['m1', { state: 'known', facts: { ...facts, registry: { outcome: 'served', detail: '' } } }],
-    ['m2', { state: 'known', facts }],
+    ['m1', { state: 'probed', facts: { ...facts, registry: { outcome: 'served', detail: '' } } }],
+    ['m2', { state: 'probed', facts }],
     ['m3', { state: 'connecting' }],
   ]);
   const after = withoutRegistryResults(before);
-  expect(after.get('m1')).toEqual({ state: 'known', facts });
+  expect(after.get('m1')).toEqual({ state: 'probed', facts });
   for (const name of ['m2', 'm3']) expect(after.get(name)).toBe(before.get(name));
 });
 
@@ -43,5 +43,5 @@ test('keeps the facts of an earlier survey while the address of a host stays the
     { ...emptyNode('n2'), name: 'b', address: '10.0.0.9' },
   ];
   const surveyed = ['a', 'b', 'c'].map((host, i) => ({ host, address: `10.0.0.${i + 1}`, facts }));
-  expect([...restoreSurveyedHosts(nodes, surveyed)]).toEqual([['a', { state: 'known', facts }]]);
+  expect([...restoreSurveyedHosts(nodes, surveyed)]).toEqual([['a', { state: 'probed', facts }]]);
 });

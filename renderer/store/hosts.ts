@@ -6,9 +6,9 @@ import type { Problem } from '../../shared/problems/problem.ts';
 /** The progress of connecting to and probing a host. */
 export type HostState =
   | { readonly state: 'connecting' }
-  | { readonly state: 'asking'; readonly question: Question }
+  | { readonly state: 'prompting'; readonly question: Question }
   | { readonly state: 'connected' }
-  | { readonly state: 'known'; readonly facts: HostFacts }
+  | { readonly state: 'probed'; readonly facts: HostFacts }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] };
 
 /** Keyed by the host's name in the spec; a host that was never tried has no entry. */
@@ -24,9 +24,9 @@ function toEntry(item: SurveyEvent): [string, HostState] {
     case 'connected':
       return [item.host, { state: item.type }];
     case 'question':
-      return [item.question.host, { state: 'asking', question: item.question }];
+      return [item.question.host, { state: 'prompting', question: item.question }];
     case 'facts':
-      return [item.host, { state: 'known', facts: item.facts }];
+      return [item.host, { state: 'probed', facts: item.facts }];
     case 'problem':
       return [item.host, { state: 'failed', problems: item.problems }];
   }
@@ -38,19 +38,19 @@ export function restoreSurveyedHosts(nodes: readonly NodeDraft[], surveyed: read
   return new Map(
     surveyed
       .filter(({ host, address }) => addresses.get(host) === address)
-      .map(({ host, facts }): [string, HostState] => [host, { state: 'known', facts }]),
+      .map(({ host, facts }): [string, HostState] => [host, { state: 'probed', facts }]),
   );
 }
 
 /** After a cancelled survey, hosts in progress count as never tried. */
 export const settledHosts = (hosts: Hosts): Hosts =>
-  new Map([...hosts].filter(([, { state }]) => state === 'known' || state === 'failed'));
+  new Map([...hosts].filter(([, { state }]) => state === 'probed' || state === 'failed'));
 
 /** The hosts without the test results of the customer's registry, after that has changed. */
 export const withoutRegistryResults = (hosts: Hosts): Hosts =>
   new Map(
     [...hosts].map(([name, host]): [string, HostState] => {
-      if (host.state !== 'known') return [name, host];
+      if (host.state !== 'probed') return [name, host];
       const { registry, ...facts } = host.facts;
       return [name, registry === undefined ? host : { ...host, facts }];
     }),

@@ -71,7 +71,7 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
   const facts = new Map<string, HostFacts>();
   const needsRegistryTest = spec.registry?.kind === 'external';
   for (const [name, host] of hosts)
-    if (host.state === 'known' && (!needsRegistryTest || host.facts.registry !== undefined)) facts.set(name, host.facts);
+    if (host.state === 'probed' && (!needsRegistryTest || host.facts.registry !== undefined)) facts.set(name, host.facts);
   const uncheckedHosts = spec.nodes.filter(({ name }) => !facts.has(name)).map(({ name }) => name);
   if (bundle.state !== 'open' || !spec.nodes.some(({ name, roles }) => facts.has(name) && roles.includes('master')))
     return { findings: [], uncheckedHosts, missingHosts: uncheckedHosts, details: () => ({ skippedChecks: [], autoFixes: [] }) };

@@ -21,7 +21,7 @@ describe('the newest version that runs on all hosts', () => {
     ]);
     expect(result).toEqual({
       version: '1.31.14',
-      next: { minor: '1.32', limits: [{ host: 'm2', of: 'kernel', found: '3.10.0-1160.el7.x86_64', needs: '4.19' }] },
+      next: { minor: '1.32', blockers: [{ host: 'm2', requirement: 'kernel', found: '3.10.0-1160.el7.x86_64', needs: '4.19' }] },
     });
   });
 
@@ -29,7 +29,7 @@ describe('the newest version that runs on all hosts', () => {
     const result = findNewestSupported([host('m1', kernel, 'v1')]);
     expect(result.version).toMatch(/^1\.34\./);
     expect(result).toMatchObject({
-      next: { minor: '1.35', limits: [{ of: 'cgroup' }] },
+      next: { minor: '1.35', blockers: [{ requirement: 'cgroup' }] },
     });
     expect(findNewestSupported([host('m1', kernel, 'v2')]).next).toBeUndefined();
   });
@@ -37,7 +37,7 @@ describe('the newest version that runs on all hosts', () => {
   it.each(['v1', 'hybrid'] as const)('is limited by cgroup %s, which the kubelet refuses from 1.35 on', (cgroup) => {
     const { version, next } = findNewestSupported([host('m1', '5.15.0', cgroup)]);
     expect(version).toBe('1.34.11');
-    expect(next).toEqual({ minor: '1.35', limits: [{ host: 'm1', of: 'cgroup', found: cgroup, needs: 'v2' }] });
+    expect(next).toEqual({ minor: '1.35', blockers: [{ host: 'm1', requirement: 'cgroup', found: cgroup, needs: 'v2' }] });
   });
 
   it('does not exist if a host runs no version of the catalogue, or its kernel version is unreadable', () => {

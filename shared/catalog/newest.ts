@@ -12,7 +12,7 @@ export interface HostCapabilities {
 export interface VersionBlocker {
   readonly host: string;
   /** The requirement that the host does not meet. */
-  readonly of: 'kernel' | 'cgroup';
+  readonly requirement: 'kernel' | 'cgroup';
   readonly found: string;
   /** The minimum that the version needs. */
   readonly needs: string;
@@ -23,7 +23,7 @@ export interface NewestSupported {
   /** Undefined if there is no version that all of them can run. */
   readonly version: string | undefined;
   /** The next minor version (1.35) and the hosts that cannot run it; undefined if `version` is the newest of the catalogue. */
-  readonly next: { readonly minor: string; readonly limits: readonly VersionBlocker[] } | undefined;
+  readonly next: { readonly minor: string; readonly blockers: readonly VersionBlocker[] } | undefined;
 }
 
 /**
@@ -40,9 +40,9 @@ export function findVersionBlockers(
   const { least: minKernel, below: onOlderKernel } = release.kernel;
   const oldest = onOlderKernel === 'refused' ? minKernel : oldestTolerated;
   return hosts.flatMap(({ name: host, kernel, cgroup }): VersionBlocker[] => [
-    ...(isOlderThan(kernel, oldest) ? [{ host, of: 'kernel' as const, found: kernel, needs: minKernel }] : []),
+    ...(isOlderThan(kernel, oldest) ? [{ host, requirement: 'kernel' as const, found: kernel, needs: minKernel }] : []),
     // the kubelet treats a hybrid hierarchy as v1
-    ...(release.cgroup === 'v2' && cgroup !== 'v2' ? [{ host, of: 'cgroup' as const, found: cgroup, needs: 'v2' }] : []),
+    ...(release.cgroup === 'v2' && cgroup !== 'v2' ? [{ host, requirement: 'cgroup' as const, found: cgroup, needs: 'v2' }] : []),
   ]);
 }
 
@@ -57,7 +57,7 @@ export function findNewestSupported(
   const next = descending[index < 0 ? descending.length - 1 : index - 1];
   return {
     version: supported && latestPatchVersion(supported),
-    next: next && { minor: `1.${next.minor}`, limits: findVersionBlockers(next, hosts) },
+    next: next && { minor: `1.${next.minor}`, blockers: findVersionBlockers(next, hosts) },
   };
 }
 

@@ -8,14 +8,14 @@ export const certificateNameMismatch: KnownCause = {
   messages: {
     en: (address = '') => ({
       what: `The certificate of the server does not name ${address}`,
-      todo: [
+      remedies: [
         `If clients are to use ${address}, add it to the names of the certificate (\`extraSans\`) and renew it`,
         'Otherwise another server answers at this address: find out which',
       ],
     }),
     zh: (address = '') => ({
       what: `服务器证书不包含 ${address}`,
-      todo: [`如果客户端需要使用 ${address}，将其加入证书名称（\`extraSans\`）并续期`, '否则是其他服务在此地址应答：请查明'],
+      remedies: [`如果客户端需要使用 ${address}，将其加入证书名称（\`extraSans\`）并续期`, '否则是其他服务在此地址应答：请查明'],
     }),
   },
 };
@@ -28,7 +28,7 @@ export const unknownAuthority: KnownCause = {
   messages: {
     en: () => ({
       what: 'The certificate is from a CA that the program does not trust',
-      todo: [
+      remedies: [
         {
           cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
           window: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
@@ -38,7 +38,7 @@ export const unknownAuthority: KnownCause = {
     }),
     zh: () => ({
       what: '证书由不受信任的 CA 签发',
-      todo: [
+      remedies: [
         {
           cli: '比较各 master 上的证书（`barque certs list`）：可能残留着先前集群的文件',
           window: '在“证书”页面比较各 master 上的证书：可能残留着先前集群的文件',
@@ -57,11 +57,11 @@ export const webhookUnreachable: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `The admission webhook ${name} does not answer, and nothing is created without it`,
-      todo: ['Start the pods behind it, or remove its webhook configuration until they run'],
+      remedies: ['Start the pods behind it, or remove its webhook configuration until they run'],
     }),
     zh: (name = '') => ({
       what: `准入 webhook ${name} 无应答，导致无法创建对象`,
-      todo: ['启动其背后的 Pod，或在其恢复前删除该 webhook 配置'],
+      remedies: ['启动其背后的 Pod，或在其恢复前删除该 webhook 配置'],
     }),
   },
 };
@@ -74,11 +74,11 @@ export const insufficientResources: KnownCause = {
   messages: {
     en: (resource = '') => ({
       what: `No node has enough ${resource} left for a pod`,
-      todo: ['Add a node or make one larger', 'Or remove pods that are not needed'],
+      remedies: ['Add a node or make one larger', 'Or remove pods that are not needed'],
     }),
     zh: (resource = '') => ({
       what: `没有节点有足够的 ${resource} 运行 Pod`,
-      todo: ['增加节点或提高节点配置', '或移除不需要的 Pod'],
+      remedies: ['增加节点或提高节点配置', '或移除不需要的 Pod'],
     }),
   },
 };
@@ -90,11 +90,11 @@ export const storageClassMissing: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `A PersistentVolumeClaim asks for the StorageClass ${name}, which the cluster does not have`,
-      todo: ['Name a StorageClass of the cluster in the application’s values, or create this one'],
+      remedies: ['Name a StorageClass of the cluster in the application’s values, or create this one'],
     }),
     zh: (name = '') => ({
       what: `PersistentVolumeClaim 请求的 StorageClass ${name} 在集群中不存在`,
-      todo: ['在应用的 values 中改用集群已有的 StorageClass，或创建该 StorageClass'],
+      remedies: ['在应用的 values 中改用集群已有的 StorageClass，或创建该 StorageClass'],
     }),
   },
 };
@@ -108,14 +108,14 @@ export const claimUnbound: KnownCause = {
   messages: {
     en: () => ({
       what: 'A pod is Pending: its PersistentVolumeClaim has no volume',
-      todo: [
+      remedies: [
         'Give the cluster a default StorageClass: add `local-path` or `nfs` to `applications`',
         'If it has one, the events of the claim say why it gets no volume: `kubectl describe pvc --all-namespaces`',
       ],
     }),
     zh: () => ({
       what: 'Pod 在等待：其 PersistentVolumeClaim 没有绑定卷',
-      todo: [
+      remedies: [
         '为集群提供默认 StorageClass：在 `applications` 中添加 `local-path` 或 `nfs`',
         '如果已有默认 StorageClass，请在申领的事件中查看原因：`kubectl describe pvc --all-namespaces`',
       ],
@@ -131,9 +131,12 @@ export const containerCrashes: KnownCause = {
   messages: {
     en: (container = '', pod = '') => ({
       what: `The container ${container} keeps crashing`,
-      todo: [`Look at what it printed last, in the log of the pod ${pod}`],
+      remedies: [`Look at what it printed last, in the log of the pod ${pod}`],
     }),
-    zh: (container = '', pod = '') => ({ what: `容器 ${container} 反复退出`, todo: [`在 Pod ${pod} 的日志中查看其最后的输出`] }),
+    zh: (container = '', pod = '') => ({
+      what: `容器 ${container} 反复退出`,
+      remedies: [`在 Pod ${pod} 的日志中查看其最后的输出`],
+    }),
   },
   commands: (...[, pod = '']) => [`tail -n 30 /var/log/pods/*_${pod}_*/*/*.log`],
 };
@@ -147,7 +150,7 @@ export const untoleratedNodeTaint: KnownCause = {
   messages: {
     en: (taint = '') => ({
       what: `Pods are Pending: no node is schedulable${taint && ` (${taint})`}`,
-      todo: [
+      remedies: [
         {
           cli: 'See why the nodes are not Ready: `barque status`',
           window: 'See on the page “Nodes” why the nodes are not Ready',
@@ -156,7 +159,7 @@ export const untoleratedNodeTaint: KnownCause = {
     }),
     zh: (taint = '') => ({
       what: `Pod 在等待：没有节点可接收${taint && `（${taint}）`}`,
-      todo: [{ cli: '查看节点未就绪的原因：`barque status`', window: '在“节点”页面查看节点未就绪的原因' }],
+      remedies: [{ cli: '查看节点未就绪的原因：`barque status`', window: '在“节点”页面查看节点未就绪的原因' }],
     }),
   },
 };
@@ -170,14 +173,14 @@ export const noRouteToHost: KnownCause = {
   messages: {
     en: (address = '', port = '') => ({
       what: `${address} is unreachable on port ${port}: it is off, or a firewall rejects it`,
-      todo: [
+      remedies: [
         `Check whether ${address} runs`,
         `Let the hosts reach each other on port ${port}; firewalld rejects connections with this error`,
       ],
     }),
     zh: (address = '', port = '') => ({
       what: `无法访问 ${address} 的端口 ${port}：主机关机，或被防火墙拒绝`,
-      todo: [`检查 ${address} 是否在运行`, `允许主机之间访问端口 ${port}；firewalld 的拒绝正是这种表现`],
+      remedies: [`检查 ${address} 是否在运行`, `允许主机之间访问端口 ${port}；firewalld 的拒绝正是这种表现`],
     }),
   },
   commands: () => ['systemctl status firewalld', 'firewall-cmd --list-all'],
@@ -192,11 +195,11 @@ export const connectionTimedOut: KnownCause = {
   messages: {
     en: (address = '', port = '') => ({
       what: `${address} does not answer on port ${port}: a firewall drops it, or it is off`,
-      todo: [`Let the hosts reach each other on port ${port}`],
+      remedies: [`Let the hosts reach each other on port ${port}`],
     }),
     zh: (address = '', port = '') => ({
       what: `${address} 的端口 ${port} 无应答：被防火墙丢弃，或主机关机`,
-      todo: [`允许主机之间访问端口 ${port}`],
+      remedies: [`允许主机之间访问端口 ${port}`],
     }),
   },
 };
@@ -211,11 +214,11 @@ export const connectionRefused: KnownCause = {
   messages: {
     en: (address = '', port = '') => ({
       what: `Nothing listens at ${address}, port ${port}`,
-      todo: ['Find out why that component is not running: 6443 is the API, 2379 etcd, 10248 the kubelet'],
+      remedies: ['Find out why that component is not running: 6443 is the API, 2379 etcd, 10248 the kubelet'],
     }),
     zh: (address = '', port = '') => ({
       what: `${address} 的端口 ${port} 上没有程序在运行`,
-      todo: ['查明本应在此运行的程序为何未运行：6443 是 API，2379 是 etcd，10248 是 kubelet'],
+      remedies: ['查明本应在此运行的程序为何未运行：6443 是 API，2379 是 etcd，10248 是 kubelet'],
     }),
   },
 };
@@ -228,8 +231,8 @@ export const deadlineExceeded: KnownCause = {
   messages: {
     en: () => ({
       what: 'A request timed out',
-      todo: ['Find the target of the request in the preceding lines, and check that it is running and reachable'],
+      remedies: ['Find the target of the request in the preceding lines, and check that it is running and reachable'],
     }),
-    zh: () => ({ what: '未能及时收到应答', todo: ['在其之前的输出中查看请求的对象，以及它是否在运行、能否访问'] }),
+    zh: () => ({ what: '未能及时收到应答', remedies: ['在其之前的输出中查看请求的对象，以及它是否在运行、能否访问'] }),
   },
 };

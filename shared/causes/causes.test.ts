@@ -24,7 +24,7 @@ test('root causes are listed before their symptoms', () => {
 
 test('if several lines have the same cause, the latest line is shown', () => {
   const log = ['dial tcp 10.0.0.11:2379: connect: connection refused', 'dial tcp 10.0.0.12:2379: connect: connection refused'];
-  expect(findCauses(log)).toMatchObject([{ line: log[1], named: ['10.0.0.12', '2379'] }]);
+  expect(findCauses(log)).toMatchObject([{ line: log[1], captures: ['10.0.0.12', '2379'] }]);
 });
 
 test('no cause is found in a log that matches no known pattern', () => {
@@ -57,10 +57,10 @@ describe('for any output of a host', () => {
   test('nothing throws, and no part of the output becomes a command', () => {
     fc.assert(
       fc.property(hostile, (pattern) => {
-        for (const { cause, named } of findCauses([pattern.join('')])) {
-          for (const name of named) expect(name).toMatch(/^[\w.:@/+ -]{1,253}$/);
-          for (const language of ['en', 'zh'] as const) expect(cause.messages[language](...named).what).not.toBe('');
-          cause.commands?.(...named);
+        for (const { cause, captures } of findCauses([pattern.join('')])) {
+          for (const name of captures) expect(name).toMatch(/^[\w.:@/+ -]{1,253}$/);
+          for (const language of ['en', 'zh'] as const) expect(cause.messages[language](...captures).what).not.toBe('');
+          cause.commands?.(...captures);
         }
       }),
       { numRuns: 2000 },

@@ -11,14 +11,14 @@ export const criDisabled: KnownCause = {
   messages: {
     en: () => ({
       what: 'containerd runs without its Kubernetes plugin (CRI)',
-      todo: [
+      remedies: [
         'Look in the log of containerd for why `io.containerd.grpc.v1.cri` was not loaded',
         'If another containerd on the host answers: remove `cri` from `disabled_plugins` in `/etc/containerd/config.toml`',
       ],
     }),
     zh: () => ({
       what: 'containerd 未加载 Kubernetes 插件（CRI）',
-      todo: [
+      remedies: [
         '在 containerd 日志中查找 `io.containerd.grpc.v1.cri` 未加载的原因',
         '如果应答的是主机上的另一个 containerd：从 `/etc/containerd/config.toml` 的 `disabled_plugins` 中去掉 `cri`',
       ],
@@ -35,14 +35,14 @@ export const xfsWithoutFtype: KnownCause = {
   messages: {
     en: () => ({
       what: 'The file system of containerd was created without `ftype=1` and cannot hold images',
-      todo: [
+      remedies: [
         'Put the data on another file system (`storage.root`)',
         'Or recreate it: `mkfs.xfs -n ftype=1`; this erases all its files',
       ],
     }),
     zh: () => ({
       what: 'containerd 所在的文件系统创建时未启用 `ftype=1`，无法存放镜像',
-      todo: ['将数据放到其他文件系统（`storage.root`）', '或重新创建该文件系统：`mkfs.xfs -n ftype=1`，其上的所有数据会丢失'],
+      remedies: ['将数据放到其他文件系统（`storage.root`）', '或重新创建该文件系统：`mkfs.xfs -n ftype=1`，其上的所有数据会丢失'],
     }),
   },
   commands: () => ['findmnt --target /var/lib/barque/containerd', 'xfs_info /var/lib/barque/containerd | grep ftype'],
@@ -56,11 +56,11 @@ export const cgroupPathMismatch: KnownCause = {
   messages: {
     en: () => ({
       what: 'containerd and the kubelet use different cgroup drivers',
-      todo: ['Set `cgroupDriver: systemd` in `/var/lib/kubelet/config.yaml`, and find out who changed it'],
+      remedies: ['Set `cgroupDriver: systemd` in `/var/lib/kubelet/config.yaml`, and find out who changed it'],
     }),
     zh: () => ({
       what: 'containerd 与 kubelet 使用的 cgroup 驱动不同',
-      todo: ['在 `/var/lib/kubelet/config.yaml` 中设置 `cgroupDriver: systemd`，并查明是谁修改了它'],
+      remedies: ['在 `/var/lib/kubelet/config.yaml` 中设置 `cgroupDriver: systemd`，并查明是谁修改了它'],
     }),
   },
   commands: () => ['grep cgroupDriver /var/lib/kubelet/config.yaml'],
@@ -75,11 +75,11 @@ export const libseccompTooOld: KnownCause = {
   messages: {
     en: () => ({
       what: 'The libseccomp of the host is too old for runc, or missing',
-      todo: ['Install libseccomp 2.5 or newer', 'Or choose a bundle with a statically linked runc'],
+      remedies: ['Install libseccomp 2.5 or newer', 'Or choose a bundle with a statically linked runc'],
     }),
     zh: () => ({
       what: '主机的 libseccomp 版本过低或缺失，runc 无法运行',
-      todo: ['安装 libseccomp 2.5 或更高版本', '或选用包含静态链接 runc 的离线包'],
+      remedies: ['安装 libseccomp 2.5 或更高版本', '或选用包含静态链接 runc 的离线包'],
     }),
   },
 };
@@ -93,14 +93,14 @@ export const containerdDataDamaged: KnownCause = {
   messages: {
     en: () => ({
       what: 'A database was damaged, most likely by a loss of power',
-      todo: [
+      remedies: [
         'If it is that of containerd: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run, which imports the images again',
         'If it is that of etcd: remove this master from the cluster and let it join again, while the others are healthy',
       ],
     }),
     zh: () => ({
       what: '数据库已损坏，很可能是断电所致',
-      todo: [
+      remedies: [
         '如果是 containerd 的数据库：停止 `barque-containerd`，移走 `/var/lib/barque/containerd`（或您设置的 `storage.containerd`），然后继续运行，镜像会重新导入',
         '如果是 etcd 的数据库：在其他成员健康时，将此 master 从集群移除，再重新加入',
       ],
@@ -116,9 +116,9 @@ export const registryPlainHttp: KnownCause = {
   messages: {
     en: () => ({
       what: 'The registry answers without TLS',
-      todo: ['Allow plain HTTP in the settings (`registry.plainHttp`), or give the registry a certificate'],
+      remedies: ['Allow plain HTTP in the settings (`registry.plainHttp`), or give the registry a certificate'],
     }),
-    zh: () => ({ what: '镜像仓库未使用 TLS', todo: ['在配置中注明（`registry.plainHttp`），或为镜像仓库配置证书'] }),
+    zh: () => ({ what: '镜像仓库未使用 TLS', remedies: ['在配置中注明（`registry.plainHttp`），或为镜像仓库配置证书'] }),
   },
 };
 
@@ -130,14 +130,14 @@ export const registryRefuses: KnownCause = {
   messages: {
     en: () => ({
       what: 'The registry denies the pull: the image does not exist, or the login is refused',
-      todo: [
+      remedies: [
         'Check whether the image is in the registry, in the project that the settings name (`registry.project`)',
         'Check whether the login may read there (`registry.login`)',
       ],
     }),
     zh: () => ({
       what: '镜像仓库拒绝提供镜像：没有该镜像，或登录被拒绝',
-      todo: [
+      remedies: [
         '检查镜像是否在仓库中、是否位于配置所写的项目（`registry.project`）',
         '检查该账号是否有读取权限（`registry.login`）',
       ],
@@ -155,11 +155,11 @@ export const sandboxImageMissing: KnownCause = {
   messages: {
     en: (image = '') => ({
       what: `The image ${image} is not on the host`,
-      todo: ['Resume the run: it imports missing images again', 'If it happens again, see what removes images from the host'],
+      remedies: ['Resume the run: it imports missing images again', 'If it happens again, see what removes images from the host'],
     }),
     zh: (image = '') => ({
       what: `主机上没有镜像 ${image}`,
-      todo: ['继续运行：会重新导入缺少的镜像', '如果再次发生，查明是什么删除了主机上的镜像'],
+      remedies: ['继续运行：会重新导入缺少的镜像', '如果再次发生，查明是什么删除了主机上的镜像'],
     }),
   },
 };
@@ -173,7 +173,7 @@ export const imageMissing: KnownCause = {
   messages: {
     en: (image = '') => ({
       what: `The image ${image} is not on the node and cannot be pulled`,
-      todo: [
+      remedies: [
         {
           cli: 'Check whether the bundle has it (`barque doctor`), and resume the run, which brings missing images again',
           window: 'Check whether the bundle has it, and resume the run, which brings missing images again',
@@ -183,7 +183,7 @@ export const imageMissing: KnownCause = {
     }),
     zh: (image = '') => ({
       what: `节点上没有镜像 ${image}，也无法拉取`,
-      todo: [
+      remedies: [
         {
           cli: '检查离线包中是否包含它（`barque doctor`），然后继续运行，会重新导入缺少的镜像',
           window: '检查离线包中是否包含它，然后继续运行，会重新导入缺少的镜像',
@@ -204,14 +204,14 @@ export const runtimeUnreachable: KnownCause = {
   messages: {
     en: (socket = '') => ({
       what: `containerd does not answer at ${socket}`,
-      todo: [
+      remedies: [
         'See in its log why it does not run',
         'If it runs, the client uses the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
       ],
     }),
     zh: (socket = '') => ({
       what: `containerd 在 ${socket} 无应答`,
-      todo: [
+      remedies: [
         '在其日志中查明未运行的原因',
         '如果它在运行，则访问了错误的路径：Barque 的位于 `/run/barque/containerd/containerd.sock`',
       ],

@@ -8,7 +8,7 @@ export const routerIdTaken: KnownCause = {
   messages: {
     en: (id = '') => ({
       what: `Another VRRP group in this network uses the virtual router ID ${id} too`,
-      todo: [
+      remedies: [
         'Change the ID of the other group: the cluster’s ID is fixed once its first master is deployed',
         {
           cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose another `endpoint.virtualRouterId`, one that nobody in this network has, and deploy again',
@@ -19,7 +19,7 @@ export const routerIdTaken: KnownCause = {
     }),
     zh: (id = '') => ({
       what: `此网络中还有其他设备使用虚拟路由器 ID ${id}`,
-      todo: [
+      remedies: [
         '让此网络中的其他设备改用别的 ID：从创建第一台 master 起，集群的 ID 就不能再更改',
         {
           cli: '如果集群中还没有数据，也可以卸载集群（`barque reset --all`），另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
@@ -42,9 +42,12 @@ export const nicMissing: KnownCause = {
   messages: {
     en: (nic = '') => ({
       what: `The NIC ${nic} does not exist on the host`,
-      todo: ['If the NIC was renamed, check the hosts again and resume the run: the configuration follows'],
+      remedies: ['If the NIC was renamed, check the hosts again and resume the run: the configuration follows'],
     }),
-    zh: (nic = '') => ({ what: `主机上不存在网卡 ${nic}`, todo: ['如果网卡改了名，请重新检查主机并继续运行：配置会随之更新'] }),
+    zh: (nic = '') => ({
+      what: `主机上不存在网卡 ${nic}`,
+      remedies: ['如果网卡改了名，请重新检查主机并继续运行：配置会随之更新'],
+    }),
   },
   commands: () => ['ip -brief link'],
 };
@@ -57,13 +60,13 @@ export const balancerCannotListen: KnownCause = {
   messages: {
     en: (address = '') => ({
       what: `HAProxy cannot listen on ${address}`,
-      todo: [
+      remedies: [
         'Check whether another program has the port, and whether the host may listen on an address that it does not hold (`net.ipv4.ip_nonlocal_bind`)',
       ],
     }),
     zh: (address = '') => ({
       what: `HAProxy 无法监听 ${address}`,
-      todo: ['检查端口是否被其他程序占用，以及主机能否监听不属于自己的地址（`net.ipv4.ip_nonlocal_bind`）'],
+      remedies: ['检查端口是否被其他程序占用，以及主机能否监听不属于自己的地址（`net.ipv4.ip_nonlocal_bind`）'],
     }),
   },
   commands: () => ['ss --listening --tcp --processes --numeric', 'sysctl net.ipv4.ip_nonlocal_bind'],

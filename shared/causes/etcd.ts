@@ -11,14 +11,14 @@ export const etcdFull: KnownCause = {
   messages: {
     en: () => ({
       what: 'The database of etcd has reached its limit and refuses writes',
-      todo: [
+      remedies: [
         { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
         'Find out what fills it: often events, or objects that an operator keeps creating',
       ],
     }),
     zh: () => ({
       what: 'etcd 数据库已达到上限，拒绝写入',
-      todo: [
+      remedies: [
         { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
         '查明是什么写满了它：常见原因是事件，或某个 operator 不断创建的对象',
       ],
@@ -36,7 +36,7 @@ export const etcdDataDamaged: KnownCause = {
   messages: {
     en: () => ({
       what: 'The data of this etcd member is damaged',
-      todo: [
+      remedies: [
         {
           cli: 'While the other members are healthy: run `barque repair`, which rebuilds this one from them',
           window: 'While the other members are healthy: choose “Repair”, which rebuilds this one from them',
@@ -46,7 +46,7 @@ export const etcdDataDamaged: KnownCause = {
     }),
     zh: () => ({
       what: '此 etcd 成员的数据已损坏',
-      todo: [
+      remedies: [
         {
           cli: '如果其他成员健康：执行 `barque repair`，从其他成员重建此成员',
           window: '如果其他成员健康：选择“修复”，从其他成员重建此成员',
@@ -65,7 +65,7 @@ export const etcdDataGone: KnownCause = {
   messages: {
     en: () => ({
       what: 'This etcd member has lost its data, and the cluster still knows it',
-      todo: [
+      remedies: [
         'If its disk was only not mounted: mount it and resume the run',
         {
           cli: 'Otherwise run `barque repair`, which rebuilds the member from the others',
@@ -75,7 +75,7 @@ export const etcdDataGone: KnownCause = {
     }),
     zh: () => ({
       what: '此 etcd 成员的数据已丢失，而集群仍记得它',
-      todo: [
+      remedies: [
         '如果只是磁盘未挂载：挂载后继续运行',
         { cli: '否则执行 `barque repair`，从其他成员重建此成员', window: '否则选择“修复”，从其他成员重建此成员' },
       ],
@@ -92,7 +92,7 @@ export const etcdClusterIdMismatch: KnownCause = {
   messages: {
     en: () => ({
       what: 'Members of two different etcd clusters connect to each other',
-      todo: [
+      remedies: [
         {
           cli: 'One of the masters has data of another cluster: compare `barque status` of each',
           window: 'One of the masters has data of another cluster: see the page “Overview”',
@@ -102,7 +102,7 @@ export const etcdClusterIdMismatch: KnownCause = {
     }),
     zh: () => ({
       what: '两个不同 etcd 集群的成员正在互相通信',
-      todo: [
+      remedies: [
         {
           cli: '某台 master 上有其他集群的数据：用 `barque status` 逐台比较',
           window: '某台 master 上有其他集群的数据：请在“概览”页面查看',
@@ -121,7 +121,7 @@ export const etcdMembersDiffer: KnownCause = {
   messages: {
     en: () => ({
       what: 'This etcd member’s member list differs from the cluster’s',
-      todo: [
+      remedies: [
         {
           cli: 'See which members the cluster lists (`barque status`); remove those that no longer exist',
           window: 'See which members the cluster lists on the page “Overview”; remove those that no longer exist',
@@ -131,7 +131,7 @@ export const etcdMembersDiffer: KnownCause = {
     }),
     zh: () => ({
       what: '此 etcd 成员所知的成员列表与集群不符',
-      todo: [
+      remedies: [
         {
           cli: '查看集群列出的成员（`barque status`），移除已不存在的成员',
           window: '在“概览”页面查看成员，移除已不存在的成员',
@@ -150,11 +150,11 @@ export const etcdMemberRemoved: KnownCause = {
   messages: {
     en: () => ({
       what: 'This master was removed from etcd, and its old data is still there',
-      todo: ['Remove the master from the cluster completely, which deletes its data, and let it join again'],
+      remedies: ['Remove the master from the cluster completely, which deletes its data, and let it join again'],
     }),
     zh: () => ({
       what: '此 master 已从 etcd 移除，但旧数据仍在',
-      todo: ['将该 master 从集群中彻底移除（包括其数据），再重新加入'],
+      remedies: ['将该 master 从集群中彻底移除（包括其数据），再重新加入'],
     }),
   },
 };
@@ -167,9 +167,9 @@ export const etcdDowngrade: KnownCause = {
   messages: {
     en: () => ({
       what: 'This etcd is older than the one that wrote the data',
-      todo: ['Choose a bundle whose etcd is as new as that of the cluster'],
+      remedies: ['Choose a bundle whose etcd is as new as that of the cluster'],
     }),
-    zh: () => ({ what: '此 etcd 的版本低于写入数据的版本', todo: ['选用 etcd 版本不低于集群现有版本的离线包'] }),
+    zh: () => ({ what: '此 etcd 的版本低于写入数据的版本', remedies: ['选用 etcd 版本不低于集群现有版本的离线包'] }),
   },
 };
 
@@ -183,7 +183,7 @@ export const etcdCertificateRefused: KnownCause = {
   messages: {
     en: () => ({
       what: 'Members of etcd refuse each other’s certificates',
-      todo: [
+      remedies: [
         {
           cli: 'Compare the certificates of the masters (`barque certs list`): all must be signed by the same CA and name the current addresses',
           window:
@@ -194,7 +194,7 @@ export const etcdCertificateRefused: KnownCause = {
     }),
     zh: () => ({
       what: 'etcd 成员之间互相拒绝证书',
-      todo: [
+      remedies: [
         {
           cli: '比较各 master 的证书（`barque certs list`）：应由同一 CA 签发，并包含当前地址',
           window: '在“证书”页面比较各 master 的证书：应由同一 CA 签发，并包含当前地址',
@@ -213,14 +213,14 @@ export const etcdSlowDisk: KnownCause = {
   messages: {
     en: () => ({
       what: 'The disk of etcd is too slow',
-      todo: [
+      remedies: [
         'Put etcd on a dedicated disk, ideally an SSD; writes should take less than 10 ms',
         'See what else keeps the disk busy',
       ],
     }),
     zh: () => ({
       what: 'etcd 的磁盘过慢',
-      todo: ['将 etcd 放到独立磁盘上，最好是 SSD；写入应在 10 毫秒内完成', '查看还有什么在占用磁盘'],
+      remedies: ['将 etcd 放到独立磁盘上，最好是 SSD；写入应在 10 毫秒内完成', '查看还有什么在占用磁盘'],
     }),
   },
   commands: () => ['iostat -x 1 5'],
@@ -235,14 +235,14 @@ export const etcdNoQuorum: KnownCause = {
   messages: {
     en: () => ({
       what: 'etcd has no quorum',
-      todo: [
+      remedies: [
         'Start the unreachable masters, and check that they reach each other on port 2380',
         'Do not empty the data of any member',
       ],
     }),
     zh: () => ({
       what: 'etcd 多数成员不可用',
-      todo: ['启动失联的 master，并确认它们能通过 2380 端口互相访问', '不要清空任何成员的数据'],
+      remedies: ['启动失联的 master，并确认它们能通过 2380 端口互相访问', '不要清空任何成员的数据'],
     }),
   },
 };

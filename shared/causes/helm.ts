@@ -8,14 +8,14 @@ export const releasePending: KnownCause = {
   messages: {
     en: () => ({
       what: 'Helm still counts an earlier change of this release as running, perhaps because it was interrupted',
-      todo: [
+      remedies: [
         'If nobody else is working on it, undo that change with `helm rollback`, or a first installation with `helm uninstall`',
         'Then continue the run',
       ],
     }),
     zh: () => ({
       what: 'Helm 认为该 Release 的上一次变更仍在进行，可能是中途被中断',
-      todo: ['确认无人正在操作后，用 `helm rollback` 撤销该变更；若为首次安装，则用 `helm uninstall`', '然后继续运行'],
+      remedies: ['确认无人正在操作后，用 `helm rollback` 撤销该变更；若为首次安装，则用 `helm uninstall`', '然后继续运行'],
     }),
   },
   commands: () => ['/opt/barque/bin/helm list --kubeconfig /etc/kubernetes/admin.conf --all-namespaces --pending'],
@@ -30,11 +30,11 @@ export const objectNotOwnedByRelease: KnownCause = {
   messages: {
     en: (kind = '', name = '') => ({
       what: `The chart contains ${kind} ${name}, but the cluster has one already that belongs to no or another release`,
-      todo: ['Use the name of the release that it belongs to, or delete it if nobody needs it'],
+      remedies: ['Use the name of the release that it belongs to, or delete it if nobody needs it'],
     }),
     zh: (kind = '', name = '') => ({
       what: `Chart 中的 ${kind} ${name} 在集群中已存在，且不属于该 Release`,
-      todo: ['改用其所属 Release 的名称；若无人使用，可将其删除'],
+      remedies: ['改用其所属 Release 的名称；若无人使用，可将其删除'],
     }),
   },
 };

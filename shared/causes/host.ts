@@ -8,11 +8,11 @@ export const inotifyLimit: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host has used up its inotify watchers',
-      todo: ['Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`'],
+      remedies: ['Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`'],
     }),
     zh: () => ({
       what: '主机的 inotify 监视数量已用尽',
-      todo: ['调大 `fs.inotify.max_user_instances` 和 `fs.inotify.max_user_watches`'],
+      remedies: ['调大 `fs.inotify.max_user_instances` 和 `fs.inotify.max_user_watches`'],
     }),
   },
   commands: () => ['sysctl -w fs.inotify.max_user_instances=8192 fs.inotify.max_user_watches=1048576'],
@@ -26,9 +26,9 @@ export const diskFull: KnownCause = {
   messages: {
     en: () => ({
       what: 'A disk of the host is full',
-      todo: ['See which file system is full and what has filled it, and free space there'],
+      remedies: ['See which file system is full and what has filled it, and free space there'],
     }),
-    zh: () => ({ what: '主机磁盘已满', todo: ['查看哪个文件系统已满、被什么占用，并释放空间'] }),
+    zh: () => ({ what: '主机磁盘已满', remedies: ['查看哪个文件系统已满、被什么占用，并释放空间'] }),
   },
   commands: () => ['df -h', 'df -i', 'journalctl --disk-usage'],
 };
@@ -42,12 +42,12 @@ export const readOnly: KnownCause = {
   messages: {
     en: () => ({
       what: 'A file system of the host is read-only',
-      todo: [
+      remedies: [
         'Look in the kernel log for an error of the disk or of the file system',
         'Repair the file system, and restart the host',
       ],
     }),
-    zh: () => ({ what: '主机的文件系统为只读', todo: ['在内核日志中查找磁盘或文件系统错误', '修复文件系统并重启主机'] }),
+    zh: () => ({ what: '主机的文件系统为只读', remedies: ['在内核日志中查找磁盘或文件系统错误', '修复文件系统并重启主机'] }),
   },
   commands: () => ['journalctl --dmesg --priority err', 'findmnt --options ro'],
 };
@@ -62,9 +62,9 @@ export const diskFails: KnownCause = {
   messages: {
     en: () => ({
       what: 'A disk of the host fails',
-      todo: ['Look in the kernel log for the disk, and replace it', 'On a virtual machine, ask the storage administrator'],
+      remedies: ['Look in the kernel log for the disk, and replace it', 'On a virtual machine, ask the storage administrator'],
     }),
-    zh: () => ({ what: '主机磁盘发生故障', todo: ['在内核日志中找出该磁盘并更换', '如果是虚拟机，请联系底层存储的管理员'] }),
+    zh: () => ({ what: '主机磁盘发生故障', remedies: ['在内核日志中找出该磁盘并更换', '如果是虚拟机，请联系底层存储的管理员'] }),
   },
   commands: () => ['journalctl --dmesg --priority err'],
 };
@@ -77,11 +77,11 @@ export const outOfMemory: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `The host ran out of memory (${name})`,
-      todo: ['See what uses the memory, and stop what does not belong there', 'Or give the host more memory'],
+      remedies: ['See what uses the memory, and stop what does not belong there', 'Or give the host more memory'],
     }),
     zh: (name = '') => ({
       what: `主机内存耗尽（${name}）`,
-      todo: ['查看内存被什么占用，停止不属于此处的程序', '或者增加主机内存'],
+      remedies: ['查看内存被什么占用，停止不属于此处的程序', '或者增加主机内存'],
     }),
   },
   commands: () => ['free -h', 'ps -eo rss,pid,args --sort -rss | head'],
@@ -99,11 +99,11 @@ export const killed: KnownCause = {
   messages: {
     en: () => ({
       what: 'The program was killed, most likely for lack of memory',
-      todo: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop what does not belong there'],
+      remedies: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop what does not belong there'],
     }),
     zh: () => ({
       what: '程序被强制终止，很可能是内存不足',
-      todo: ['在内核日志中查找“Out of memory”', '增加主机内存，或停止不属于此处的程序'],
+      remedies: ['在内核日志中查找“Out of memory”', '增加主机内存，或停止不属于此处的程序'],
     }),
   },
   commands: () => ['journalctl --dmesg --grep "out of memory"', 'free -h'],
@@ -121,14 +121,14 @@ export const execDenied: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The host forbids starting ${path}`,
-      todo: [
+      remedies: [
         'Check whether SELinux or fapolicyd denied it, and allow it there',
         'Check whether the file system is mounted with `noexec`, and mount it without',
       ],
     }),
     zh: (path = '') => ({
       what: `主机不允许运行 ${path}`,
-      todo: ['检查是否被 SELinux 或 fapolicyd 拒绝，并在其中放行', '检查文件系统是否以 `noexec` 挂载，并去掉该选项'],
+      remedies: ['检查是否被 SELinux 或 fapolicyd 拒绝，并在其中放行', '检查文件系统是否以 `noexec` 挂载，并去掉该选项'],
     }),
   },
   commands: () => ['ausearch -m avc,fanotify -ts recent', 'findmnt --options noexec'],
@@ -145,14 +145,14 @@ export const binaryMissing: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `A program is gone from the host: ${path}`,
-      todo: [
+      remedies: [
         'Find out what removed it (a virus scanner, configuration management), and add an exception there',
         'Resume the run: Barque puts it in place again',
       ],
     }),
     zh: (path = '') => ({
       what: `主机上缺少程序：${path}`,
-      todo: ['查明是什么将其删除（杀毒软件、配置管理工具），并在其中排除', '继续运行：Barque 会重新放置该程序'],
+      remedies: ['查明是什么将其删除（杀毒软件、配置管理工具），并在其中排除', '继续运行：Barque 会重新放置该程序'],
     }),
   },
 };
@@ -166,14 +166,14 @@ export const wrongArchitecture: KnownCause = {
   messages: {
     en: () => ({
       what: 'A program or image is for another processor architecture',
-      todo: [
+      remedies: [
         'See the architecture of the host (`uname -m`), and choose a bundle that was made for it',
         'If it is the right one, the host lost its power while images were unpacked: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run',
       ],
     }),
     zh: () => ({
       what: '程序或镜像适用于其他处理器架构',
-      todo: [
+      remedies: [
         '查看主机架构（`uname -m`），并选用为其制作的离线包',
         '如果架构正确，则是解压镜像期间断电所致：停止 `barque-containerd`，移走 `/var/lib/barque/containerd`（或您设置的 `storage.containerd`），然后继续运行',
       ],
@@ -190,14 +190,14 @@ export const oldProcessor: KnownCause = {
   messages: {
     en: (level = '') => ({
       what: `The processor lacks instructions that a program or image needs${level && ` (x86-64-${level})`}`,
-      todo: [
+      remedies: [
         'On a virtual machine, change its CPU type from kvm64 or qemu64 to host, or raise the EVC mode on VMware; then power it off and on',
         'On an old server, choose an image that is built for it',
       ],
     }),
     zh: (level = '') => ({
       what: `处理器缺少程序或镜像所需的指令集${level && `（x86-64-${level}）`}`,
-      todo: [
+      remedies: [
         '如果是虚拟机，将 CPU 类型从 kvm64 或 qemu64 改为 host，或在 VMware 中提高 EVC 级别，然后关机再开机',
         '如果是较旧的服务器，请选用适用于它的镜像',
       ],
@@ -215,14 +215,14 @@ export const cgroupControllerMissing: KnownCause = {
   messages: {
     en: (controllers = '') => ({
       what: `The kernel does not offer a cgroup controller that Kubernetes needs: ${controllers}`,
-      todo: [
+      remedies: [
         'Remove `cgroup_disable=` from the kernel command line, or add `cgroup_enable=memory` for the memory controller, and restart the host',
         'If the kernel was built without it, install the distribution’s usual kernel. A real-time process can also keep the cpu controller off',
       ],
     }),
     zh: (controllers = '') => ({
       what: `内核未提供 Kubernetes 所需的 cgroup 控制器：${controllers}`,
-      todo: [
+      remedies: [
         '从内核启动参数中删除 `cgroup_disable=`，或为 memory 控制器添加 `cgroup_enable=memory`，然后重启主机',
         '如果内核编译时未包含它，请安装发行版的标准内核。实时进程也可能导致 cpu 控制器无法启用',
       ],
@@ -241,14 +241,14 @@ export const kernelUpdated: KnownCause = {
   messages: {
     en: (name = '', kernel = '') => ({
       what: `The running kernel has no module ${name}`,
-      todo: [
+      remedies: [
         `If the kernel was updated, restart the host: the modules of ${kernel} are gone`,
         'Otherwise install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`)',
       ],
     }),
     zh: (name = '', kernel = '') => ({
       what: `正在运行的内核没有模块 ${name}`,
-      todo: [
+      remedies: [
         `如果内核刚更新过，请重启主机：${kernel} 的模块已不存在`,
         '否则安装内核的附加模块（`kernel-modules-extra`、`linux-modules-extra`）',
       ],
@@ -265,14 +265,14 @@ export const iptablesMissing: KnownCause = {
   messages: {
     en: (table = '') => ({
       what: `The kernel lacks the iptables table ${table}`,
-      todo: [
+      remedies: [
         'Load the modules of iptables; the run does so for those that it needs',
         'If the host has only nftables, install `iptables-nft`',
       ],
     }),
     zh: (table = '') => ({
       what: `内核缺少 iptables 表 ${table}`,
-      todo: ['加载 iptables 模块；运行时会加载所需的模块', '如果主机只有 nftables，安装 `iptables-nft`'],
+      remedies: ['加载 iptables 模块；运行时会加载所需的模块', '如果主机只有 nftables，安装 `iptables-nft`'],
     }),
   },
   commands: () => ['modprobe -a ip_tables iptable_nat iptable_filter'],
@@ -289,11 +289,11 @@ export const bridgeFilterOff: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kernel module `br_netfilter` is not loaded',
-      todo: ['Load it, and check that nothing unloads or blacklists it (`/etc/modprobe.d`)'],
+      remedies: ['Load it, and check that nothing unloads or blacklists it (`/etc/modprobe.d`)'],
     }),
     zh: () => ({
       what: '内核模块 `br_netfilter` 未加载',
-      todo: ['加载该模块，并确认没有配置将其卸载或禁用（`/etc/modprobe.d`）'],
+      remedies: ['加载该模块，并确认没有配置将其卸载或禁用（`/etc/modprobe.d`）'],
     }),
   },
   commands: () => ['modprobe br_netfilter'],
@@ -307,11 +307,11 @@ export const conntrackTableFull: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host drops new connections: its connection table is full',
-      todo: ['Raise `net.netfilter.nf_conntrack_max`', 'Find out who opens so many connections'],
+      remedies: ['Raise `net.netfilter.nf_conntrack_max`', 'Find out who opens so many connections'],
     }),
     zh: () => ({
       what: '主机正在丢弃新连接：连接跟踪表已满',
-      todo: ['调大 `net.netfilter.nf_conntrack_max`', '查明是谁打开了如此多的连接'],
+      remedies: ['调大 `net.netfilter.nf_conntrack_max`', '查明是谁打开了如此多的连接'],
     }),
   },
   commands: () => ['sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'],
@@ -328,14 +328,14 @@ export const requestsViaProxy: KnownCause = {
       what: proxy
         ? `Requests go through a proxy (${proxy}), and do not arrive`
         : 'Requests probably go through a proxy that does not pass them on',
-      todo: [
+      remedies: [
         'Find where the proxy is set on the host: in the environment of systemd, in a drop-in of the unit, or in /etc/environment',
         'Remove it, or add the nodes, the endpoint, the registry and the pod and service networks to `NO_PROXY`; then restart the service',
       ],
     }),
     zh: (proxy = '') => ({
       what: proxy ? `请求经过代理（${proxy}），未能到达` : '请求很可能经过了代理，且未被转发',
-      todo: [
+      remedies: [
         '查找主机上设置代理的位置：systemd 的环境变量、服务的 drop-in 文件或 /etc/environment',
         '将其删除，或把各节点、访问地址、镜像仓库以及 Pod 和 Service 网段加入 `NO_PROXY`，然后重启该服务',
       ],
@@ -355,14 +355,14 @@ export const clockBehind: KnownCause = {
   messages: {
     en: () => ({
       what: 'The clock of the host is behind',
-      todo: [
+      remedies: [
         'Let all hosts take their time from the same servers (`time.servers`)',
         'Check on the host whether its clock is synchronised',
       ],
     }),
     zh: () => ({
       what: '主机时钟偏慢',
-      todo: ['让所有主机使用相同的时间服务器（`time.servers`）', '在主机上检查时钟是否已同步'],
+      remedies: ['让所有主机使用相同的时间服务器（`time.servers`）', '在主机上检查时钟是否已同步'],
     }),
   },
   commands: () => ['date --utc', 'timedatectl'],
@@ -376,7 +376,7 @@ export const certificateExpired: KnownCause = {
   messages: {
     en: (day = '') => ({
       what: `A certificate has expired on ${day}`,
-      todo: [
+      remedies: [
         'Check whether the clock of the host is right',
         {
           cli: 'Then renew the certificates: `barque certs renew`',
@@ -386,7 +386,7 @@ export const certificateExpired: KnownCause = {
     }),
     zh: (day = '') => ({
       what: `证书已于 ${day} 过期`,
-      todo: ['先检查主机时钟是否正确', { cli: '然后为证书续期：`barque certs renew`', window: '然后在“证书”页面为证书续期' }],
+      remedies: ['先检查主机时钟是否正确', { cli: '然后为证书续期：`barque certs renew`', window: '然后在“证书”页面为证书续期' }],
     }),
   },
   commands: () => ['date --utc'],
@@ -400,9 +400,9 @@ export const portInUse: KnownCause = {
   messages: {
     en: (port = '') => ({
       what: `Port ${port} is taken by another program`,
-      todo: ['Find that program, and stop it or move it to another port'],
+      remedies: ['Find that program, and stop it or move it to another port'],
     }),
-    zh: (port = '') => ({ what: `端口 ${port} 已被其他程序占用`, todo: ['查看占用者，停止该程序或让其使用其他端口'] }),
+    zh: (port = '') => ({ what: `端口 ${port} 已被其他程序占用`, remedies: ['查看占用者，停止该程序或让其使用其他端口'] }),
   },
   commands: (port = '') => [`ss --listening --tcp --processes --numeric 'sport = :${port}'`],
 };
@@ -419,14 +419,14 @@ export const addressNotOnHost: KnownCause = {
   messages: {
     en: (address = '') => ({
       what: `The host does not have the address ${address}`,
-      todo: [
+      remedies: [
         'Compare the address of the node in the settings (`nodes`) with those that the host has',
         'Give the host the address back, if it has lost it',
       ],
     }),
     zh: (address = '') => ({
       what: `主机没有地址 ${address}`,
-      todo: ['将配置中节点的地址（`nodes`）与主机实际地址比较', '如果主机丢失了该地址，请重新配置'],
+      remedies: ['将配置中节点的地址（`nodes`）与主机实际地址比较', '如果主机丢失了该地址，请重新配置'],
     }),
   },
   commands: () => ['ip -brief address'],
@@ -443,11 +443,11 @@ export const noDefaultRoute: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host has no default route',
-      todo: ['Give it one, even if the gateway leads nowhere: kubeadm and Flannel choose the address of the host by it'],
+      remedies: ['Give it one, even if the gateway leads nowhere: kubeadm and Flannel choose the address of the host by it'],
     }),
     zh: () => ({
       what: '主机没有默认路由',
-      todo: ['添加一条默认路由，即使网关不通向任何地方：kubeadm 和 Flannel 据此选择主机地址'],
+      remedies: ['添加一条默认路由，即使网关不通向任何地方：kubeadm 和 Flannel 据此选择主机地址'],
     }),
   },
   commands: () => ['ip route'],
@@ -461,11 +461,11 @@ export const containerOomKilled: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `A container has reached its memory limit: ${name} was killed`,
-      todo: ['Raise the memory limit of its pod', 'Or find out what fills it; the host itself has memory left'],
+      remedies: ['Raise the memory limit of its pod', 'Or find out what fills it; the host itself has memory left'],
     }),
     zh: (name = '') => ({
       what: `容器达到内存上限：${name} 被终止`,
-      todo: ['调高该 Pod 的内存上限', '或查明内存被什么占用；主机本身仍有内存'],
+      remedies: ['调高该 Pod 的内存上限', '或查明内存被什么占用；主机本身仍有内存'],
     }),
   },
 };

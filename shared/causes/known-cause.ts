@@ -26,7 +26,7 @@ export interface CauseText {
   /** What is wrong, in one sentence without a full stop. */
   readonly what: string;
   /** What the operator can do about it. */
-  readonly todo: readonly FrontEndMessage[];
+  readonly remedies: readonly FrontEndMessage[];
 }
 
 /** A commonly reported cause of failures, recognised by a log line. */

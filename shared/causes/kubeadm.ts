@@ -22,8 +22,8 @@ export const unknownFlag: KnownCause = {
   source: 'Kubernetes',
   pattern: /(?:unknown flag: --|flag provided but not defined: --?)(\w[\w-]{0,80})/,
   messages: {
-    en: (flag = '') => ({ what: `This version of the component has no flag --${flag}`, todo: mergeRemedies.en }),
-    zh: (flag = '') => ({ what: `该版本的组件没有 --${flag} 参数`, todo: mergeRemedies.zh }),
+    en: (flag = '') => ({ what: `This version of the component has no flag --${flag}`, remedies: mergeRemedies.en }),
+    zh: (flag = '') => ({ what: `该版本的组件没有 --${flag} 参数`, remedies: mergeRemedies.zh }),
   },
   commands: (flag = '') => grepCommands(`--${flag}`),
 };
@@ -34,8 +34,8 @@ export const unknownGate: KnownCause = {
   pattern:
     /(?:unrecognized feature(?: gate|-gate key)|feature.gates.{0,20}unrecognized key): \\?"?(\w{1,80})|\b(\w{1,80}) is not a valid feature name/,
   messages: {
-    en: (gate = '') => ({ what: `This version of Kubernetes has no feature gate ${gate}`, todo: mergeRemedies.en }),
-    zh: (gate = '') => ({ what: `该版本的 Kubernetes 没有特性门控 ${gate}`, todo: mergeRemedies.zh }),
+    en: (gate = '') => ({ what: `This version of Kubernetes has no feature gate ${gate}`, remedies: mergeRemedies.en }),
+    zh: (gate = '') => ({ what: `该版本的 Kubernetes 没有特性门控 ${gate}`, remedies: mergeRemedies.zh }),
   },
   commands: grepCommands,
 };
@@ -47,9 +47,12 @@ export const lockedGate: KnownCause = {
   messages: {
     en: (gate = '', value = '') => ({
       what: `In this version of Kubernetes the feature gate ${gate} is locked to ${value}`,
-      todo: mergeRemedies.en,
+      remedies: mergeRemedies.en,
     }),
-    zh: (gate = '', value = '') => ({ what: `该版本的 Kubernetes 已将特性门控 ${gate} 锁定为 ${value}`, todo: mergeRemedies.zh }),
+    zh: (gate = '', value = '') => ({
+      what: `该版本的 Kubernetes 已将特性门控 ${gate} 锁定为 ${value}`,
+      remedies: mergeRemedies.zh,
+    }),
   },
   commands: grepCommands,
 };
@@ -61,11 +64,11 @@ export const unknownAdmissionPlugin: KnownCause = {
   messages: {
     en: (plugin = '') => ({
       what: `This version of Kubernetes has no admission plugin ${plugin}`,
-      todo: ['Remove it from `merge.kubeadm.cluster.apiServer.extraArgs`'],
+      remedies: ['Remove it from `merge.kubeadm.cluster.apiServer.extraArgs`'],
     }),
     zh: (plugin = '') => ({
       what: `该版本的 Kubernetes 没有准入插件 ${plugin}`,
-      todo: ['将其从 `merge.kubeadm.cluster.apiServer.extraArgs` 中删除'],
+      remedies: ['将其从 `merge.kubeadm.cluster.apiServer.extraArgs` 中删除'],
     }),
   },
 };
@@ -82,11 +85,11 @@ export const hostTooSmall: KnownCause = {
   messages: {
     en: (minimum = '') => ({
       what: `The host is too small for a master: at least ${minimum} needed`,
-      todo: ['Give the host more processors or memory, or make another one a master'],
+      remedies: ['Give the host more processors or memory, or make another one a master'],
     }),
     zh: (minimum = '') => ({
       what: `主机配置过低，不能作为 master：至少需要 ${minimum}`,
-      todo: ['增加主机的 CPU 或内存，或改用其他主机作为 master'],
+      remedies: ['增加主机的 CPU 或内存，或改用其他主机作为 master'],
     }),
   },
 };
@@ -99,14 +102,14 @@ export const clusterLeftovers: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The host was part of a cluster before: ${path} is still there`,
-      todo: [
+      remedies: [
         'Make sure that nobody needs that cluster; its data is on this host',
         'Then reset the host as its installer says (`kubeadm reset`), and resume the run',
       ],
     }),
     zh: (path = '') => ({
       what: `主机曾属于其他集群：${path} 仍然存在`,
-      todo: ['确认已无人使用该集群；其数据仍在此主机上', '然后按其安装工具的方法重置主机（`kubeadm reset`），再继续运行'],
+      remedies: ['确认已无人使用该集群；其数据仍在此主机上', '然后按其安装工具的方法重置主机（`kubeadm reset`），再继续运行'],
     }),
   },
 };
@@ -119,9 +122,12 @@ export const nodeNameTaken: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `Another node of the cluster is called ${name}`,
-      todo: ['Give this host another name (`hostname`): names of nodes are unique'],
+      remedies: ['Give this host another name (`hostname`): names of nodes are unique'],
     }),
-    zh: (name = '') => ({ what: `集群中已有名为 ${name} 的节点`, todo: ['为此主机另取名称（`hostname`）：节点名称必须唯一'] }),
+    zh: (name = '') => ({
+      what: `集群中已有名为 ${name} 的节点`,
+      remedies: ['为此主机另取名称（`hostname`）：节点名称必须唯一'],
+    }),
   },
 };
 
@@ -137,14 +143,17 @@ export const tokenExpired: KnownCause = {
   messages: {
     en: () => ({
       what: 'The cluster does not know the token of this join',
-      todo: [
+      remedies: [
         'Resume the run: it joins with a new token',
         'If it happens again, see whether `kube-controller-manager` runs on the masters: it signs the tokens',
       ],
     }),
     zh: () => ({
       what: '集群不认识此次加入所用的令牌',
-      todo: ['继续运行：会使用新令牌加入', '如果再次发生，检查各 master 上的 `kube-controller-manager` 是否在运行：令牌由它签名'],
+      remedies: [
+        '继续运行：会使用新令牌加入',
+        '如果再次发生，检查各 master 上的 `kube-controller-manager` 是否在运行：令牌由它签名',
+      ],
     }),
   },
 };
@@ -158,14 +167,14 @@ export const etcdLearnerStuck: KnownCause = {
   messages: {
     en: () => ({
       what: 'The new etcd member did not start, or does not reach the other members',
-      todo: [
+      remedies: [
         'Read the log of etcd on the joining master',
         'Let the masters reach each other on port 2380 in both directions, then resume the run',
       ],
     }),
     zh: () => ({
       what: '新的 etcd 成员未能启动，或无法连接其他成员',
-      todo: ['查看正在加入的 master 上 etcd 的日志', '允许各 master 之间双向访问端口 2380，然后继续运行'],
+      remedies: ['查看正在加入的 master 上 etcd 的日志', '允许各 master 之间双向访问端口 2380，然后继续运行'],
     }),
   },
   commands: () => ['tail -n 30 /var/log/pods/kube-system_etcd-*/etcd/*.log'],
@@ -179,14 +188,14 @@ export const etcdMemberDead: KnownCause = {
   messages: {
     en: (address = '') => ({
       what: `A member of etcd is dead${address ? `: ${address}` : ''}`,
-      todo: [
+      remedies: [
         'Start the unreachable master, or remove its node from the cluster',
         'Then resume the run: no master joins before all members are healthy',
       ],
     }),
     zh: (address = '') => ({
       what: `有 etcd 成员已失效${address ? `：${address}` : ''}`,
-      todo: ['启动失联的 master，或将该节点从集群中移除', '然后继续运行：所有成员健康之前，新的 master 无法加入'],
+      remedies: ['启动失联的 master，或将该节点从集群中移除', '然后继续运行：所有成员健康之前，新的 master 无法加入'],
     }),
   },
 };
@@ -198,8 +207,8 @@ export const kubeletUnhealthy: KnownCause = {
   pattern:
     /\[kubelet-check\] The kubelet is not healthy after|failed while waiting for the kubelet to start|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
   messages: {
-    en: () => ({ what: 'The kubelet does not start', todo: ['Look in its log for the reason'] }),
-    zh: () => ({ what: 'kubelet 未能启动', todo: ['在其日志中查找原因'] }),
+    en: () => ({ what: 'The kubelet does not start', remedies: ['Look in its log for the reason'] }),
+    zh: () => ({ what: 'kubelet 未能启动', remedies: ['在其日志中查找原因'] }),
   },
   commands: () => ['journalctl --unit kubelet --lines 100 --no-pager'],
 };
@@ -216,9 +225,12 @@ export const controlPlaneUnhealthy: KnownCause = {
   messages: {
     en: (component = '') => ({
       what: `${component || 'A component of the control plane'} does not come up`,
-      todo: ['See how its container exited, and what it printed last'],
+      remedies: ['See how its container exited, and what it printed last'],
     }),
-    zh: (component = '') => ({ what: `${component || '控制平面组件'} 未能启动`, todo: ['查看其容器如何退出，以及最后的输出'] }),
+    zh: (component = '') => ({
+      what: `${component || '控制平面组件'} 未能启动`,
+      remedies: ['查看其容器如何退出，以及最后的输出'],
+    }),
   },
   commands: () => ['ls -t /var/log/pods/kube-system_*/*/*.log | head', 'journalctl --unit kubelet --lines 100 --no-pager'],
 };

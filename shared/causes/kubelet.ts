@@ -15,11 +15,11 @@ export const configMissing: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is missing',
-      todo: [repair.en('a node of the cluster gets the file again'), 'If the host was still joining, resume the run instead'],
+      remedies: [repair.en('a node of the cluster gets the file again'), 'If the host was still joining, resume the run instead'],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件不存在',
-      todo: [repair.zh('为集群中的节点重新写入该文件'), '如果主机尚在加入集群，请改为继续运行'],
+      remedies: [repair.zh('为集群中的节点重新写入该文件'), '如果主机尚在加入集群，请改为继续运行'],
     }),
   },
 };
@@ -32,11 +32,11 @@ export const configDamaged: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
-      todo: [repair.en('it writes an empty file again, and shows an edit by hand'), 'Check that the disk is not full'],
+      remedies: [repair.en('it writes an empty file again, and shows an edit by hand'), 'Check that the disk is not full'],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件为空或已损坏',
-      todo: [repair.zh('重新写入空文件，并显示手工修改之处'), '检查磁盘是否已满'],
+      remedies: [repair.zh('重新写入空文件，并显示手工修改之处'), '检查磁盘是否已满'],
     }),
   },
   commands: () => ['ls -l /var/lib/kubelet/config.yaml', 'df -h /var/lib/kubelet'],
@@ -50,9 +50,9 @@ export const clientCertificateGone: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s client certificate is missing or damaged',
-      todo: [repair.en('the kubelet gets a new certificate')],
+      remedies: [repair.en('the kubelet gets a new certificate')],
     }),
-    zh: () => ({ what: 'kubelet 的客户端证书缺失或已损坏', todo: [repair.zh('为 kubelet 签发新证书')] }),
+    zh: () => ({ what: 'kubelet 的客户端证书缺失或已损坏', remedies: [repair.zh('为 kubelet 签发新证书')] }),
   },
   commands: () => ['ls -l /var/lib/kubelet/pki'],
 };
@@ -65,7 +65,7 @@ export const clientCertificateExpired: KnownCause = {
   messages: {
     en: (day = '') => ({
       what: `The kubelet’s client certificate expired on ${day}`,
-      todo: [
+      remedies: [
         'Check first that the clock of the host is right',
         repair.en('the kubelet gets a new certificate'),
         {
@@ -76,7 +76,7 @@ export const clientCertificateExpired: KnownCause = {
     }),
     zh: (day = '') => ({
       what: `kubelet 的客户端证书已于 ${day} 过期`,
-      todo: [
+      remedies: [
         '先检查主机时钟是否正确',
         repair.zh('为 kubelet 签发新证书'),
         {
@@ -98,11 +98,11 @@ export const kubeconfigUnusable: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet has no credentials: `kubelet.conf` or its client certificate is missing, empty or expired',
-      todo: [repair.en('it writes both again')],
+      remedies: [repair.en('it writes both again')],
     }),
     zh: () => ({
       what: 'kubelet 没有可用的凭据：`kubelet.conf` 或其客户端证书缺失、为空或已过期',
-      todo: [repair.zh('重新写入两者')],
+      remedies: [repair.zh('重新写入两者')],
     }),
   },
   commands: () => ['ls -l /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki'],
@@ -115,9 +115,9 @@ export const clientCaGone: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The CA certificate ${path} is missing or empty`,
-      todo: [repair.en('it writes the file again')],
+      remedies: [repair.en('it writes the file again')],
     }),
-    zh: (path = '') => ({ what: `CA 证书 ${path} 缺失或为空`, todo: [repair.zh('重新写入该文件')] }),
+    zh: (path = '') => ({ what: `CA 证书 ${path} 缺失或为空`, remedies: [repair.zh('重新写入该文件')] }),
   },
   commands: (path = '') => [`ls -l ${path}`],
 };
@@ -129,14 +129,14 @@ export const manifestDamaged: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
-      todo: [
+      remedies: [
         repair.en('it writes an empty manifest of the cluster again, and shows an edit by hand'),
         'Move any other file out of that directory',
       ],
     }),
     zh: (path = '') => ({
       what: `静态 Pod 清单 ${path} 为空或已损坏`,
-      todo: [repair.zh('重新写入集群的空清单，并显示手工修改之处'), '如果是其他文件，请将其移出该目录'],
+      remedies: [repair.zh('重新写入集群的空清单，并显示手工修改之处'), '如果是其他文件，请将其移出该目录'],
     }),
   },
   commands: () => ['ls -l /etc/kubernetes/manifests'],
@@ -151,7 +151,7 @@ export const resolverFileGone: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `Pods cannot start: the kubelet’s resolvConf, ${path}, is missing`,
-      todo: [
+      remedies: [
         path.startsWith('/etc/barque/')
           ? repair.en('it writes the file again')
           : 'Start the service that writes it, usually systemd-resolved, or create it with the nameservers of the site',
@@ -160,7 +160,7 @@ export const resolverFileGone: KnownCause = {
     }),
     zh: (path = '') => ({
       what: `Pod 无法启动：kubelet 的 resolvConf 文件 ${path} 不存在`,
-      todo: [
+      remedies: [
         path.startsWith('/etc/barque/')
           ? repair.zh('重新写入该文件')
           : '启动生成该文件的服务（通常是 systemd-resolved），或创建该文件并写入现场的 DNS 服务器',
@@ -179,14 +179,14 @@ export const swapOn: KnownCause = {
   messages: {
     en: () => ({
       what: 'Swap is on',
-      todo: [
+      remedies: [
         'Resume the run: it turns swap off',
         'If it comes back, take it out of `/etc/fstab` and of the units of systemd (`systemctl --type swap`)',
       ],
     }),
     zh: () => ({
       what: '交换分区（swap）已启用',
-      todo: ['继续运行：会关闭 swap', '如果再次启用，请从 `/etc/fstab` 和 systemd 单元（`systemctl --type swap`）中去除'],
+      remedies: ['继续运行：会关闭 swap', '如果再次启用，请从 `/etc/fstab` 和 systemd 单元（`systemctl --type swap`）中去除'],
     }),
   },
   commands: () => ['swapon --show', 'swapoff --all'],
@@ -200,14 +200,14 @@ export const cgroupDriver: KnownCause = {
   messages: {
     en: (kubelet = '', runtime = '') => ({
       what: `The kubelet uses the cgroup driver ${kubelet}, but the container runtime uses ${runtime}`,
-      todo: [
+      remedies: [
         'Find out who changed `/var/lib/kubelet/config.yaml` or the configuration of containerd',
         'Both must say `systemd`; resume the run, which writes its own files again',
       ],
     }),
     zh: (kubelet = '', runtime = '') => ({
       what: `kubelet 使用 cgroup 驱动 ${kubelet}，而容器运行时使用 ${runtime}`,
-      todo: [
+      remedies: [
         '查明是谁修改了 `/var/lib/kubelet/config.yaml` 或 containerd 的配置',
         '两者都应为 `systemd`；继续运行会重新写入 Barque 的文件',
       ],
@@ -224,14 +224,14 @@ export const cgroupV1: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host uses cgroup v1, and this Kubernetes needs v2',
-      todo: [
+      remedies: [
         'Switch the host to cgroup v2 (kernel parameter `systemd.unified_cgroup_hierarchy=1`) and restart it',
         'Or keep cgroup v1: set `merge.kubeadm.kubelet.failCgroupV1` to false',
       ],
     }),
     zh: () => ({
       what: '主机使用 cgroup v1，而此版本的 Kubernetes 需要 v2',
-      todo: [
+      remedies: [
         '将主机切换到 cgroup v2（内核参数 `systemd.unified_cgroup_hierarchy=1`）并重启',
         '或保留 cgroup v1：将 `merge.kubeadm.kubelet.failCgroupV1` 设为 false',
       ],
@@ -248,14 +248,14 @@ export const mountTableUnreadable: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet cannot read a line of /proc/mounts',
-      todo: [
+      remedies: [
         'Find the mount whose line does not have six fields; often it is a network share with a space in its options',
         'Unmount it, or mount it without the space, and restart the kubelet',
       ],
     }),
     zh: () => ({
       what: 'kubelet 无法解析 /proc/mounts 中的某一行',
-      todo: [
+      remedies: [
         '找出字段数不是六个的挂载项；通常是挂载选项中含有空格的网络共享',
         '将其卸载，或去掉空格后重新挂载，然后重启 kubelet',
       ],
@@ -273,14 +273,14 @@ export const hostRenamed: KnownCause = {
   messages: {
     en: (before = '', now = '') => ({
       what: `The host is called ${now} now, and is ${before} in the cluster`,
-      todo: [
+      remedies: [
         `Call the host ${before} again, and restart the kubelet`,
         'To rename a node, remove it from the cluster and let it join again',
       ],
     }),
     zh: (before = '', now = '') => ({
       what: `主机现名为 ${now}，而在集群中名为 ${before}`,
-      todo: [`将主机名改回 ${before}，并重启 kubelet`, '如需为节点改名，请先将其从集群移除，再重新加入'],
+      remedies: [`将主机名改回 ${before}，并重启 kubelet`, '如需为节点改名，请先将其从集群移除，再重新加入'],
     }),
   },
   commands: (before = '') => [`hostnamectl set-hostname ${before}`, 'systemctl restart kubelet'],
@@ -295,14 +295,14 @@ export const checkpointDamaged: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `A state file of the kubelet is damaged${path && `: ${path}`}`,
-      todo: [
+      remedies: [
         'Move the file that its log names away, and restart the kubelet, which recreates it',
         'If pods on this node have exclusive CPUs or memory, drain it first',
       ],
     }),
     zh: (path = '') => ({
       what: `kubelet 的状态文件已损坏${path && `：${path}`}`,
-      todo: ['移走其日志中指出的文件并重启 kubelet，它会重新生成该文件', '如果此节点上有独占 CPU 或内存的 Pod，请先排空节点'],
+      remedies: ['移走其日志中指出的文件并重启 kubelet，它会重新生成该文件', '如果此节点上有独占 CPU 或内存的 Pod，请先排空节点'],
     }),
   },
   commands: (path = '') => (path ? [`mv ${path} ${path}.damaged`, 'systemctl restart kubelet'] : []),
@@ -317,14 +317,14 @@ export const imagesNotFreed: KnownCause = {
   messages: {
     en: () => ({
       what: 'The image file system is nearly full, and deleting unused images did not help',
-      todo: [
+      remedies: [
         'Find what else fills it, such as logs, volumes or other files, and free space; or enlarge the disk',
         'Do so soon: the kubelet deletes every image that is not in use, and without a registry it cannot pull them again',
       ],
     }),
     zh: () => ({
       what: '镜像所在磁盘即将用尽，且占用空间的并非未使用的镜像',
-      todo: [
+      remedies: [
         '查找占用空间的其他内容（如日志、卷或其他文件）并释放空间，或扩容磁盘',
         '请尽快处理：kubelet 会删除所有未使用的镜像，没有镜像仓库时无法重新拉取',
       ],
@@ -342,11 +342,11 @@ export const diskPressure: KnownCause = {
   messages: {
     en: () => ({
       what: 'The disk of the node is nearly full: pods are being evicted',
-      todo: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet wants 10 to 15 % free'],
+      remedies: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet wants 10 to 15 % free'],
     }),
     zh: () => ({
       what: '节点磁盘即将用尽：Pod 正被驱逐',
-      todo: ['在 `/var/lib/kubelet` 和 `/var/lib/barque/containerd` 所在磁盘上释放空间；kubelet 要求保留 10% 至 15%'],
+      remedies: ['在 `/var/lib/kubelet` 和 `/var/lib/barque/containerd` 所在磁盘上释放空间；kubelet 要求保留 10% 至 15%'],
     }),
   },
   commands: () => ['df -h /var/lib/kubelet /var/lib/barque/containerd'],
@@ -360,9 +360,9 @@ export const memoryPressure: KnownCause = {
   messages: {
     en: () => ({
       what: 'The node has hardly any memory left: pods are being evicted',
-      todo: ['See what uses the memory, or give the node more'],
+      remedies: ['See what uses the memory, or give the node more'],
     }),
-    zh: () => ({ what: '节点内存几乎耗尽：Pod 正被驱逐', todo: ['查看内存被什么占用，或为节点增加内存'] }),
+    zh: () => ({ what: '节点内存几乎耗尽：Pod 正被驱逐', remedies: ['查看内存被什么占用，或为节点增加内存'] }),
   },
   commands: () => ['free -h'],
 };
@@ -376,14 +376,14 @@ export const runtimeHangs: KnownCause = {
   messages: {
     en: () => ({
       what: 'The container runtime of the node hangs',
-      todo: [
+      remedies: [
         'Check whether the host is overloaded or its disk slow',
         'Restart the container runtime; running containers are not affected',
       ],
     }),
     zh: () => ({
       what: '节点的容器运行时无响应',
-      todo: ['检查主机是否过载或磁盘缓慢', '重启容器运行时；正在运行的容器不受影响'],
+      remedies: ['检查主机是否过载或磁盘缓慢', '重启容器运行时；正在运行的容器不受影响'],
     }),
   },
   commands: () => ['uptime', 'systemctl restart barque-containerd'],
@@ -400,11 +400,11 @@ export const nodeNotReporting: KnownCause = {
   messages: {
     en: () => ({
       what: 'The node has stopped reporting: it is off, disconnected, or its kubelet does not run',
-      todo: ['Check whether the host is running and reachable', 'Check on the host whether the kubelet runs'],
+      remedies: ['Check whether the host is running and reachable', 'Check on the host whether the kubelet runs'],
     }),
     zh: () => ({
       what: '节点已停止上报：主机关机、断网，或 kubelet 未运行',
-      todo: ['检查主机是否在运行、能否访问', '在主机上检查 kubelet 是否在运行'],
+      remedies: ['检查主机是否在运行、能否访问', '在主机上检查 kubelet 是否在运行'],
     }),
   },
   commands: () => ['systemctl status kubelet', 'journalctl --unit kubelet --lines 50 --no-pager'],

@@ -150,5 +150,5 @@ testCauses([
 ]);
 
 test('the first advice for unreachable Services is about kube-proxy', () => {
-  expect(servicesUnreachable.messages.en().todo[0]).toContain('kube-proxy');
+  expect(servicesUnreachable.messages.en().remedies[0]).toContain('kube-proxy');
 });

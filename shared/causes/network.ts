@@ -8,11 +8,11 @@ export const staleBridgeAddress: KnownCause = {
   messages: {
     en: (bridge = '', expected = '') => ({
       what: `The bridge ${bridge} has the address of an earlier pod network, and not ${expected}`,
-      todo: ['Remove the bridge: it is recreated with the next pod of the node'],
+      remedies: ['Remove the bridge: it is recreated with the next pod of the node'],
     }),
     zh: (bridge = '', expected = '') => ({
       what: `网桥 ${bridge} 仍使用先前 Pod 网络的地址，而不是 ${expected}`,
-      todo: ['删除该网桥：节点上的下一个 Pod 会重新创建它'],
+      remedies: ['删除该网桥：节点上的下一个 Pod 会重新创建它'],
     }),
   },
   commands: (bridge = '') => [`ip link delete ${bridge}`],
@@ -26,14 +26,14 @@ export const cniPluginMissing: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `The CNI plugin ${name} is missing on the node`,
-      todo: [
+      remedies: [
         'Resume the run: it brings what is missing in `/opt/cni/bin`',
         'If the network is your own, install its program there',
       ],
     }),
     zh: (name = '') => ({
       what: `节点缺少网络插件程序 ${name}`,
-      todo: ['继续运行：会补齐 `/opt/cni/bin` 中缺少的程序', '如果网络插件自备，请将其程序安装到该目录'],
+      remedies: ['继续运行：会补齐 `/opt/cni/bin` 中缺少的程序', '如果网络插件自备，请将其程序安装到该目录'],
     }),
   },
   commands: () => ['ls /opt/cni/bin'],
@@ -47,13 +47,13 @@ export const podCidrsExhausted: KnownCause = {
   messages: {
     en: () => ({
       what: 'The pod network is too small for so many nodes',
-      todo: [
+      remedies: [
         'Each node takes a /24 of it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger one',
       ],
     }),
     zh: () => ({
       what: 'Pod 网络过小，无法容纳这么多节点',
-      todo: ['每个节点占用其中一个 /24。已建成的集群不能修改 `network.podSubnet`：请减少节点，或以更大的网段重建集群'],
+      remedies: ['每个节点占用其中一个 /24。已建成的集群不能修改 `network.podSubnet`：请减少节点，或以更大的网段重建集群'],
     }),
   },
 };
@@ -66,13 +66,13 @@ export const flannelSubnetMismatch: KnownCause = {
   messages: {
     en: (network = '', range = '') => ({
       what: `Flannel’s manifest has the network ${network}, but the node’s pod range is ${range}`,
-      todo: [
+      remedies: [
         'In your manifest, set `Network` in net-conf.json to the value of `network.podSubnet`, make the bundle again, and deploy with it',
       ],
     }),
     zh: (network = '', range = '') => ({
       what: `Flannel 清单中的网段为 ${network}，而节点的 Pod 网段为 ${range}`,
-      todo: ['在自备清单的 net-conf.json 中，将 `Network` 改为 `network.podSubnet` 的值，重新制作离线包并用它部署'],
+      remedies: ['在自备清单的 net-conf.json 中，将 `Network` 改为 `network.podSubnet` 的值，重新制作离线包并用它部署'],
     }),
   },
 };
@@ -85,14 +85,14 @@ export const podCidrNotAssigned: KnownCause = {
   messages: {
     en: (node = '') => ({
       what: `The node ${node} has no pod CIDR`,
-      todo: [
+      remedies: [
         'Check whether `kube-controller-manager` runs on the masters: it assigns the pod CIDRs',
         'Check whether the pod subnet has a free range for one more node (`network.podSubnet`)',
       ],
     }),
     zh: (node = '') => ({
       what: `节点 ${node} 未分配到 Pod 网段`,
-      todo: [
+      remedies: [
         '检查各 master 上的 `kube-controller-manager` 是否在运行：网段由它分配',
         '检查 Pod 网络能否再容纳一个节点（`network.podSubnet`）',
       ],
@@ -108,14 +108,14 @@ export const vxlanMissing: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kernel of the node has no VXLAN',
-      todo: [
+      remedies: [
         'Install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`) and load `vxlan`',
         'Or let Flannel route without tunnels, where all nodes are in one network',
       ],
     }),
     zh: () => ({
       what: '节点内核不支持 VXLAN',
-      todo: [
+      remedies: [
         '安装内核的附加模块（`kernel-modules-extra`、`linux-modules-extra`）并加载 `vxlan`',
         '如果所有节点在同一网段，也可以让 Flannel 不使用隧道',
       ],
@@ -134,13 +134,13 @@ export const podAddressesExhausted: KnownCause = {
   messages: {
     en: (range = '') => ({
       what: `The node has no pod address left in ${range}`,
-      todo: [
+      remedies: [
         'Addresses of deleted pods were not released: drain the node, remove the files in `/var/lib/cni/networks`, and restart it',
       ],
     }),
     zh: (range = '') => ({
       what: `节点在 ${range} 中已无可用的 Pod 地址`,
-      todo: ['已消失 Pod 的地址未被回收：排空节点，删除 `/var/lib/cni/networks` 中的文件，然后重启节点'],
+      remedies: ['已消失 Pod 的地址未被回收：排空节点，删除 `/var/lib/cni/networks` 中的文件，然后重启节点'],
     }),
   },
   commands: () => ['ls /var/lib/cni/networks/* | wc -l'],
@@ -154,14 +154,14 @@ export const noNameserver: KnownCause = {
   messages: {
     en: () => ({
       what: 'CoreDNS does not start: its node names no DNS server',
-      todo: [
+      remedies: [
         'Name one in `/etc/resolv.conf` of the host or, where there is none, the address of the node itself',
         'Then delete the pod of CoreDNS: the new one reads the file again',
       ],
     }),
     zh: () => ({
       what: 'CoreDNS 无法启动：节点未配置 DNS 服务器',
-      todo: [
+      remedies: [
         '在主机的 `/etc/resolv.conf` 中填写 DNS 服务器；如果没有，填写节点自身的地址',
         '然后删除 CoreDNS 的 Pod：新 Pod 会重新读取该文件',
       ],
@@ -181,14 +181,14 @@ export const dnsLoop: KnownCause = {
   messages: {
     en: () => ({
       what: 'CoreDNS forwards queries to itself: the host names itself as its DNS server',
-      todo: [
+      remedies: [
         'Name a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
         'Without any DNS server, name the address of the node itself there, never 127.0.0.1: CoreDNS does not start with an empty file',
       ],
     }),
     zh: () => ({
       what: '集群 DNS 在查询自己：主机将自身设为 DNS 服务器',
-      todo: [
+      remedies: [
         '在主机的 `/etc/resolv.conf` 或 kubelet 提供给 Pod 的文件（`resolvConf`）中填写真正的 DNS 服务器',
         '如果没有 DNS 服务器，填写节点自身的地址，不要填 127.0.0.1：文件为空时 CoreDNS 无法启动',
       ],
@@ -209,14 +209,14 @@ export const servicesUnreachable: KnownCause = {
   messages: {
     en: (address = '') => ({
       what: `Pods of this node do not reach the API at its service address${address && ` (${address})`}`,
-      todo: [
+      remedies: [
         'Check whether `kube-proxy` runs on the node and what it logs: it sets up that address. On an overloaded host it may get no processor time',
         'Check whether a firewall of the host drops traffic of the pod network: firewalld, or rules for FORWARD',
       ],
     }),
     zh: (address = '') => ({
       what: `此节点上的 Pod 无法通过 Service 地址${address && `（${address}）`}访问 API`,
-      todo: [
+      remedies: [
         '检查该节点的 `kube-proxy` 是否在运行并查看其日志：该地址由它配置。主机过载时它可能分不到 CPU 时间',
         '检查主机防火墙是否丢弃了 Pod 网络的流量：firewalld 或 FORWARD 规则',
       ],
@@ -238,11 +238,11 @@ export const flannelNotRunning: KnownCause = {
   messages: {
     en: () => ({
       what: 'Flannel does not run on the node',
-      todo: ['Look at its pod there, in the namespace `kube-flannel`: why it does not start is in its log'],
+      remedies: ['Look at its pod there, in the namespace `kube-flannel`: why it does not start is in its log'],
     }),
     zh: () => ({
       what: '节点上的 Flannel 未运行',
-      todo: ['查看命名空间 `kube-flannel` 中该节点的 Pod：无法启动的原因在其日志中'],
+      remedies: ['查看命名空间 `kube-flannel` 中该节点的 Pod：无法启动的原因在其日志中'],
     }),
   },
   commands: () => ['tail -n 20 /var/log/pods/kube-flannel_*/kube-flannel/*.log'],
@@ -258,14 +258,14 @@ export const podNetworkMissing: KnownCause = {
   messages: {
     en: () => ({
       what: 'The pod network is not set up on the node',
-      todo: [
+      remedies: [
         'Check whether the pods of the pod network run there, and why not',
         'If the network is your own, install it now: the node is Ready once it is there',
       ],
     }),
     zh: () => ({
       what: '节点上的 Pod 网络尚未就绪',
-      todo: ['检查 Pod 网络插件的 Pod 是否在该节点运行，以及未运行的原因', '如果网络插件自备，请现在安装：装好后节点即就绪'],
+      remedies: ['检查 Pod 网络插件的 Pod 是否在该节点运行，以及未运行的原因', '如果网络插件自备，请现在安装：装好后节点即就绪'],
     }),
   },
   commands: () => ['ls /etc/cni/net.d'],
@@ -280,14 +280,14 @@ export const upstreamDns: KnownCause = {
   messages: {
     en: (address = '') => ({
       what: `The nameserver ${address} does not answer CoreDNS`,
-      todo: [
+      remedies: [
         'Only names outside the cluster need it. Name one that answers in `/etc/resolv.conf` of the nodes, then delete the pods of CoreDNS',
         'If it answers the host, check that firewalls let pods reach it on port 53, by UDP and TCP',
       ],
     }),
     zh: (address = '') => ({
       what: `DNS 服务器 ${address} 未响应 CoreDNS`,
-      todo: [
+      remedies: [
         '只有集群外的域名需要它。在各节点的 `/etc/resolv.conf` 中填写可用的 DNS 服务器，然后删除 CoreDNS 的 Pod',
         '如果主机可以访问它，请检查防火墙是否允许 Pod 通过 UDP 和 TCP 访问其 53 端口',
       ],

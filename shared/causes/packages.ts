@@ -8,14 +8,14 @@ export const packagesLocked: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `Another installation is under way on the host${name ? `: ${name}` : ''}`,
-      todo: [
+      remedies: [
         'Wait until it has ended, and resume the run',
         'Automatic updates (`unattended-upgrades`) are best turned off on the nodes of a cluster',
       ],
     }),
     zh: (name = '') => ({
       what: `主机上正在进行其他安装${name ? `：${name}` : ''}`,
-      todo: ['等待其结束，然后继续运行', '集群节点上最好关闭自动更新（`unattended-upgrades`）'],
+      remedies: ['等待其结束，然后继续运行', '集群节点上最好关闭自动更新（`unattended-upgrades`）'],
     }),
   },
   commands: () => ['fuser --verbose /var/lib/dpkg/lock-frontend'],
@@ -29,9 +29,9 @@ export const dpkgInterrupted: KnownCause = {
   messages: {
     en: () => ({
       what: 'An earlier installation of packages was interrupted on the host',
-      todo: ['Complete it, and resume the run'],
+      remedies: ['Complete it, and resume the run'],
     }),
-    zh: () => ({ what: '主机上先前的软件包安装被中断', todo: ['先完成该安装，然后继续运行'] }),
+    zh: () => ({ what: '主机上先前的软件包安装被中断', remedies: ['先完成该安装，然后继续运行'] }),
   },
   commands: () => ['dpkg --configure -a'],
 };

@@ -9,7 +9,7 @@ export interface RecognisedCause {
   readonly cause: KnownCause;
   readonly line: string;
   /** The values that the pattern captured, as arguments for the cause's messages. */
-  readonly named: readonly string[];
+  readonly captures: readonly string[];
 }
 
 /** The known causes in a log, each once with its latest line. Root causes come first. */
@@ -22,7 +22,7 @@ export const findCauses = (lines: readonly string[]): RecognisedCause[] =>
       matchCause(cause, line)
         ?.slice(1)
         .flatMap((group: string | undefined) => group ?? []) ?? [];
-    return [{ cause, line, named: captures }];
+    return [{ cause, line, captures }];
   });
 
 /** Whether a line contains a known cause. */

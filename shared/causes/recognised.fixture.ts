@@ -4,7 +4,7 @@ import { findCauses } from './recognise.ts';
 /** The id of the first known cause in a log, and the values in its line; empty if there is none. */
 export function recogniseFirstCause(log: string): string[] {
   const [first] = findCauses(log.split('\n'));
-  return first === undefined ? [] : [first.cause.id, ...first.named];
+  return first === undefined ? [] : [first.cause.id, ...first.captures];
 }
 
 /** A row of a component's table of causes. */

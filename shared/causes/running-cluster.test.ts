@@ -122,9 +122,9 @@ it.each([
 });
 
 it.each(lostFiles)('recommends `barque repair` for %s', (log) => {
-  const [{ cause, named } = expect.unreachable()] = findCauses(log.split('\n'));
-  const [en, zh] = [cause.messages.en(...named), cause.messages.zh(...named)];
-  expect(selectMessages('cli', en.todo).join()).toContain('`barque repair`');
-  expect(selectMessages('window', zh.todo).join()).toContain('“修复”');
+  const [{ cause, captures } = expect.unreachable()] = findCauses(log.split('\n'));
+  const [en, zh] = [cause.messages.en(...captures), cause.messages.zh(...captures)];
+  expect(selectMessages('cli', en.remedies).join()).toContain('`barque repair`');
+  expect(selectMessages('window', zh.remedies).join()).toContain('“修复”');
   expect(en.what).not.toContain('not joined');
 });

@@ -86,7 +86,7 @@ describe('applying a spec to a running cluster', () => {
 
   test('retries a step that the previous run skipped', () => {
     expect(changes(spec, { record: { ...runningRecord, left: ['helm/m1'] } }).scope).toMatchObject({
-      left: new Set(['helm/m1']),
+      skippedSteps: new Set(['helm/m1']),
     });
   });
 
@@ -114,7 +114,7 @@ describe('applying a spec to a running cluster', () => {
       const state = deriveClusterState(clusterUid, record, observed);
       expect([state, changesBetween({ spec: wanted, record, state, observed })]).toEqual([
         { kind: 'standing' },
-        { scope: { ...emptyScope, joining: new Set(['w2']), started: new Set(['w2']) }, refused: [] },
+        { scope: { ...emptyScope, joining: new Set(['w2']), startedMembers: new Set(['w2']) }, refused: [] },
       ]);
     });
 
@@ -239,7 +239,7 @@ describe('applying a spec to a partly deployed cluster', () => {
       record: bootstrapping,
       views: { ...unfinished, m3: { completed: false, etcd: undefined } },
     });
-    expect([scope, refused]).toEqual([{ kind: 'create', founded: true, serving: new Set(['m1', 'm2']) }, []]);
+    expect([scope, refused]).toEqual([{ kind: 'create', initStarted: true, healthyMasters: new Set(['m1', 'm2']) }, []]);
   });
 
   test('refuses to change the pod subnet or drop a master, but allows dropping a worker that never joined', () => {
@@ -288,7 +288,7 @@ describe('applying a spec to a partly deployed cluster', () => {
       endpoint: { ...spec.endpoint, address: '10.0.0.9' },
     };
     expect(changes(other, { record: buildTestRecord(spec, 'preparing'), views: prepared })).toEqual({
-      scope: { kind: 'create', founded: false, serving: new Set() },
+      scope: { kind: 'create', initStarted: false, healthyMasters: new Set() },
       refused: [],
     });
   });
@@ -395,7 +395,7 @@ describe('every setting of the schema', () => {
   test('is applied, affects only the operator’s machine, or is refused when it changes', () => {
     const ignoredVariants = variants.filter(({ wanted }) => {
       const { scope, refused } = changesFor(wanted);
-      if (refused.length > 0 || scope.kind !== 'follow' || scope.joining.size > 0 || scope.settings.size > 0) return false;
+      if (refused.length > 0 || scope.kind !== 'reconcile' || scope.joining.size > 0 || scope.settings.size > 0) return false;
       const known = full.nodes.map(({ name }) => name);
       const differing = diffSpecs(full, wanted, known);
       return !differing.every((difference) => findChangePolicy(difference) === 'operators-own');
@@ -416,7 +416,7 @@ describe('every setting of the schema', () => {
   test('leaves nothing to do once it has been applied', () => {
     for (const { wanted } of variants) {
       const { scope, refused } = changesFor(wanted);
-      if (refused.length > 0 || scope.kind !== 'follow') continue;
+      if (refused.length > 0 || scope.kind !== 'reconcile') continue;
       const after = { ...record, spec: wanted };
       const state = deriveClusterState(clusterUid, after, observed);
       expect(changesBetween({ spec: wanted, record: after, state, observed }).scope).toEqual(emptyScope);

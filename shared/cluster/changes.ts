@@ -23,21 +23,21 @@ export type Scope =
       /** Create a cluster, or continue creating one. */
       readonly kind: 'create';
       /** Whether `kubeadm init` has started. From then on, nothing that may contain data is recreated. */
-      readonly founded: boolean;
+      readonly initStarted: boolean;
       /** The masters with a healthy etcd member, which the plan must not touch. */
-      readonly serving: ReadonlySet<string>;
+      readonly healthyMasters: ReadonlySet<string>;
     }
   | {
       /** Reconcile an existing cluster: join nodes, and apply `settings` to the existing nodes. */
-      readonly kind: 'follow';
+      readonly kind: 'reconcile';
       readonly joining: ReadonlySet<string>;
       /** The joining masters whose etcd member already runs, because an earlier run was interrupted. */
-      readonly started: ReadonlySet<string>;
+      readonly startedMembers: ReadonlySet<string>;
       readonly settings: ReadonlySet<MutableSetting>;
       /** Masters whose API server has been down since an unfinished change of settings. They are updated first. */
       readonly brokenMasters: ReadonlySet<string>;
       /** The ids of steps that the latest run skipped. */
-      readonly left: ReadonlySet<string>;
+      readonly skippedSteps: ReadonlySet<string>;
     };
 
 /** The desired spec and the current state of the cluster. */
@@ -58,8 +58,8 @@ export interface Changes {
 
 const createScope = (initStarted: boolean, healthyMasters: Iterable<string> = []): Scope => ({
   kind: 'create',
-  founded: initStarted,
-  serving: new Set(healthyMasters),
+  initStarted,
+  healthyMasters: new Set(healthyMasters),
 });
 
 /**
@@ -140,12 +140,12 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   const masters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
   return {
     scope: {
-      kind: 'follow',
+      kind: 'reconcile',
       joining: new Set(joining),
-      started: new Set(started),
+      startedMembers: new Set(started),
       settings: new Set(settings),
       brokenMasters: new Set(brokenMasters),
-      left: new Set(record.left),
+      skippedSteps: new Set(record.left),
     },
     refused: [
       ...(state.kind === 'silent' && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),

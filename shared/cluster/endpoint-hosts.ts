@@ -36,8 +36,7 @@ export const lostEndpointHosts = (site: SiteWithPreviousSpecs): HostAddress[] =>
   unreachableEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
 
 /** Whether an endpoint host can be reconfigured: it is installed, and its address is still on a NIC. */
-export const isUpdatable = (host: EndpointHost, cluster: string): boolean =>
-  isInstalled(host, cluster) && host.card !== undefined;
+export const isUpdatable = (host: EndpointHost, cluster: string): boolean => isInstalled(host, cluster) && host.nic !== undefined;
 
 export const isInstalled = ({ name, facts }: EndpointHost, cluster: string): boolean =>
   facts.cluster === cluster && facts.present.includes(declarationOfHost(name).program);

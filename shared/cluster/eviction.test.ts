@@ -27,9 +27,9 @@ test('evicts all but DaemonSet and static pods, and reports running pods without
     pod('migrated', { phase: 'Succeeded' }),
   ];
   expect(analyzeEviction(listJson(...pods), listJson())).toMatchObject({
-    leaving: ['shop/web', 'shop/by-hand', 'shop/migrated'].map((name) => ({ name })),
-    bare: ['shop/by-hand'],
-    scratch: [],
+    evictablePods: ['shop/web', 'shop/by-hand', 'shop/migrated'].map((name) => ({ name })),
+    barePods: ['shop/by-hand'],
+    emptyDirPods: [],
     dns: [],
     budgets: [],
   });
@@ -40,7 +40,7 @@ test('reports emptyDir volumes on disk, but not those in memory', () => {
     pod('disk', { owner: 'Job', volumes: [{ emptyDir: {} }] }),
     pod('memory', { owner: 'Job', volumes: [{ emptyDir: { medium: 'Memory' } }, { configMap: {} }] }),
   ];
-  expect(analyzeEviction(listJson(...pods), listJson())?.scratch).toEqual(['shop/disk']);
+  expect(analyzeEviction(listJson(...pods), listJson())?.emptyDirPods).toEqual(['shop/disk']);
 });
 
 test.each([

@@ -84,11 +84,11 @@ export interface EvictablePod {
 /** What draining a node would evict, and what blocks it. All names are `namespace/name`. */
 export interface Eviction {
   /** All pods except DaemonSet pods and static pods. */
-  readonly leaving: readonly EvictablePod[];
+  readonly evictablePods: readonly EvictablePod[];
   /** Pods without a controller: nothing creates them again. */
-  readonly bare: readonly string[];
+  readonly barePods: readonly string[];
   /** Pods that lose the data in an emptyDir volume on disk. */
-  readonly scratch: readonly string[];
+  readonly emptyDirPods: readonly string[];
   /** The names of CoreDNS's pods that no budget protects. */
   readonly dns: readonly string[];
   /** Disruption budgets that allow no eviction now. */
@@ -137,14 +137,14 @@ export function analyzeEviction(podsJson: string, budgetsJson: string, only?: Re
   const podList = pods.safeParse(tryParseJson(podsJson)).data;
   const budgetList = budgets.safeParse(tryParseJson(budgetsJson)).data;
   if (podList === undefined || budgetList === undefined) return undefined;
-  const leaving = podList.items.filter((pod) => !isDaemonOrStaticPod(pod) && only?.has(toEvictablePod(pod).uid) !== false);
-  const running = leaving.filter((pod) => !hasCompleted(pod));
+  const evictablePods = podList.items.filter((pod) => !isDaemonOrStaticPod(pod) && only?.has(toEvictablePod(pod).uid) !== false);
+  const running = evictablePods.filter((pod) => !hasCompleted(pod));
   const guarded = running.filter(needsBudget);
   const matchingBudgets = (pod: Pod): Budget[] => budgetList.items.filter((budget) => selects(budget, pod));
   return {
-    leaving: leaving.map(toEvictablePod),
-    bare: running.filter((pod) => controllerOf(pod) === undefined).map(fullName),
-    scratch: running
+    evictablePods: evictablePods.map(toEvictablePod),
+    barePods: running.filter((pod) => controllerOf(pod) === undefined).map(fullName),
+    emptyDirPods: running
       .filter(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory'))
       .map(fullName),
     dns: running
@@ -165,14 +165,16 @@ export function analyzeEviction(podsJson: string, budgetsJson: string, only?: Re
 const overdueAfter = 60_000;
 
 /** The pods that should have terminated by `now`, each with its finalizers in parentheses. */
-export const stuckPods = ({ leaving }: Eviction, now: number): string[] =>
-  leaving
+export const stuckPods = ({ evictablePods }: Eviction, now: number): string[] =>
+  evictablePods
     .filter(({ endsAt }) => endsAt !== undefined && endsAt + overdueAfter < now)
     .map(({ name, finalizers }) => (finalizers.length > 0 ? `${name} (${finalizers.join(', ')})` : name));
 
 /** The pods whose grace period is as long as the drain timeout or longer, each with that period. */
-export const slowPods = ({ leaving }: Eviction, seconds: number): string[] =>
-  leaving.filter(({ graceSeconds }) => graceSeconds >= seconds).map(({ name, graceSeconds }) => `${name} (${graceSeconds} s)`);
+export const slowPods = ({ evictablePods }: Eviction, seconds: number): string[] =>
+  evictablePods
+    .filter(({ graceSeconds }) => graceSeconds >= seconds)
+    .map(({ name, graceSeconds }) => `${name} (${graceSeconds} s)`);
 
 /** Builds a label selector that matches all `wanted` pods, and excludes those `others` that differ from them in a label. */
 export function buildExclusionSelector(others: readonly EvictablePod[], wanted: readonly EvictablePod[]): string {

@@ -32,7 +32,7 @@ test.each([
     state: deriveClusterState(clusterUid, record, observed),
     observed,
   });
-  expect([refused, scope.kind === 'follow' && [...scope.settings]]).toEqual([[], []]);
+  expect([refused, scope.kind === 'reconcile' && [...scope.settings]]).toEqual([[], []]);
 });
 
 const withQuota = (quota: unknown) => clusterSpec.safeParse({ ...spec, etcd: { quota } }).data;

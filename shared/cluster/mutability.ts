@@ -16,7 +16,7 @@ export type ChangePolicy = MutableSetting | 'rejoin' | Extract<Mutability, 'oper
 /** The mutability rules declared in a schema, by path. */
 const collectRules = (schema: z.ZodType): ReadonlyMap<string, Mutability> =>
   new Map(
-    collectSettings(schema).flatMap(({ path, later: mutability, laterInside: nestedMutability = {} }) => [
+    collectSettings(schema).flatMap(({ path, mutability, nestedMutability = {} }) => [
       ...(mutability === undefined ? [] : [[path, mutability] as const]),
       ...Object.entries(nestedMutability).map(([key, inside]) => [`${path}.${key}`, inside] as const),
     ]),

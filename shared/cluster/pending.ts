@@ -58,12 +58,12 @@ export function expectedScope(spec: ClusterSpec, record: ClusterRecord): Scope {
   const none = new Set<never>();
   const settings = new Set(mutableSettings.filter((setting) => changed.has(setting)));
   return {
-    kind: 'follow',
+    kind: 'reconcile',
     joining: new Set(listJoiningNodes(spec, record)),
     settings,
-    started: none,
+    startedMembers: none,
     brokenMasters: none,
-    left: none,
+    skippedSteps: none,
   };
 }
 

@@ -11,7 +11,7 @@ import { resolveNode, withHostname, type NamedNode } from '../spec/resolve.ts';
 export interface SiteNode extends NamedNode {
   readonly facts: HostFacts;
   /** The NIC with the node address, and the prefix length of its network. */
-  readonly card: Nic | undefined;
+  readonly nic: Nic | undefined;
   readonly prefix: number;
   /** Its recorded identity, if it is part of the cluster already. */
   readonly identity: NodeIdentity | undefined;
@@ -53,17 +53,17 @@ export interface Site extends SurveyedSite {
   /** The master that bootstraps the cluster; on an existing cluster, a master that answers. */
   readonly first: SiteNode;
   /** The master that the cluster was bootstrapped on, even while it is unreachable: it may be the others' time source. */
-  readonly founder: Pick<NamedNode, 'name' | 'nodeAddress'>;
+  readonly bootstrapMaster: Pick<NamedNode, 'name' | 'nodeAddress'>;
   /** The purpose of the plan. */
   readonly scope: Scope;
   /** The operator's timeout multiplier; the plan applies it to kubeadm's timeouts. */
   readonly timeoutFactor?: number | undefined;
   /** The images of an existing cluster's DaemonSets, if nodes join it. */
-  readonly running?: readonly string[] | undefined;
+  readonly daemonSetImages?: readonly string[] | undefined;
   /**
    * The namespaces with pods that violate the `baseline` Pod Security level, if an existing cluster switches to strict hardening.
    */
-  readonly beyondBaseline?: BaselineViolations | undefined;
+  readonly baselineViolations?: BaselineViolations | undefined;
   /** The specs that were applied or begun before: parts of them may be in place. */
   readonly previousSpecs: readonly ClusterSpec[];
   /** For a cluster that is being recreated, the specs of the workspace's backups: a restore needs their settings. */
@@ -78,7 +78,7 @@ export interface KnownCluster {
   readonly first?: string | undefined;
 }
 
-const newClusterScope: Scope = { kind: 'create', founded: false, serving: new Set() };
+const newClusterScope: Scope = { kind: 'create', initStarted: false, healthyMasters: new Set() };
 
 /**
  * The recorded identity of a node. Undefined until `kubeadm init` was started, because everything can be corrected before that.
@@ -100,7 +100,7 @@ export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFact
   return {
     ...namedNode,
     facts,
-    card: nic,
+    nic,
     prefix: nic?.addresses.find(isNodeAddress)?.prefix ?? 32,
     identity: identity?.joined === true ? identity : undefined,
   };
@@ -150,7 +150,7 @@ export function assembleSite(
   const isBootstrapNode = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
   return {
     ...surveyed,
-    founder: [...surveyed.nodes, ...unreachable].find(isBootstrapNode) ?? first,
+    bootstrapMaster: [...surveyed.nodes, ...unreachable].find(isBootstrapNode) ?? first,
     bundle,
     workers: surveyed.nodes.filter((n) => !n.master),
     first,
@@ -163,4 +163,4 @@ export function assembleSite(
 
 /** Whether a node joins an existing cluster. */
 export const isJoining = ({ scope }: Pick<Site, 'scope'>, { name }: Pick<SiteNode, 'name'>): boolean =>
-  scope.kind === 'follow' && scope.joining.has(name);
+  scope.kind === 'reconcile' && scope.joining.has(name);

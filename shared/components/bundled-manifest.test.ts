@@ -6,7 +6,7 @@ import { sampleCluster } from '../templates/sample.fixture.ts';
 import { parseKubernetesObjects } from '../model/text/kubernetes-yaml.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { resolveNetwork, networkSchema } from './chosen.ts';
-import { manifestFaults, renderManifest } from './bundled-manifest.ts';
+import { checkManifest, renderManifest } from './bundled-manifest.ts';
 
 const bundleWith = (files: Readonly<Record<string, string>>): BundleManifest => ({
   schema: 'barque-bundle/v1',
@@ -44,7 +44,7 @@ describe('Calico', () => {
   });
 
   test('detects the MTU from all node NICs, but not from container interfaces', () => {
-    const bonded = nodes.map((node, i) => ({ ...node, card: { name: i === 0 ? 'lan.5' : 'eth1' } }));
+    const bonded = nodes.map((node, i) => ({ ...node, nic: { name: i === 0 ? 'lan.5' : 'eth1' } }));
     const text = yaml({
       ...parseKubernetesObjects(renderManifest(contextWith(practiceManifests, bonded), cniManifest({ kind: 'calico' })))[1],
     });
@@ -122,7 +122,7 @@ describe('an unusable manifest', () => {
       { lacks: 'image: quay.io/calico/cni@sha256:0' },
     ],
   ])('is refused with the missing part if the bundle has %s', (_, files, code, params) => {
-    const faults = manifestFaults(contextWith(files), cniManifest({ kind: 'calico' }));
+    const faults = checkManifest(contextWith(files), cniManifest({ kind: 'calico' }));
     expect(faults).toMatchObject([{ code, params }]);
     if (code === 'bundle.manifest-lacking')
       expect(() => renderManifest(contextWith(files), cniManifest({ kind: 'calico' }))).toThrow(ProblemError);

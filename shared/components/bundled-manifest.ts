@@ -205,7 +205,7 @@ export function listManifestPods(
 }
 
 /** Why a manifest in the bundle cannot be used; empty if it can. */
-export function manifestFaults<Context>(
+export function checkManifest<Context>(
   context: Context & Pick<ComponentContext, 'bundle'>,
   source: BundledManifest<Context>,
 ): readonly Problem[] {

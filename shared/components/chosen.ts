@@ -30,11 +30,11 @@ export type RuntimeSettings = SettingsOf<typeof runtimes, keyof typeof runtimes>
  * for each node.
  */
 function createResolver<All extends Group, Part>(group: {
-  readonly [P in keyof All]: { readonly with: (settings: SettingsOf<All, P>) => Part };
+  readonly [P in keyof All]: { readonly resolve: (settings: SettingsOf<All, P>) => Part };
 }): <K extends keyof All>(settings: SettingsOf<All, K>) => Part {
   const parts = new WeakMap<object, Part>();
   return (settings) => {
-    const part = parts.get(settings) ?? group[settings.kind].with(settings);
+    const part = parts.get(settings) ?? group[settings.kind].resolve(settings);
     parts.set(settings, part);
     return part;
   };

@@ -44,7 +44,7 @@ export interface PublishedFile {
 
 /** A component whose ports, binaries and steps depend on its settings. */
 export type Choice<Part, Id extends string, Schema extends z.ZodObject> = Component<Id, Schema> & {
-  readonly with: (settings: z.output<Schema>) => Part;
+  readonly resolve: (settings: z.output<Schema>) => Part;
 };
 
 /** An image that a component runs. */
@@ -78,7 +78,7 @@ export interface ComponentNode {
   readonly hostname: string;
   readonly nodeAddress: string;
   /** The NIC with the node's address, and the prefix length of its network. */
-  readonly card: { readonly name: string; readonly mtu?: number } | undefined;
+  readonly nic: { readonly name: string; readonly mtu?: number } | undefined;
   readonly prefix: number;
   readonly master: boolean;
   /** The directory for its data. */

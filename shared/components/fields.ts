@@ -7,24 +7,24 @@ export interface Field {
   readonly key: string;
   readonly type: 'text' | 'number' | 'choice';
   /** The default value; empty if there is none. */
-  readonly usual: string;
+  readonly defaultValue: string;
   readonly choices: readonly string[];
   /** Its texts in the wizard; absent if all components of the group have this setting. */
-  readonly words: FieldLabels | undefined;
+  readonly labels: FieldLabels | undefined;
 }
 
 /** The settings of a component except `kind`, in the order of its schema. */
 export const fieldsOf = ({ schema, fields }: Component): Field[] =>
   Object.entries(schema.shape)
     .filter(([key]) => key !== 'kind')
-    .map(([key, type]) => ({ key, ...readType(type), words: fields[key] }));
+    .map(([key, type]) => ({ key, ...readType(type), labels: fields[key] }));
 
 /** How a schema is shown as a field. */
-export function readType(type: unknown): Pick<Field, 'type' | 'usual' | 'choices'> {
-  if (type instanceof z.ZodDefault) return { ...readType(type.unwrap()), usual: String(type.def.defaultValue) };
+export function readType(type: unknown): Pick<Field, 'type' | 'defaultValue' | 'choices'> {
+  if (type instanceof z.ZodDefault) return { ...readType(type.unwrap()), defaultValue: String(type.def.defaultValue) };
   if (type instanceof z.ZodOptional) return readType(type.unwrap());
-  if (type instanceof z.ZodEnum) return { type: 'choice', usual: '', choices: type.options.map(String) };
-  return { type: type instanceof z.ZodNumber ? 'number' : 'text', usual: '', choices: [] };
+  if (type instanceof z.ZodEnum) return { type: 'choice', defaultValue: '', choices: type.options.map(String) };
+  return { type: type instanceof z.ZodNumber ? 'number' : 'text', defaultValue: '', choices: [] };
 }
 
 /** The draft key of a component's setting, prefixed with its id to keep it apart from other components: `clusterPort`. */
@@ -40,7 +40,9 @@ export const readPrefixedValues = (
 /** Empty fields for all components of a group; choices have their defaults. */
 export const emptyFormValues = (group: readonly Component[]): Record<string, string> =>
   Object.fromEntries(
-    group.flatMap((component) => fieldsOf(component).map(({ key, type, usual }) => [key, type === 'choice' ? usual : ''])),
+    group.flatMap((component) =>
+      fieldsOf(component).map(({ key, type, defaultValue }) => [key, type === 'choice' ? defaultValue : '']),
+    ),
   );
 
 /** Converts form values to spec settings, without defaults. @param convert converts a typed text or number */
@@ -52,9 +54,9 @@ export const formToSettings = (
     readonly number: (key: string, text: string) => JsonObject;
   },
 ): JsonObject => {
-  const all = fieldsOf(component).map(({ key, type, usual }): JsonObject => {
+  const all = fieldsOf(component).map(({ key, type, defaultValue }): JsonObject => {
     const value = typed[key] ?? '';
-    if (type === 'choice') return value === '' || value === usual ? {} : { [key]: value };
+    if (type === 'choice') return value === '' || value === defaultValue ? {} : { [key]: value };
     return convert[type](key, value);
   });
   return all.reduce<JsonObject>((settings, one) => ({ ...settings, ...one }), { kind: component.id });
@@ -66,8 +68,8 @@ export const settingsToForm = (
   settings: Readonly<Record<string, string | number | undefined>>,
 ): Record<string, string> =>
   Object.fromEntries(
-    fieldsOf(component).map(({ key, type, usual }) => {
+    fieldsOf(component).map(({ key, type, defaultValue }) => {
       const value = String(settings[key] ?? '');
-      return [key, type !== 'choice' && value === usual ? '' : value];
+      return [key, type !== 'choice' && value === defaultValue ? '' : value];
     }),
   );

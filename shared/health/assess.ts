@@ -131,7 +131,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     const drift = detectDrift(examinedNode, status.at).filter(
       ({ fix }) => !(hasCustomCni && fix?.kind === 'file' && fix.file.kind === 'cni'),
     );
-    const faulty = new Set(drift.flatMap(({ fix }) => (fix?.kind === 'file' && fix.why !== 'edited' ? [fix.file.path] : [])));
+    const faulty = new Set(drift.flatMap(({ fix }) => (fix?.kind === 'file' && fix.reason !== 'edited' ? [fix.file.path] : [])));
     return {
       examinedNode,
       findings: [...hostFindings(examinedNode), ...drift],

@@ -6,7 +6,7 @@ import type { TrackedFile } from './tracked.ts';
 
 /** What a repair does about a finding. shared/operations/repair turns these into steps. */
 export type Fix =
-  | { readonly kind: 'file'; readonly file: TrackedFile; readonly why: 'lost' | 'edited' | 'expired' }
+  | { readonly kind: 'file'; readonly file: TrackedFile; readonly reason: 'lost' | 'edited' | 'expired' }
   | { readonly kind: 'start' | 'enable'; readonly unit: string }
   /** A second manifest of a static pod. */
   | { readonly kind: 'manifest-copy'; readonly path: string; readonly pod: string }

@@ -56,7 +56,7 @@ export const detectDrift = (examined: ExaminedNode, now: number): Diagnosis[] =>
   ...lostFileFindings(examined),
   ...editedFiles(examined).map((file) =>
     advice('upkeep', problem('drift.file-edited', { path: file.path }), {
-      fix: { kind: 'file', file, why: 'edited' },
+      fix: { kind: 'file', file, reason: 'edited' },
       isEdit: true,
     }),
   ),
@@ -69,7 +69,7 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
   const { tracked, inspection } = examined;
   const entries = baselineEntries(examined);
   return tracked.files.flatMap((file): Diagnosis[] => {
-    const { path, user: consumer = '', required, isMinor } = file;
+    const { path, consumer = '', required, isMinor } = file;
     const size = inspection.files.get(path)?.size;
     const isInvalid = Number.isNaN(inspection.certificates.get(path));
     const how = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
@@ -77,7 +77,7 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markers.upgrade)) return [];
     const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : consumer });
-    const fix = { kind: 'file', file, why: 'lost' } as const;
+    const fix = { kind: 'file', file, reason: 'lost' } as const;
     return [
       isMinor ? advice('upkeep', found, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix }),
     ];
@@ -122,7 +122,7 @@ function certificateFindings({ tracked, inspection, node }: ExaminedNode, now: n
     ...expiring.flatMap(({ file, end, params }): Diagnosis[] => {
       if (file.leaf === undefined)
         return [(end < at ? critical : advice)('reboot', problem('health.authority-expiring', params))];
-      const fix = { kind: 'file', file, why: 'expired' } as const;
+      const fix = { kind: 'file', file, reason: 'expired' } as const;
       return when(end < at, () =>
         (file.isMinor ? advice : warning)('reboot', problem('health.certificate-expired', params), { fix }),
       );

@@ -36,11 +36,11 @@ function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode):
   );
 }
 
-function checkAddress({ spec, node: { card, facts, nodeAddress }, inspection }: ExaminedNode): Diagnosis[] {
+function checkAddress({ spec, node: { nic, facts, nodeAddress }, inspection }: ExaminedNode): Diagnosis[] {
   const { cards: nics } = facts;
   const found = nics.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter((one) => !one.startsWith('127.'));
   return [
-    ...when(card === undefined, () =>
+    ...when(nic === undefined, () =>
       critical('works', problem('health.address-gone', { expected: nodeAddress, found: found.slice(0, 10) }), {
         blocksRestart: true,
       }),
@@ -137,10 +137,10 @@ function checkSwap(examined: ExaminedNode): Diagnosis[] {
 }
 
 function checkKernel({ node: { facts }, inspection }: ExaminedNode): Diagnosis[] {
-  const unavailable = (facts.missingModules ?? []).filter((one) => inspection.modulesOff.includes(one));
-  const loadable = inspection.modulesOff.filter((one) => !unavailable.includes(one));
+  const unavailable = (facts.missingModules ?? []).filter((one) => inspection.unloadedModules.includes(one));
+  const loadable = inspection.unloadedModules.filter((one) => !unavailable.includes(one));
   const off = sysctls.filter(
-    ({ key }) => inspection.sysctlsOff.includes(key) && (unavailable.length === 0 || !key.includes('bridge')),
+    ({ key }) => inspection.disabledSysctls.includes(key) && (unavailable.length === 0 || !key.includes('bridge')),
   );
   const resources = [
     ...loadable.map((one) => ({ kind: 'module', name: one }) as const),

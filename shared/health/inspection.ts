@@ -30,8 +30,8 @@ export interface Inspection {
   /** The log tail of each failing unit or static pod. */
   readonly logs: ReadonlyMap<string, readonly string[]>;
   /** The kernel modules that are not loaded, and the kernel parameters that are not on. */
-  readonly modulesOff: readonly string[];
-  readonly sysctlsOff: readonly string[];
+  readonly unloadedModules: readonly string[];
+  readonly disabledSysctls: readonly string[];
   /** The units that turn swap on at boot, besides those of /etc/fstab. */
   readonly swapUnits: readonly string[];
   /** Every mount point; the facts have only those that df lists. */

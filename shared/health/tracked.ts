@@ -28,7 +28,7 @@ export interface TrackedFile {
    */
   readonly kind: 'config' | 'credential' | 'program' | 'cni';
   /** The unit or static pod that reads it; absent if only tools do. */
-  readonly user?: string | undefined;
+  readonly consumer?: string | undefined;
   /** Whether every release has written it. Other files count as missing only if the baseline lists them. */
   readonly required: boolean;
   /** Losing it affects neither running services nor the next boot. */
@@ -58,12 +58,12 @@ const pki = layout.kubernetesPki;
 const filesOfKind =
   (kind: TrackedFile['kind']) =>
   (consumer: string | undefined, ...paths: readonly string[]): TrackedFile[] =>
-    paths.map((path) => ({ path, kind, user: consumer, required: true }));
+    paths.map((path) => ({ path, kind, consumer, required: true }));
 const [config, credential] = [filesOfKind('config'), filesOfKind('credential')];
 const binaries = (consumer: string | undefined, ...names: readonly string[]): TrackedFile[] =>
   filesOfKind('program')(consumer, ...names.map((name) => `${layout.bin}/${name}`));
 const authority = (consumer: string, path: string): TrackedFile[] => [
-  { path, kind: 'credential', user: consumer, required: true, certificate: 'pem' },
+  { path, kind: 'credential', consumer, required: true, certificate: 'pem' },
 ];
 const optional = (files: readonly TrackedFile[]): TrackedFile[] => files.map((file) => ({ ...file, required: false }));
 const nonCritical = (files: readonly TrackedFile[]): TrackedFile[] => optional(files).map((file) => ({ ...file, isMinor: true }));
@@ -191,7 +191,7 @@ function skippableFiles(spec: ClusterSpec): TrackedFile[] {
   return [
     ...(spec.backup ? timerFiles(scheduledBackups) : []),
     ...(spec.certificates.autoRenew === true ? renewal : []),
-    ...(resolveRegistry(spec.registry).serves ? registry : []),
+    ...(resolveRegistry(spec.registry).tls ? registry : []),
   ];
 }
 
@@ -199,7 +199,7 @@ function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
   if (leaf.on === undefined) return [];
   const { storage } = leaf.on;
   const path = storage.as === 'pair' ? storage.certificate : storage.path;
-  const file = { path, kind: 'credential', user: findConsumer(spec, leaf, path), required: true, leaf } as const;
+  const file = { path, kind: 'credential', consumer: findConsumer(spec, leaf, path), required: true, leaf } as const;
   if (storage.as !== 'pair') return [{ ...file, certificate: storage.as === 'bundle' ? 'with-key' : 'kubeconfig' }];
   const pair = [
     { ...file, path: storage.key },

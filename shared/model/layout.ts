@@ -5,7 +5,7 @@ export const barqueFiles = {
   /** State: leases, supervised commands, backups of changed files, the blob store. */
   state: '/var/lib/barque',
   /** The cluster marker: it contains the uid of the cluster that the host belongs to. */
-  mark: '/var/lib/barque/cluster',
+  clusterMarker: '/var/lib/barque/cluster',
   /** On a master: a replica of the workspace's record. */
   record: '/var/lib/barque/cluster-record.json',
   /** On a master: marks that a deployment of this cluster has finished. */

@@ -34,9 +34,9 @@ export interface Setting {
   /** The description of a union's discriminator key, if it differs from `about`. */
   readonly aboutKind?: LocalizedText;
   /** Its mutability. It is inherited from the parent map by default; if none is set, a change is refused. */
-  readonly later?: Mutability;
+  readonly mutability?: Mutability;
   /** The mutability of paths inside a free-form map. */
-  readonly laterInside?: Readonly<Record<string, Mutability>>;
+  readonly nestedMutability?: Readonly<Record<string, Mutability>>;
   /** Absent if the setting has a custom editor, or is entered as YAML. */
   readonly form?: SettingForm;
 }

@@ -94,10 +94,9 @@ function checkHostSupport(spec: ClusterSpec, hosts: readonly InventoryHost[]): P
   const firstMaster = spec.nodes.find(({ roles }) => roles.includes('master'))?.name;
   return findVersionBlockers(release, capabilities)
     .filter(
-      ({ of: requirement, host }) =>
-        requirement !== 'kernel' || !ignoresVerification(spec, host === firstMaster ? 'init' : 'join'),
+      ({ requirement, host }) => requirement !== 'kernel' || !ignoresVerification(spec, host === firstMaster ? 'init' : 'join'),
     )
-    .map(({ host, of: requirement, found, needs }) =>
+    .map(({ host, requirement, found, needs }) =>
       problem('doctor.host-limit', { of: requirement, found, needs, kubernetes: spec.kubernetes.version, newest }, { host }),
     );
 }

@@ -4,10 +4,10 @@ import type { ProblemCode } from '../problems/problem.ts';
 
 /** The button for an operation, and the title and first sentence of its dialog. */
 export interface DialogTexts<Request> {
-  readonly offer: string;
+  readonly buttonLabel: string;
   readonly title: (request: Request, formatTime: (at: number) => string) => string;
-  readonly lead: (request: Request) => string;
-  /** The label of the confirm button; by default `offer` without its ellipsis. */
+  readonly description: (request: Request) => string;
+  /** The label of the confirm button; by default `buttonLabel` without its ellipsis. */
   readonly confirm?: (request: Request) => string;
 }
 

@@ -25,10 +25,10 @@ test.each<[string, readonly [string, string], Resource[], 'refused' | 'warnings'
     [awaitStaticPod('kube-apiserver'), restartKubelet],
     'warnings',
   ],
-])('a missing file %s', (_, [path, user], changes, expected) => {
-  const finding = problem('drift.file-lost', { path, how: 'missing', user }, { host: 'm1' });
+])('a missing file %s', (_, [path, consumer], changes, expected) => {
+  const finding = problem('drift.file-lost', { path, how: 'missing', user: consumer }, { host: 'm1' });
   const diagnosis = warning('reboot', finding, {
-    fix: { kind: 'file', why: 'lost', file: { path, user, kind: 'config', required: true } },
+    fix: { kind: 'file', reason: 'lost', file: { path, consumer, kind: 'config', required: true } },
   });
   const result = healthPreflight([diagnosis], {
     layoutOn: () => layout,

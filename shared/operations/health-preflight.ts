@@ -33,7 +33,7 @@ export function healthPreflight(
 ): Record<'refused' | 'warnings', Problem[]> {
   const overwrittenEdits = diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
     const layout = operation.layoutOn(host);
-    if (layout === undefined || fix?.kind !== 'file' || fix.why !== 'edited') return [];
+    if (layout === undefined || fix?.kind !== 'file' || fix.reason !== 'edited') return [];
     const { path } = fix.file;
     return operation.changesOn(host).some((resource) => writesFile(layout, resource, path))
       ? [problem('drift.edit-overwritten', { path }, { host })]
@@ -109,7 +109,7 @@ function writesFile(layout: HostLayout, resource: Resource, path: string): boole
  */
 function startsWithoutFile(
   layout: HostLayout,
-  { path, user: consumer }: TrackedFile,
+  { path, consumer }: TrackedFile,
   changes: readonly Resource[],
   isEndpointDown: boolean,
 ): boolean {
@@ -133,8 +133,8 @@ function blocksOperation(
   isEndpointDown: boolean,
 ): boolean {
   const [changes, layout] = [changesOn(host), layoutOn(host)];
-  const isLost = fix?.kind === 'file' && fix.why !== 'edited';
-  if (layout && isLost && fix.why === 'lost' && !isResumed && startsWithoutFile(layout, fix.file, changes, isEndpointDown))
+  const isLost = fix?.kind === 'file' && fix.reason !== 'edited';
+  if (layout && isLost && fix.reason === 'lost' && !isResumed && startsWithoutFile(layout, fix.file, changes, isEndpointDown))
     return true;
   if (
     layout &&

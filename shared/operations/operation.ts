@@ -46,9 +46,9 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
  */
 export interface CleanupStep extends Omit<StepDraft, 'needs'> {
   /** It runs only if this step was started. */
-  readonly after: StepId;
+  readonly ifStarted: StepId;
   /** It does not run if this step has succeeded, which undoes the same. */
-  readonly unless?: StepId;
+  readonly unlessSucceeded?: StepId;
   /** The only limit on the step: cancelling a run does not cancel its clean-up. */
   readonly timeoutSeconds: number;
   /** Whether to wait for an unreachable host. By default the step fails at once. */
@@ -73,9 +73,9 @@ export interface Intent {
   /** Removed nodes that stay in the spec, because other hosts replace them. */
   readonly replaced?: readonly string[];
   /** Updates the record before the first step, in case the run does not finish. */
-  readonly begun?: (record: ClusterRecord) => ClusterRecord;
+  readonly recordAtStart?: (record: ClusterRecord) => ClusterRecord;
   /** Updates the record after a successful run; returns undefined if the cluster no longer exists. */
-  readonly after: (record: ClusterRecord) => ClusterRecord | undefined;
+  readonly recordOnSuccess: (record: ClusterRecord) => ClusterRecord | undefined;
 }
 
 /** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
@@ -167,7 +167,7 @@ export interface Operation<Request> {
   /** Loads the function that formats its events for the command line. */
   readonly eventFormatter?: () => Promise<(event: RunEvent, language: Language) => string | undefined>;
   /** The command line's last line after a success; by default "Done." */
-  readonly done?: (request: Request, success: RunSuccess) => LocalizedText | undefined;
+  readonly successMessage?: (request: Request, success: RunSuccess) => LocalizedText | undefined;
 }
 
 /** An operation whose plan follows from the observed cluster alone. It needs code in the engine only to extend a run (preparers.ts). */

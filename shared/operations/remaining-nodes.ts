@@ -29,7 +29,7 @@ export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) 
     cluster.unreachable.filter(remains),
   ];
   const first = remains(cluster.first) ? cluster.first : masters[0];
-  const scope = { kind: 'create', founded: true, serving: new Set<string>() } as const;
+  const scope = { kind: 'create', initStarted: true, healthyMasters: new Set<string>() } as const;
   return (
     first && {
       ...{
@@ -38,7 +38,7 @@ export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) 
         masters,
         unreachable,
         first,
-        founder: first,
+        bootstrapMaster: first,
         scope,
         bundle: placeholderManifest(cluster.spec),
       },
@@ -72,10 +72,12 @@ function placeholderManifest(spec: ClusterSpec): BundleManifest {
 }
 
 /** The steps whose configuration files list other nodes. */
-const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { readonly names: MembershipResources })[] =>
+const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { readonly membership: MembershipResources })[] =>
   [...prepare(site), ...packages(site), ...endpoint(site), ...handoverSteps(site)].flatMap((draft) => {
-    const { names } = draft;
-    return names && (names.whom === 'nodes' || (names.whom === 'masters' && removesMasters)) ? [{ ...draft, names }] : [];
+    const { membership } = draft;
+    return membership && (membership.dependsOn === 'nodes' || (membership.dependsOn === 'masters' && removesMasters))
+      ? [{ ...draft, membership }]
+      : [];
   });
 
 /** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
@@ -91,7 +93,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
     resources: [
       ...stepsListingNodes(site, removesMasters)
         .filter((draft) => draft.node === node)
-        .flatMap(({ names }) => names.resources)
+        .flatMap(({ membership }) => membership.resources)
         // there is no bundle, and the running pods already have their images
         .filter(({ kind }) => kind !== 'images'),
       ...trustSteps.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),

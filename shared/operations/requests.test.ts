@@ -29,7 +29,7 @@ test("an operation's steps have unique titles that resolve to their labels", () 
   const operationSteps = allOperations.flatMap(({ steps = [] }) => steps);
   expect(operationSteps).not.toEqual([]);
   for (const kind of operationSteps) {
-    expect(stepLabel(kind.title, 'zh')).toBe(kind.words.zh);
+    expect(stepLabel(kind.title, 'zh')).toBe(kind.label.zh);
     expect(stepKinds.filter(({ title }) => title === kind.title)).toEqual([kind]);
   }
 });

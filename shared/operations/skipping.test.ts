@@ -9,7 +9,7 @@ const skipDecision = (step: string): Skip => ({ step, by: 'ops@laptop', at: 7 })
 const skippedIds = (...ids: string[]) => [...resolveSkips(steps, ids.map(skipDecision)).keys()];
 
 test('only the listed kinds of steps may be skipped', () => {
-  expect(new Set(stepKinds.filter(({ without: cost }) => cost).map(({ title }) => title))).toEqual(
+  expect(new Set(stepKinds.filter(({ skipWarning: cost }) => cost).map(({ title }) => title))).toEqual(
     new Set([
       ...['os-packages', 'time', 'trust', 'helm', 'registry', 'drain', 'certificate-validity', 'as-before'],
       ...['take-snapshot', 'prove-snapshot', 'keep-backup', 'await-workloads', 'await-shared-workloads'],

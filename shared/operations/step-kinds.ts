@@ -28,10 +28,10 @@ export const stepKinds: readonly StepKind[] = [
 const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));
 
 /** The localised label of a step, by its title. Titles from other versions of Barque are shown unchanged. */
-export const stepLabel = (title: string, language: Language): string => byTitle.get(title)?.words[language] ?? title;
+export const stepLabel = (title: string, language: Language): string => byTitle.get(title)?.label[language] ?? title;
 
 /** How long a step with this title usually takes, in ms; undefined if it was never measured. */
-export const typicalStepMs = (title: string): number | undefined => byTitle.get(title)?.usualMs;
+export const typicalStepMs = (title: string): number | undefined => byTitle.get(title)?.typicalMs;
 
 /** The consequences of skipping a step, by its title; undefined if it must not be skipped or the title is unknown. */
-export const skipCost = (title: string, language: Language): string | undefined => byTitle.get(title)?.without?.[language];
+export const skipCost = (title: string, language: Language): string | undefined => byTitle.get(title)?.skipWarning?.[language];

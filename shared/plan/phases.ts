@@ -2,30 +2,38 @@ import type { LocalizedText } from '../model/language.ts';
 
 interface PhaseLabel extends LocalizedText {
   /** The column heading in a run's progress matrix, short enough for all phases to fit. */
-  readonly heads: Readonly<Record<keyof LocalizedText, readonly [narrow: string, wide: string]>>;
+  readonly headings: Readonly<Record<keyof LocalizedText, readonly [narrow: string, wide: string]>>;
 }
 
 /** The phases of all runs: first those of a deployment, in the order of a manual installation. */
 export const phaseLabels = {
-  trust: { en: 'trust', zh: '信任', heads: { en: ['Trust', 'Trust'], zh: ['信任', '信任'] } },
-  check: { en: 'checks', zh: '检查', heads: { en: ['Check', 'Checks'], zh: ['检查', '检查'] } },
-  prepare: { en: 'prepare', zh: '准备', heads: { en: ['Prep', 'Prepare'], zh: ['准备', '准备'] } },
-  distribute: { en: 'distribute', zh: '分发', heads: { en: ['Send', 'Distribute'], zh: ['分发', '分发'] } },
-  packages: { en: 'programs', zh: '程序', heads: { en: ['Progs', 'Programs'], zh: ['组件', '组件'] } },
-  images: { en: 'images', zh: '镜像', heads: { en: ['Image', 'Images'], zh: ['镜像', '镜像'] } },
-  certificates: { en: 'certificates', zh: '证书', heads: { en: ['Certs', 'Certs'], zh: ['证书', '证书'] } },
-  etcd: { en: 'etcd', zh: 'etcd', heads: { en: ['etcd', 'etcd'], zh: ['etcd', 'etcd'] } },
-  endpoint: { en: 'endpoint', zh: 'API 地址', heads: { en: ['Endpt', 'Endpoint'], zh: ['API', 'API 地址'] } },
-  'control-plane': { en: 'control plane', zh: '控制平面', heads: { en: ['Ctrl', 'Control'], zh: ['控制', '控制平面'] } },
-  network: { en: 'pod network', zh: 'Pod 网络', heads: { en: ['Net', 'Network'], zh: ['网络', 'Pod 网络'] } },
-  workers: { en: 'workers', zh: 'worker', heads: { en: ['Work', 'Workers'], zh: ['节点', 'worker'] } },
-  'add-ons': { en: 'add-ons', zh: '附加组件', heads: { en: ['Addon', 'Add-ons'], zh: ['组件', '附加组件'] } },
-  verify: { en: 'verification', zh: '验证', heads: { en: ['Verify', 'Verify'], zh: ['验证', '验证'] } },
-  'hand-over': { en: 'hand-over', zh: '交付', heads: { en: ['Hand', 'Hand-over'], zh: ['交付', '交付'] } },
-  leave: { en: 'removal', zh: '移除', heads: { en: ['Leave', 'Removal'], zh: ['移除', '移除'] } },
-  power: { en: 'shutdown and start', zh: '停机与启动', heads: { en: ['Power', 'Power'], zh: ['启停', '启停'] } },
-  maintenance: { en: 'node maintenance', zh: '节点维护', heads: { en: ['Nodes', 'Node maintenance'], zh: ['维护', '节点维护'] } },
-  drill: { en: 'failover drill', zh: '故障切换测试', heads: { en: ['Drill', 'Failover drill'], zh: ['切换', '故障切换测试'] } },
+  trust: { en: 'trust', zh: '信任', headings: { en: ['Trust', 'Trust'], zh: ['信任', '信任'] } },
+  check: { en: 'checks', zh: '检查', headings: { en: ['Check', 'Checks'], zh: ['检查', '检查'] } },
+  prepare: { en: 'prepare', zh: '准备', headings: { en: ['Prep', 'Prepare'], zh: ['准备', '准备'] } },
+  distribute: { en: 'distribute', zh: '分发', headings: { en: ['Send', 'Distribute'], zh: ['分发', '分发'] } },
+  packages: { en: 'programs', zh: '程序', headings: { en: ['Progs', 'Programs'], zh: ['组件', '组件'] } },
+  images: { en: 'images', zh: '镜像', headings: { en: ['Image', 'Images'], zh: ['镜像', '镜像'] } },
+  certificates: { en: 'certificates', zh: '证书', headings: { en: ['Certs', 'Certs'], zh: ['证书', '证书'] } },
+  etcd: { en: 'etcd', zh: 'etcd', headings: { en: ['etcd', 'etcd'], zh: ['etcd', 'etcd'] } },
+  endpoint: { en: 'endpoint', zh: 'API 地址', headings: { en: ['Endpt', 'Endpoint'], zh: ['API', 'API 地址'] } },
+  'control-plane': { en: 'control plane', zh: '控制平面', headings: { en: ['Ctrl', 'Control'], zh: ['控制', '控制平面'] } },
+  network: { en: 'pod network', zh: 'Pod 网络', headings: { en: ['Net', 'Network'], zh: ['网络', 'Pod 网络'] } },
+  workers: { en: 'workers', zh: 'worker', headings: { en: ['Work', 'Workers'], zh: ['节点', 'worker'] } },
+  'add-ons': { en: 'add-ons', zh: '附加组件', headings: { en: ['Addon', 'Add-ons'], zh: ['组件', '附加组件'] } },
+  verify: { en: 'verification', zh: '验证', headings: { en: ['Verify', 'Verify'], zh: ['验证', '验证'] } },
+  'hand-over': { en: 'hand-over', zh: '交付', headings: { en: ['Hand', 'Hand-over'], zh: ['交付', '交付'] } },
+  leave: { en: 'removal', zh: '移除', headings: { en: ['Leave', 'Removal'], zh: ['移除', '移除'] } },
+  power: { en: 'shutdown and start', zh: '停机与启动', headings: { en: ['Power', 'Power'], zh: ['启停', '启停'] } },
+  maintenance: {
+    en: 'node maintenance',
+    zh: '节点维护',
+    headings: { en: ['Nodes', 'Node maintenance'], zh: ['维护', '节点维护'] },
+  },
+  drill: {
+    en: 'failover drill',
+    zh: '故障切换测试',
+    headings: { en: ['Drill', 'Failover drill'], zh: ['切换', '故障切换测试'] },
+  },
 } as const satisfies Readonly<Record<string, PhaseLabel>>;
 
 export type Phase = keyof typeof phaseLabels;

@@ -22,19 +22,19 @@ export interface StepDraft<Node extends Named = Named> {
   readonly skippable?: boolean;
   readonly resources: readonly Resource[];
   /** The part of the step that depends on which other nodes are in the cluster. */
-  readonly names?: MembershipResources;
+  readonly membership?: MembershipResources;
 }
 
 /**
- * The resources of a step that depend on more than the spec and the node. `whom` says on what: the set of `nodes`, the set of
+ * The resources of a step that depend on more than the spec and the node. `dependsOn` says on what: the set of `nodes`, the set of
  * `masters`, or a secret, which can change at any time (`always`). When that changes, existing nodes receive only these
  * resources.
  */
 export interface MembershipResources {
-  readonly whom: 'nodes' | 'masters' | 'always';
+  readonly dependsOn: 'nodes' | 'masters' | 'always';
   readonly resources: readonly Resource[];
   /** Whether a joining node runs this step only after all existing nodes have been updated to include it. */
-  readonly first?: true;
+  readonly existingNodesFirst?: true;
 }
 
 /** The id of a step: its kind and its node. It is the same in every plan for the same cluster. */
@@ -49,7 +49,7 @@ export const step = ({ kind, node, target = node, ...draft }: StepDraft, priorit
   needs: draft.needs ?? [],
   risk: draft.risk ?? 'reversible',
   ...(draft.gated && { gated: true }),
-  skippable: draft.skippable ?? kind.without !== undefined,
+  skippable: draft.skippable ?? kind.skipWarning !== undefined,
   resources: draft.resources,
   priority,
 });

@@ -6,18 +6,18 @@ export type { LocalizedText };
 export interface StepKind {
   /** Its name in plans and journals. Later versions of Barque read it too, so it must not change. */
   readonly title: string;
-  readonly words: LocalizedText;
+  readonly label: LocalizedText;
   /**
    * The typical duration in ms: the median of six lab deployments of three masters and a worker (all nodes on one machine with
    * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `estimateTimeLeft` estimates
    * during a run.
    */
-  readonly usualMs?: number;
+  readonly typicalMs?: number;
   /**
    * The consequences of skipping the step. Absent if it cannot be skipped: the cluster would not work, data could be lost, or a
    * secret would stay on a host.
    */
-  readonly without?: LocalizedText;
+  readonly skipWarning?: LocalizedText;
 }
 
 /** The consequences of skipping a test. */

@@ -34,7 +34,7 @@ import { ports } from './ports.ts';
 import { practice } from './practice.ts';
 import { programs } from './programs.ts';
 import { applicationPrograms } from './application-programs.ts';
-import { proven } from './proven.ts';
+import { testedSystem } from './proven.ts';
 import { proxy } from './proxy.ts';
 import { quorum } from './quorum.ts';
 import { registry } from './registry.ts';
@@ -71,7 +71,7 @@ export const hostChecks: readonly HostCheck[] = [
   serviceRoute,
   proxy,
   system,
-  proven,
+  testedSystem,
   disks,
   kernel,
   requirements,

@@ -71,7 +71,7 @@ describe('a CNI whose manifest is in the bundle', () => {
 
 test('a joining node needs the running version of the CNI images, but not third-party images', () => {
   const flannel = 'ghcr.io/flannel-io/flannel:v0.1';
-  const findings = bundle.run({ ...buildTestSite(), running: ['harbor.corp/net/multus:v4', flannel] });
+  const findings = bundle.run({ ...buildTestSite(), daemonSetImages: ['harbor.corp/net/multus:v4', flannel] });
   expect(findings.map(({ problem }) => problem.params['part'])).toEqual([flannel]);
 });
 
@@ -90,7 +90,7 @@ test('a changed add-on needs the images of its new manifest, not the running ima
   const findings = bundle.run({
     ...site,
     spec: { ...site.spec, applications: [{ ...page, images: [image] }] },
-    running: ['docker.io/corp/page:v1'],
+    daemonSetImages: ['docker.io/corp/page:v1'],
   });
   expect(findings.map(({ problem }) => problem.params['part'])).toEqual([image]);
 });

@@ -15,9 +15,12 @@ import { problem, type Problem } from '../problems/problem.ts';
 export const bundle: Check = {
   id: 'bundle',
   name: { en: 'Bundle', zh: '离线包' },
-  run: ({ spec, bundle: manifest, nodes, running }) => {
+  run: ({ spec, bundle: manifest, nodes, daemonSetImages }) => {
     const manifestErrors = manifestProblems(manifest, spec);
-    const wanted = requiredBundleParts(spec, manifestErrors.length === 0 ? podImages(spec, manifest, running) : undefined);
+    const wanted = requiredBundleParts(
+      spec,
+      manifestErrors.length === 0 ? podImages(spec, manifest, daemonSetImages) : undefined,
+    );
     const bundledArches = [...new Set(manifest.parts.filter((part) => part.kind === 'binary').map(({ arch }) => arch))];
     // a host of another architecture gets one finding, not one per part
     const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));

@@ -45,7 +45,7 @@ describe('the VIP', () => {
 
   test('is not reported if it moves to a master of this cluster while the hosts are probed', () => {
     const mac = '02:aa:00:00:00:01';
-    const facts = { m1: { answering: answers }, m2: { cluster: clusterUid, cards: [{ ...nic, mac }] } };
+    const facts = { m1: { answering: answers }, m2: { cluster: clusterUid, cards: [{ ...nic, mac, addresses: [] }] } };
     expect(runCheckSummary(endpoint, { facts })).toEqual([]);
   });
 

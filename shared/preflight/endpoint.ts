@@ -50,10 +50,10 @@ export function vipFindings(
           .map(({ node, entry }) =>
             refusal(problem('check.vip-taken', { address: vip, mac: entry.mac ?? '?' }, { host: node.name })),
           );
-  const outside = candidates.flatMap(({ name: host, card, nodeAddress, prefix }) => {
+  const outside = candidates.flatMap(({ name: host, nic, nodeAddress, prefix }) => {
     const network = networkCidr(`${nodeAddress}/${prefix}`);
-    if (card === undefined || contains(network, vip)) return [];
-    return [blocker(problem('check.vip-outside', { address: vip, network, card: card.name }, { host }))];
+    if (nic === undefined || contains(network, vip)) return [];
+    return [blocker(problem('check.vip-outside', { address: vip, network, card: nic.name }, { host }))];
   });
   const reserved = candidates.flatMap((host) => checkReserved(host, vip)).slice(0, 1);
   return [...reserved, ...onForeignHosts, ...taken, ...outside];
@@ -62,10 +62,10 @@ export function vipFindings(
 /**
  * Refuses the network, broadcast and gateway addresses. A gateway that is off or does not answer cannot be detected otherwise.
  */
-function checkReserved({ name: host, card, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
+function checkReserved({ name: host, nic, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
   const network = networkCidr(`${nodeAddress}/${prefix}`);
   const specialAddress =
-    card === undefined || prefix > 30
+    nic === undefined || prefix > 30
       ? undefined
       : network.startsWith(`${vip}/`)
         ? 'network'

@@ -27,7 +27,7 @@ export const firewall: HostCheck = {
           .map(({ name, facts }) => warning(problem('check.firewall', { services: facts.firewalls }, { host: name }))),
   fix: (_, current) => {
     const field = formField('firewall');
-    const from = formFieldText(current, field) || field.usual;
+    const from = formFieldText(current, field) || field.defaultValue;
     return [{ what: 'firewall', from, to: 'manage', change: (draft) => withValue(draft, field, 'manage') }];
   },
   autoFix: ({ name: host, facts: { firewalls } }, spec) =>

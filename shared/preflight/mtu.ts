@@ -7,7 +7,7 @@ export const mtu: HostCheck = {
   name: { en: 'MTU', zh: 'MTU' },
   run: ({ nodes }) => {
     const sizes = new Map<number, string[]>();
-    for (const { name, card } of nodes) if (card) sizes.set(card.mtu, [...(sizes.get(card.mtu) ?? []), name]);
+    for (const { name, nic } of nodes) if (nic) sizes.set(nic.mtu, [...(sizes.get(nic.mtu) ?? []), name]);
     if (sizes.size < 2) return [];
     const found = [...sizes].sort(([a], [b]) => a - b).map(([bytes, names]) => `${bytes}: ${names.join(', ')}`);
     return [warning(problem('check.mtu', { sizes: found }))];

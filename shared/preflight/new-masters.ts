@@ -7,10 +7,10 @@ export const newMasters: Check = {
   id: 'new-masters',
   name: { en: 'Masters that join', zh: '新加入的 master' },
   // only when an existing cluster is reconciled
-  appliesTo: ({ scope, masters }) => scope.kind === 'follow' && masters.some(({ name }) => scope.joining.has(name)),
+  appliesTo: ({ scope, masters }) => scope.kind === 'reconcile' && masters.some(({ name }) => scope.joining.has(name)),
   run: ({ spec, scope, masters }) => {
     const { balancer } = resolveEndpoint(spec.endpoint);
-    const joining = masters.filter(({ name }) => scope.kind === 'follow' && scope.joining.has(name));
+    const joining = masters.filter(({ name }) => scope.kind === 'reconcile' && scope.joining.has(name));
     if (joining.length === 0) return [];
     return [
       ...(masters.length - joining.length === 1 ? [warning(problem('check.second-master', {}))] : []),

@@ -7,7 +7,7 @@ export const nics: HostCheck = {
   name: { en: 'NICs', zh: '网卡' },
   run: ({ nodes }) =>
     nodes
-      .filter((node) => node.card === undefined || (node.interface !== undefined && node.card.name !== node.interface))
+      .filter((node) => node.nic === undefined || (node.interface !== undefined && node.nic.name !== node.interface))
       .map((node) =>
         refusal(
           problem(

@@ -19,7 +19,7 @@ export const podRoutes: HostCheck = {
     if (routed === undefined) return [];
     // an existing cluster without new nodes is not checked again
     if (nodes.every(({ identity }) => identity !== undefined)) return [];
-    const [first, ...others] = nodes.filter(({ card }) => card !== undefined);
+    const [first, ...others] = nodes.filter(({ nic }) => nic !== undefined);
     const spansSubnets = first !== undefined && others.some((other) => !isOnLink(first, other) || !isOnLink(other, first));
     // unless Barque opens it, firewalld 1.0 and later rejects traffic from a host (not its pods) to pods on another node
     const isFirewallUnmanaged = spec.firewall === 'leave';

@@ -7,7 +7,9 @@ import { podSecurity } from './pod-security.ts';
 const spec = buildTestSpec();
 const site = assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec));
 const found = (errors: string, status = 0) =>
-  podSecurity.run({ ...site, beyondBaseline: parseBaselineViolations({ status, errors }) }).map(({ problem }) => problem.params);
+  podSecurity
+    .run({ ...site, baselineViolations: parseBaselineViolations({ status, errors }) })
+    .map(({ problem }) => problem.params);
 const warning = (name: string) =>
   `Warning: existing pods in namespace "${name}" violate the new PodSecurity enforce level "baseline:latest"\n`;
 

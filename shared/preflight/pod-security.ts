@@ -9,11 +9,11 @@ import { blocker, type Check } from './check.ts';
 export const podSecurity: Check = {
   id: 'pod-security',
   name: { en: 'Pods that need privileges', zh: '需要特权的 Pod' },
-  appliesTo: ({ beyondBaseline }) => beyondBaseline !== undefined,
-  run: ({ spec, beyondBaseline = [] }) => {
-    if (beyondBaseline === 'unknown') return [blocker(problem('check.pod-security', { namespaces: [] }))];
+  appliesTo: ({ baselineViolations }) => baselineViolations !== undefined,
+  run: ({ spec, baselineViolations = [] }) => {
+    if (baselineViolations === 'unknown') return [blocker(problem('check.pod-security', { namespaces: [] }))];
     const exempt = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
-    const namespaces = beyondBaseline.filter((name) => !exempt.includes(name));
+    const namespaces = baselineViolations.filter((name) => !exempt.includes(name));
     return namespaces.length === 0 ? [] : [blocker(problem('check.pod-security', { namespaces }))];
   },
   remedy: ({ params: { namespaces } }) =>

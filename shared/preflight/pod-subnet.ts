@@ -1,4 +1,4 @@
-import { manifestFaults, readManifestObjects } from '../components/bundled-manifest.ts';
+import { checkManifest, readManifestObjects } from '../components/bundled-manifest.ts';
 import { findPodRanges } from '../components/network/manifest/pod-ranges.ts';
 import { broadcastAddress, contains, networkCidr, overlaps } from '../model/cidr.ts';
 import { problem } from '../problems/problem.ts';
@@ -18,7 +18,7 @@ export const podSubnet: Check = {
     if (plugin.kind !== 'manifest' || deployed !== undefined) return [];
     const { file } = plugin;
     // the bundle check reports a missing or invalid manifest
-    if (manifestFaults({ bundle }, { file, changes: () => [] }).length > 0) return [];
+    if (checkManifest({ bundle }, { file, changes: () => [] }).length > 0) return [];
     return findPodRanges(readManifestObjects(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
       const mismatch = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });
       if (use === 'pool') return covers(subnet, cidr) ? [] : [blocker(mismatch)];

@@ -30,7 +30,7 @@ export const registry: Check = {
     const { registry: settings } = spec;
     if (settings?.kind !== 'external') return [];
     // a registry outage must not block joining a worker to an existing cluster, or verifying it
-    const isUnchanged = scope.kind === 'follow' && !scope.settings.has('registry');
+    const isUnchanged = scope.kind === 'reconcile' && !scope.settings.has('registry');
     return nodes.flatMap(({ name: host, facts }) => {
       const { outcome, detail } = facts.registry ?? { outcome: 'served', detail: '' };
       if (outcome === 'served') return [];

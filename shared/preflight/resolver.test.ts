@@ -10,7 +10,7 @@ test('pods on a host without nameservers get a resolv.conf with a nameserver', (
   expect(listAutoFixes(spec, nodes)).toEqual([
     { what: 'resolver', host: 'm1', found: '/etc/resolv.conf', to: '/etc/barque/resolv.conf' },
   ]);
-  expect(podResolvConf(first)).toEqual({ path: '/etc/barque/resolv.conf', own: 'nameserver 10.0.0.11\n' });
+  expect(podResolvConf(first)).toEqual({ path: '/etc/barque/resolv.conf', content: 'nameserver 10.0.0.11\n' });
 });
 
 test('a loopback nameserver is left out, because pods cannot reach it', () => {
@@ -25,7 +25,7 @@ test('a loopback nameserver is left out, because pods cannot reach it', () => {
   });
   expect(podResolvConf(first)).toEqual({
     path: '/etc/barque/resolv.conf',
-    own: 'search corp.example\nnameserver 10.0.0.2\nnameserver 10.0.0.3\n',
+    content: 'search corp.example\nnameserver 10.0.0.2\nnameserver 10.0.0.3\n',
   });
 });
 

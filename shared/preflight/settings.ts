@@ -18,10 +18,10 @@ export const settings: Check = {
   id: 'settings',
   name: { en: 'Changed settings', zh: '更改的设置' },
   // only when an existing cluster is reconciled
-  appliesTo: ({ scope }) => scope.kind === 'follow',
+  appliesTo: ({ scope }) => scope.kind === 'reconcile',
   run: (site) => {
     const { spec, scope, masters } = site;
-    const changed = scope.kind === 'follow' ? scope.settings : new Set<MutableSetting>();
+    const changed = scope.kind === 'reconcile' ? scope.settings : new Set<MutableSetting>();
     const { leaves } = spec.certificates.validity;
     return [
       ...(masters.length === 1 && apiServerSettings.some((setting) => changed.has(setting))

@@ -12,12 +12,12 @@ export const time: Check = {
   name: { en: 'Time service', zh: '时间服务' },
   needs: { paths: timePaths },
   appliesTo: ({ spec }) => spec.time.source !== 'host',
-  run: ({ spec, bundle, nodes, founder }) => {
+  run: ({ spec, bundle, nodes, bootstrapMaster }) => {
     if (spec.time.source === 'host') return [];
     const { source } = spec.time;
     return (
       nodes
-        .map((node) => ({ node, program: source === 'first-master' && node.name === founder.name ? chronyd : timesyncd }))
+        .map((node) => ({ node, program: source === 'first-master' && node.name === bootstrapMaster.name ? chronyd : timesyncd }))
         .filter(({ node, program }) => !node.facts.present.includes(program))
         // a configured chronyd is an NTP client too
         .filter(

@@ -4,7 +4,7 @@ interface FileKindLabels {
   /** The common name of this kind of file. */
   readonly name: LocalizedText;
   /** The remedy if nothing can be imported from it. */
-  readonly instead?: LocalizedText;
+  readonly remedy?: LocalizedText;
 }
 
 const kinds = {
@@ -27,52 +27,52 @@ const kinds = {
   workbook: { name: { en: 'a workbook', zh: '工作簿' } },
   vault: {
     name: { en: 'a file that ansible-vault has encrypted', zh: 'ansible-vault 加密的文件' },
-    instead: {
+    remedy: {
       en: 'Decrypt it with `ansible-vault view`, and paste what it shows',
       zh: '用 `ansible-vault view` 解密，再粘贴其内容',
     },
   },
   template: {
     name: { en: 'a template, which its tool has yet to fill in', zh: '尚未填充的模板' },
-    instead: { en: 'Use the file that the tool renders from it', zh: '请使用该工具由模板生成的文件' },
+    remedy: { en: 'Use the file that the tool renders from it', zh: '请使用该工具由模板生成的文件' },
   },
   'private-key': {
     name: { en: 'a key or a certificate', zh: '密钥或证书' },
-    instead: { en: 'A private key belongs into the field of the login', zh: '私钥请填入登录方式的私钥栏' },
+    remedy: { en: 'A private key belongs into the field of the login', zh: '私钥请填入登录方式的私钥栏' },
   },
   barque: {
     name: { en: 'a spec of Barque', zh: 'Barque 的集群配置' },
-    instead: { en: 'Open the workspace of its cluster', zh: '请打开该集群的工作区' },
+    remedy: { en: 'Open the workspace of its cluster', zh: '请打开该集群的工作区' },
   },
   kubeconfig: {
     name: { en: 'a kubeconfig', zh: 'kubeconfig' },
-    instead: {
+    remedy: {
       en: 'It gives access to an existing cluster and lists no hosts. Use the list that the cluster was deployed from',
       zh: '它用于访问已有集群，其中没有主机：请使用创建集群时的清单',
     },
   },
   kubernetes: {
     name: { en: 'an object of Kubernetes', zh: 'Kubernetes 资源对象' },
-    instead: {
+    remedy: {
       en: 'Use a list of hosts: a table, or the configuration of another installer',
       zh: '请使用节点清单：表格，或其他安装工具的配置',
     },
   },
   playbook: {
     name: { en: 'an Ansible playbook', zh: 'Ansible playbook' },
-    instead: { en: 'Use the inventory that it is run with', zh: '请使用运行它时的清单' },
+    remedy: { en: 'Use the inventory that it is run with', zh: '请使用运行它时的清单' },
   },
   document: {
     name: { en: 'YAML or JSON of an unknown kind', zh: '未知类型的 YAML 或 JSON' },
-    instead: { en: 'Paste the nodes as a table: name, address, role', zh: '以表格形式粘贴节点：名称、地址、角色' },
+    remedy: { en: 'Paste the nodes as a table: name, address, role', zh: '以表格形式粘贴节点：名称、地址、角色' },
   },
   'old-workbook': {
     name: { en: 'a workbook in the form of Excel 97 (.xls)', zh: 'Excel 97 格式的工作簿（.xls）' },
-    instead: { en: 'Save it as .xlsx or CSV', zh: '另存为 .xlsx 或 CSV' },
+    remedy: { en: 'Save it as .xlsx or CSV', zh: '另存为 .xlsx 或 CSV' },
   },
   binary: {
     name: { en: 'no text', zh: '非文本文件' },
-    instead: { en: 'Use a text file, a CSV file or a workbook (.xlsx)', zh: '请使用文本、CSV 文件或工作簿（.xlsx）' },
+    remedy: { en: 'Use a text file, a CSV file or a workbook (.xlsx)', zh: '请使用文本、CSV 文件或工作簿（.xlsx）' },
   },
 } as const satisfies Record<string, FileKindLabels>;
 

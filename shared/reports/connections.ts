@@ -41,7 +41,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
   const vips = vip === undefined ? [] : [peer('VIP', '虚拟 IP', vip)];
   const declared = findDeclaredHosts(endpoint.kind);
-  const endpointHosts: Peer[] = declared ? [{ who: declared.words.plural, addresses: endpointHostAddresses(spec) }] : [];
+  const endpointHosts: Peer[] = declared ? [{ who: declared.labels.plural, addresses: endpointHostAddresses(spec) }] : [];
   const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => peer('load balancer', '负载均衡', one));
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
@@ -61,7 +61,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
     ...listSshConnections(
       { ...spec, mutualTrust: false },
       endpointHostRows(spec).map((row) => resolveNode(spec, row)),
-      declared?.words.plural,
+      declared?.labels.plural,
     ),
     ...inbound,
     ...(declared?.peerTraffic ?? []).map((traffic) => ({ from: endpointHosts, to: endpointHosts, ...traffic })),

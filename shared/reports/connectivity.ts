@@ -22,7 +22,7 @@ export function connectivitySection(
         rows.map(({ from, cells, clock }) => [from, ...cells.map((result) => resultSymbols[result]), clock]),
       ),
       legend,
-      ...(details.length === 0 ? [] : [markdownTable(msg.heads, details)]),
+      ...(details.length === 0 ? [] : [markdownTable(msg.headers, details)]),
     ];
   });
   return [`## ${msg.title}`, msg.lead, ...parts];

@@ -17,8 +17,8 @@ export function reportPage(report: Report, language: Language): string {
   // everything before the first section is the cover page
   const first = blocks.findIndex(isSection);
   const timelines = new Map(
-    latestRunReports(report.runs).map(({ report: { words, content }, run }) => [
-      words[language].title,
+    latestRunReports(report.runs).map(({ report: { messages, content }, run }) => [
+      messages[language].title,
       content(run, report.generatedAt, language).rows.map(({ timeline }) => svgText(timeline)),
     ]),
   );

@@ -2,7 +2,7 @@ import { declaredHosts } from '../components/chosen.ts';
 import type { Method } from '../components/endpoint/extra-hosts.ts';
 
 const collectEndpointMethods = (methods: 'checkMethods' | 'testMethods'): Record<string, Method> =>
-  Object.fromEntries(declaredHosts.flatMap(({ words }) => Object.entries(words[methods])));
+  Object.fromEntries(declaredHosts.flatMap(({ labels }) => Object.entries(labels[methods])));
 
 /** The method and the expected result of each preflight check, by its id. */
 export const checkMethods: Readonly<Record<string, Method>> = {

@@ -93,13 +93,13 @@ export const report: Report = {
       reason: 'opened by hand | see <ticket> 17\n',
     },
   ],
-  checked: {
+  preflight: {
     run,
     checks: ['clock', 'system'],
     findings: [{ check: 'system', severity: 'blocker', acceptable: true, problem: tooFewCpus }],
     digest: 'c'.repeat(64),
   },
-  tested: [
+  testRecords: [
     {
       run,
       digest: 'd'.repeat(64),

@@ -39,7 +39,7 @@ describe('the report', () => {
     };
     const run = [started, ...passed.flat()].reduce(reduce, initialRunState);
     const countRows = (language: 'en' | 'zh', result: string) =>
-      reportText({ ...report, runs: [run], tested: [], checked: undefined }, language)
+      reportText({ ...report, runs: [run], testRecords: [], preflight: undefined }, language)
         .split('\n')
         .filter((line) => line.includes(`| ${result} |`)).length;
     expect(countRows('en', 'passed')).toBe(2);

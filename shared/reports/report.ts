@@ -73,8 +73,8 @@ export interface Report {
   /** The results of the connectivity checks that ran before nodes were added. */
   readonly connectivityChecks?: readonly SavedConnectivityCheck[];
   readonly accepted: readonly AcceptedFinding[];
-  readonly checked?: PreflightRecord | undefined;
-  readonly tested?: readonly TestRecord[];
+  readonly preflight?: PreflightRecord | undefined;
+  readonly testRecords?: readonly TestRecord[];
   /** The person responsible for renewing the certificates. */
   readonly owner?: string;
   readonly erasure?: Erasure | undefined;
@@ -121,8 +121,8 @@ export function reportText(report: Report, language: Language, reader: FrontEnd 
     section(recordMsg.openPoints, ...(openPoints.length === 0 ? [msg.noneAccepted] : openPoints)),
     section(recordMsg.renewals, tableFromRows(recordMsg.renewalColumns, renewalRows(certificates, owner, generatedAt, language))),
     ...recordSections(report, language),
-    ...latestRunReports(runs).map(({ report: { words, content }, run }) =>
-      section(words[language].title, ...content(run, generatedAt, language).paragraphs),
+    ...latestRunReports(runs).map(({ report: { messages, content }, run }) =>
+      section(messages[language].title, ...content(run, generatedAt, language).paragraphs),
     ),
     section(
       msg.versions,
@@ -195,11 +195,11 @@ export const findLatestFullRun = (runs: readonly RunState[]): RunState | undefin
 };
 
 /** Each test and each check: purpose, steps, expected, found, conclusion, and the digest of its evidence. */
-function recordSections({ checked, tested = [], health, generatedAt }: Report, language: Language): string[] {
+function recordSections({ preflight, testRecords = [], health, generatedAt }: Report, language: Language): string[] {
   const msg = reportMessages[language];
   const recordMsg = recordMessages[language];
   const columns = recordMsg.recordColumns;
-  const tests = testRows(tested, health, generatedAt, language).map((test) =>
+  const tests = testRows(testRecords, health, generatedAt, language).map((test) =>
     table(
       [columns.purpose, markdownCell(test.purpose)],
       [
@@ -214,9 +214,15 @@ function recordSections({ checked, tested = [], health, generatedAt }: Report, l
   );
   return [
     ...(tests.length === 0 ? [] : [section(recordMsg.tests, ...tests)]),
-    ...(checked === undefined
+    ...(preflight === undefined
       ? []
-      : [section(recordMsg.checks, formatChecksIntro(checked, language), tableFromRows(columns, checkRows(checked, language)))]),
+      : [
+          section(
+            recordMsg.checks,
+            formatChecksIntro(preflight, language),
+            tableFromRows(columns, checkRows(preflight, language)),
+          ),
+        ]),
   ];
 }
 
@@ -290,7 +296,7 @@ function runSection(run: RunState, report: Report, language: Language): string[]
 /** What failed, on which host, and the known cause. */
 function formatProblemLine(problem: Problem, language: Language): string {
   const [first] = findProblemCauses(problem);
-  const cause = first === undefined ? [] : [first.cause.messages[language](...first.named).what];
+  const cause = first === undefined ? [] : [first.cause.messages[language](...first.captures).what];
   const host = problem.host === undefined ? [] : [problem.host];
   return [...host, explainForUi(problem, language).what, ...cause].join(language === 'zh' ? '：' : ': ');
 }

@@ -10,10 +10,10 @@ export type ReportFile = readonly [name: string, text: string];
  */
 export interface RunReport {
   /** Whether a run has results for this report. */
-  readonly covers: (run: RunState) => boolean;
+  readonly hasResults: (run: RunState) => boolean;
   readonly files: (run: RunState, generatedAt: DocumentTime) => ReportFile[];
   /** The texts that do not depend on a run. `columns` has the heading of each key of a row. */
-  readonly words: Readonly<Record<Language, { title: string; method: string; columns: Readonly<Record<string, string>> }>>;
+  readonly messages: Readonly<Record<Language, { title: string; method: string; columns: Readonly<Record<string, string>> }>>;
   /** The name of the rows in Word templates, and the relative widths of their columns. */
   readonly table: { readonly tag: string; readonly widths: readonly number[] };
   readonly content: (run: RunState, generatedAt: DocumentTime, language: Language) => RunReportContent;

@@ -9,6 +9,6 @@ export const runReports: Readonly<Partial<Record<RunOperation, RunReport>>> = { 
 /** The latest run of each of these operations that has results. */
 export const latestRunReports = (runs: readonly RunState[]): { operation: string; report: RunReport; run: RunState }[] =>
   Object.entries(runReports).flatMap(([operation, report]) => {
-    const run = runs.findLast(report.covers);
+    const run = runs.findLast(report.hasResults);
     return run ? [{ operation, report, run }] : [];
   });

@@ -181,8 +181,8 @@ export type Role = z.infer<typeof role>;
 
 export const nodeSpec = z.strictObject({
   name: setting(hostname, { about: { en: 'its name for Barque', zh: '节点在 Barque 中的名称' } }),
-  address: setting(address, { about: { en: 'where it is reached by SSH', zh: 'SSH 连接的地址' }, later: 'operators-own' }),
-  port: setting(port.default(22), { about: { en: 'its SSH port', zh: 'SSH 端口' }, later: 'operators-own' }),
+  address: setting(address, { about: { en: 'where it is reached by SSH', zh: 'SSH 连接的地址' }, mutability: 'operators-own' }),
+  port: setting(port.default(22), { about: { en: 'its SSH port', zh: 'SSH 端口' }, mutability: 'operators-own' }),
   nodeAddress: setting(address.optional(), {
     about: { en: 'its address in the cluster, if that is another one', zh: '集群内部使用的地址，仅当与上面不同时填写' },
   }),
@@ -200,15 +200,15 @@ export const nodeSpec = z.strictObject({
   }),
   labels: setting(z.record(labelKey, labelValue, withFormat('map')).default({}), {
     about: { en: 'labels in Kubernetes', zh: 'Kubernetes 标签' },
-    later: 'api',
+    mutability: 'api',
   }),
   taints: setting(z.array(taint, withFormat('list')).default([]), {
     about: { en: 'taints in Kubernetes', zh: 'Kubernetes 污点' },
-    later: 'api',
+    mutability: 'api',
   }),
   access: setting(access.optional(), {
     about: { en: 'another login for this node, in place of the common one', zh: '该节点单独的登录方式，取代共用的登录方式' },
-    later: 'operators-own',
+    mutability: 'operators-own',
   }),
   /** Merged over the spec's `storage` for this node. */
   storage: setting(storage.optional(), { about: { en: 'other directories on this node', zh: '该节点单独的数据目录' } }),
@@ -251,12 +251,12 @@ const networkHint = { en: 'An IPv4 network that is not used at your site', zh: '
 export const network = z.strictObject({
   podSubnet: setting(cidr.default(defaultNetworks.podSubnet), {
     about: { en: 'the network of pods; nothing else at the site may use it', zh: 'Pod 网段，不能与现场已有的网段重复' },
-    later: 'never',
+    mutability: 'never',
     form: { label: { en: 'Pod CIDR', zh: 'Pod 网段' }, hint: networkHint, panel: 'networks', draftField: 'network.podSubnet' },
   }),
   serviceSubnet: setting(cidr.default(defaultNetworks.serviceSubnet), {
     about: { en: 'the network of services; nothing else at the site may use it', zh: 'Service 网段，不能与现场已有的网段重复' },
-    later: 'never',
+    mutability: 'never',
     form: {
       label: { en: 'Service CIDR', zh: 'Service 网段' },
       hint: networkHint,
@@ -266,12 +266,12 @@ export const network = z.strictObject({
   }),
   nodePorts: setting(nodePorts.default('30000-32767'), {
     about: { en: 'the ports for services of the type NodePort', zh: 'NodePort 类型的 Service 使用的端口' },
-    later: 'reconfigure',
+    mutability: 'reconfigure',
     form: { label: { en: 'NodePort range', zh: 'NodePort 范围' }, draftField: 'network.nodePorts' },
   }),
   dnsDomain: setting(dnsName.default('cluster.local'), {
     about: { en: 'the DNS domain of services', zh: 'Service 的 DNS 域名' },
-    later: 'never',
+    mutability: 'never',
     form: { label: { en: 'DNS domain', zh: 'DNS 域' }, draftField: 'network.dnsDomain' },
   }),
   plugin: setting(networkSchema, {
@@ -297,11 +297,11 @@ const parentAuthority = z.strictObject({
   }),
   secret: setting(secretName, {
     about: { en: 'its private key, which is needed once', zh: '企业 CA 的私钥，只需使用一次' },
-    later: 'operators-own',
+    mutability: 'operators-own',
   }),
   passphrase: setting(secretName.optional(), {
     about: { en: 'the passphrase of this key', zh: '该私钥的口令' },
-    later: 'operators-own',
+    mutability: 'operators-own',
   }),
 });
 
@@ -311,7 +311,7 @@ export const certificates = z.strictObject({
       en: 'the type of all keys; with rsa-2048, the short-lived key for a join is ecdsa-p256',
       zh: '全部密钥的类型；选用 rsa-2048 时，节点加入所用的短期密钥为 ecdsa-p256',
     },
-    later: 'never',
+    mutability: 'never',
     form: { label: { en: 'Key algorithm', zh: '密钥算法' }, draftField: 'certificates.algorithm' },
   }),
   /** In days from issuance. A leaf certificate never outlives its CA. */
@@ -319,7 +319,7 @@ export const certificates = z.strictObject({
     .strictObject({
       authorities: setting(days.default(3650), {
         about: { en: 'how long the CAs are valid', zh: 'CA 的有效期' },
-        later: 'never',
+        mutability: 'never',
         form: {
           label: { en: 'CAs are valid for (days)', zh: 'CA 有效期（天）' },
           hint: {
@@ -334,7 +334,7 @@ export const certificates = z.strictObject({
           en: 'how long all other certificates are valid, from the next renewal on',
           zh: '其他证书的有效期，从下一次续期起生效',
         },
-        later: 'reconfigure',
+        mutability: 'reconfigure',
         form: {
           label: { en: 'Certificates are valid for (days)', zh: '证书有效期（天）' },
           hint: { en: 'Renewed one master at a time while the cluster is in use', zh: '逐台 master 续期，期间集群持续可用' },
@@ -348,7 +348,7 @@ export const certificates = z.strictObject({
       en: 'whether the masters [renew their certificates by themselves](handbook/operations.md#certificates-that-renew-themselves); the wizard and `spec new` turn it on',
       zh: 'master 是否[自动续期证书](handbook/operations.zh-CN.md#证书自动续期)；向导和 `spec new` 会将其开启',
     },
-    later: 'deploy',
+    mutability: 'deploy',
     form: {
       label: { en: 'The masters renew their certificates by themselves', zh: 'master 自动续期证书' },
       hint: {
@@ -361,7 +361,7 @@ export const certificates = z.strictObject({
   }),
   parent: setting(parentAuthority.optional(), {
     about: { en: "a company's CA that signs those of the cluster", zh: '为集群 CA 签发证书的企业 CA' },
-    later: 'never',
+    mutability: 'never',
   }),
 });
 export type CertificatesSpec = z.infer<typeof certificates>;
@@ -400,7 +400,7 @@ const etcd = z.strictObject({
       en: '`external`: a service of the masters; `stacked`: a static pod of kubeadm on them',
       zh: '`external`：作为 master 上的服务运行；`stacked`：作为 kubeadm 的静态 Pod 在 master 上运行',
     },
-    later: 'never',
+    mutability: 'never',
     form: {
       label: { en: 'etcd runs', zh: 'etcd 运行方式' },
       choiceLabels: {
@@ -412,7 +412,7 @@ const etcd = z.strictObject({
   }),
   extraSans: setting(z.array(addressOrName, withFormat('list')).default([]), {
     about: { en: 'more names and addresses in the certificates of its members', zh: '成员证书中额外的名称和地址' },
-    later: 'reconfigure',
+    mutability: 'reconfigure',
     form: {
       label: { en: 'Additional SANs of etcd', zh: 'etcd 证书的附加 SAN' },
       hint: {
@@ -427,14 +427,14 @@ const etcd = z.strictObject({
       en: '`classic`: the files of an external etcd have the names that older programs of a site may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes them',
       zh: '`classic`：外部 etcd 的文件使用现场旧程序可能需要的名称，例如 `/etc/kubernetes/pki/etcd/server.pem`；`kubeadm reset` 会删除这些文件',
     },
-    later: 'never',
+    mutability: 'never',
   }),
   quota: setting(quota.optional(), {
     about: {
       en: 'the size of its database at which etcd refuses writes; without it a new cluster gets `8Gi`, and an existing one keeps its quota',
       zh: 'etcd 数据库达到该大小后拒绝写入；未设置时新集群为 `8Gi`，已有集群保持原配额',
     },
-    later: 'reconfigure',
+    mutability: 'reconfigure',
   }),
 });
 
@@ -443,9 +443,9 @@ const anyMap = z.record(z.string(), json, withFormat('map')).default({});
 const merge = z.strictObject({
   containerd: setting(anyMap, {
     about: { en: "settings of your own for containerd's configuration", zh: '合并到 containerd 配置中的自定义设置' },
-    later: 'deploy',
+    mutability: 'deploy',
     // changing these would make containerd lose its images and containers
-    laterInside: {
+    nestedMutability: {
       root: 'not-yet',
       state: 'not-yet',
       grpc: 'not-yet',
@@ -465,7 +465,7 @@ const merge = z.strictObject({
           en: 'the same for its ClusterConfiguration; `apiServer`, `controllerManager` and `scheduler` can be changed later',
           zh: '合并到其 ClusterConfiguration 中；之后可以更改 `apiServer`、`controllerManager` 和 `scheduler`',
         },
-        laterInside: {
+        nestedMutability: {
           apiServer: 'reconfigure',
           controllerManager: 'reconfigure',
           scheduler: 'reconfigure',
@@ -479,13 +479,13 @@ const merge = z.strictObject({
       }),
       kubelet: setting(anyMap, {
         about: { en: 'settings of your own for the KubeletConfiguration', zh: '合并到 KubeletConfiguration 中的自定义设置' },
-        later: 'reconfigure',
+        mutability: 'reconfigure',
         // the kubelet does not start with a checkpoint from another policy
-        laterInside: { cpuManagerPolicy: 'not-yet', memoryManagerPolicy: 'not-yet' },
+        nestedMutability: { cpuManagerPolicy: 'not-yet', memoryManagerPolicy: 'not-yet' },
       }),
       kubeProxy: setting(anyMap, {
         about: { en: 'settings of your own for the KubeProxyConfiguration', zh: '合并到 KubeProxyConfiguration 中的自定义设置' },
-        later: 'reconfigure',
+        mutability: 'reconfigure',
       }),
     })
     .prefault({}),
@@ -500,7 +500,7 @@ export const clusterSpec = z.strictObject({
   kind: setting(z.literal('Cluster'), { about: { en: 'what it describes', zh: '配置文件描述的对象' } }),
   name: setting(clusterName.default('kubernetes'), {
     about: { en: 'the name of the cluster, and of its workspace', zh: '集群名称，也是工作区的名称' },
-    later: 'never',
+    mutability: 'never',
   }),
   kubernetes: z.strictObject({
     version: setting(semver, {
@@ -512,7 +512,7 @@ export const clusterSpec = z.strictObject({
       en: 'the architecture that is assumed while no host is known; each node gets the programs for its own',
       zh: '尚未获知主机信息时假定的架构；各节点按自身架构获得程序',
     },
-    later: 'never',
+    mutability: 'never',
   }),
   etcd: etcd.prefault({}),
   endpoint: setting(endpoint, {
@@ -526,7 +526,7 @@ export const clusterSpec = z.strictObject({
       en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are no nodes: [LVS](handbook/operations.md#lvs)',
       zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',
     },
-    later: 'deploy',
+    mutability: 'deploy',
   }),
   network: network.prefault({}),
   access,
@@ -542,7 +542,7 @@ export const clusterSpec = z.strictObject({
       en: 'what sets the clocks: NTP servers, the first master, or whatever the hosts have already',
       zh: '时间来源：NTP 服务器、第一台 master，或保持主机现有的设置',
     },
-    later: 'deploy',
+    mutability: 'deploy',
   }),
   registry: setting(registry.optional(), {
     about: { en: 'a registry that the nodes ask first for every image', zh: '节点拉取镜像时优先访问的镜像仓库' },
@@ -550,7 +550,7 @@ export const clusterSpec = z.strictObject({
       en: '`cluster`: on the masters, with all images of the bundle; `external`: your own',
       zh: '`cluster`：部署在 master 上，提供离线包中的全部镜像；`external`：已有的镜像仓库',
     },
-    later: 'deploy',
+    mutability: 'deploy',
   }),
   runtime: setting(runtimeSchema.optional(), {
     about: { en: 'the container runtime', zh: '容器运行时' },
@@ -558,7 +558,7 @@ export const clusterSpec = z.strictObject({
   }),
   packages: setting(packages.schema, {
     about: { en: 'OS packages of the bundle that every node gets', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
-    later: 'deploy',
+    mutability: 'deploy',
   }),
   /** If absent, a new cluster gets `standard`, and an existing one is left unchanged. */
   hardening: setting(hardeningSchema.optional(), {
@@ -566,13 +566,13 @@ export const clusterSpec = z.strictObject({
       en: 'how much is taken away that an attacker could use: [Hardening](handbook/security.md#hardening)',
       zh: '加固级别，见 [加固](handbook/security.zh-CN.md#加固)',
     },
-    later: 'reconfigure',
+    mutability: 'reconfigure',
   }),
   apiServer: z
     .strictObject({
       extraSans: setting(z.array(addressOrName, withFormat('list')).default([]), {
         about: { en: 'more names and addresses in the certificate of the API', zh: 'API 证书中额外的名称和地址' },
-        later: 'reconfigure',
+        mutability: 'reconfigure',
         form: {
           label: { en: 'Additional SANs of the API server', zh: 'API server 证书的附加 SAN' },
           hint: {
@@ -590,14 +590,14 @@ export const clusterSpec = z.strictObject({
       en: 'backups of etcd that the masters make by themselves; the wizard and `spec new` turn them on',
       zh: 'master 自动进行的 etcd 备份；向导和 `spec new` 会将其开启',
     },
-    later: 'deploy',
+    mutability: 'deploy',
   }),
   drill: setting(drillBudget.optional(), {
     about: {
       en: 'the budgets of the [failover drill](handbook/operations.md#failover-drill)',
       zh: '[故障切换测试](handbook/operations.zh-CN.md#故障切换测试)的中断上限',
     },
-    later: 'operators-own',
+    mutability: 'operators-own',
   }),
   /** An application that is removed from this list stays in the cluster. */
   applications: setting(z.array(application, withFormat('list')).default([]), {
@@ -605,7 +605,7 @@ export const clusterSpec = z.strictObject({
       en: 'what the cluster gets from the bundle, in this order: [Applications](handbook/operations.md#applications)',
       zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](handbook/operations.zh-CN.md#应用)',
     },
-    later: 'deploy',
+    mutability: 'deploy',
   }),
   /** `auto` transfers from node to node if that saves at least half a minute at the measured bandwidth. */
   distribution: setting(z.enum(['auto', 'chain', 'direct']).default('auto'), {
@@ -613,14 +613,14 @@ export const clusterSpec = z.strictObject({
       en: 'how files get to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
       zh: '文件的传输方式：从您的电脑直接发给每台主机（`direct`），或在节点之间依次传递（`chain`）；`auto` 自动选择较快的方式',
     },
-    later: 'operators-own',
+    mutability: 'operators-own',
   }),
   firewall: setting(z.enum(['manage', 'leave']).default('manage'), {
     about: {
       en: '`manage`: firewalls on the hosts let through what the cluster needs; `leave`: you see to that, by the list of `barque ports`',
       zh: '`manage`：在主机防火墙上放行集群所需的流量；`leave`：由您按 `barque ports` 的清单自行放行',
     },
-    later: 'deploy',
+    mutability: 'deploy',
     form: {
       label: { en: 'Open the firewalls of the hosts for the cluster', zh: '在主机防火墙中放行集群所需的连接' },
       hint: {
@@ -635,7 +635,7 @@ export const clusterSpec = z.strictObject({
       en: '`keep`: SELinux stays as it is, and files get the labels of its policy; `permissive`: it is set to permissive. Neither was tried on a host with SELinux',
       zh: '`keep`：SELinux 保持现状，文件按其策略打标签；`permissive`：设为宽容模式。两者均未在启用 SELinux 的主机上验证',
     },
-    later: 'deploy',
+    mutability: 'deploy',
     form: {
       label: { en: 'Set SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
       hint: {
@@ -650,7 +650,7 @@ export const clusterSpec = z.strictObject({
       en: 'a new host with the machine-id of another node: `refuse` makes it a blocker, `renew` gives it a new one',
       zh: '新主机的 machine-id 与其他节点相同时：`refuse` 视为阻断项，`renew` 为其重新生成',
     },
-    later: 'operators-own',
+    mutability: 'operators-own',
     form: {
       label: { en: 'Give cloned hosts a new machine-id', zh: '为克隆的主机重新生成 machine-id' },
       hint: {
@@ -662,7 +662,7 @@ export const clusterSpec = z.strictObject({
   }),
   mutualTrust: setting(z.boolean().default(false), {
     about: { en: 'whether root on every node may log in to the others by SSH', zh: '是否允许各节点上的 root 通过 SSH 互相登录' },
-    later: 'deploy',
+    mutability: 'deploy',
     form: {
       label: { en: 'Allow root to log in between nodes over SSH', zh: '节点之间配置 root SSH 互信' },
       hint: {

@@ -4,7 +4,7 @@ import { type SettingForm, collectSettings, unwrapSchema } from '../model/settin
 import { clusterSpec, type SettingPath } from './cluster-spec.ts';
 
 /** A setting of the spec as a field of the wizard and of its draft. */
-export interface FormField extends SettingForm, Pick<Field, 'usual' | 'choices'> {
+export interface FormField extends SettingForm, Pick<Field, 'defaultValue' | 'choices'> {
   /** Its path in the spec. */
   readonly path: string;
   readonly draftField: string;
@@ -19,13 +19,13 @@ const camelCase = (path: string): string => path.replace(/\.(.)/g, (_, first: st
 export const formFields: readonly FormField[] = collectSettings(clusterSpec).flatMap(({ path, schema, form }) => {
   if (form === undefined) return [];
   const baseSchema = unwrapSchema(schema);
-  const { type, usual, choices } = readType(schema);
+  const { type, defaultValue, choices } = readType(schema);
   return {
     ...form,
     path,
     draftField: form.draftField ?? camelCase(path),
     type: baseSchema instanceof z.ZodBoolean ? 'boolean' : baseSchema instanceof z.ZodArray ? 'list' : type,
-    usual,
+    defaultValue,
     choices,
     // a schema's message is the name of its format
     format: z.safeParse(baseSchema, null).error?.issues[0]?.message,

@@ -24,7 +24,7 @@ export const autoRenewal = {
   /** Only with external etcd; with stacked etcd the key is beside the CA certificate. */
   etcdAuthorityKey: `${directory}/pki/etcd-ca.key`,
   /** A marker that exists from the first replaced file until the components run with all new certificates. */
-  begun: `${layout.state}/renewal-begun`,
+  inProgressMarker: `${layout.state}/renewal-begun`,
   service: 'barque-renewal.service',
   timer: 'barque-renewal.timer',
   /** The condition of a master's Node object that reports whether the latest attempt failed. */
@@ -76,7 +76,7 @@ const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
 
 /** The shell lines that move the VIP to another master, and that allow it back. No-ops if the endpoint has no VIP. */
 function releaseVipLines({ endpoint }: ClusterSpec): readonly [release: string, allow: string] {
-  const healthCheck = resolveEndpoint(endpoint).vipRelease?.proof;
+  const healthCheck = resolveEndpoint(endpoint).vipRelease?.healthCheck;
   // `stands-aside` is the health check that releases the VIP; `until` is the file with the release deadline
   if (healthCheck?.name !== 'stands-aside') return [':', ':'];
   const markers = commandLine([healthCheck.until, healthCheck.marker]);
@@ -106,7 +106,7 @@ umask 077
 work=${layout.run}/renewing
 root=$work/root/etc/kubernetes
 # exists from the first changed file until the programs run with all of them
-begun=${autoRenewal.begun}
+begun=${autoRenewal.inProgressMarker}
 
 etcd() { ${commandLine(['etcdctl', ...etcdctl(pki)])} "$@"; }
 kube() { kubectl --kubeconfig ${layout.adminConf} --cache-dir "$work/cache" --request-timeout=5s "$@"; }
@@ -231,7 +231,7 @@ take_turn() {
   ${releaseVip}
   fi
   for program in kube-apiserver kube-controller-manager kube-scheduler; do restart "$program"; done
-  ${resolveRegistry(spec.registry).serves ? `systemctl try-restart ${layout.registryUnit}` : ':'}
+  ${resolveRegistry(spec.registry).tls ? `systemctl try-restart ${layout.registryUnit}` : ':'}
   within 240 is_ready ${node.nodeAddress} || fail "the API server is not ready with its new certificates"
   rm "$begun"
 }

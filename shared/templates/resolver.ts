@@ -10,13 +10,13 @@ export const hasUsableNameservers = ({ resolver }: Facts): boolean =>
 /**
  * The resolv.conf for a node's pods. CoreDNS does not start without a nameserver, and exits on a forwarding loop: inside a pod, a
  * loopback address (such as that of the host's dnsmasq) is the pod itself. So such hosts get a separate file, whose content is
- * `own`. It has the other nameservers or, if there are none (as at many air-gapped sites), the node's address: that refuses
+ * `content`. It has the other nameservers or, if there are none (as at many air-gapped sites), the node's address: that refuses
  * queries at once, and cluster names still resolve.
  */
 export const podResolvConf = ({ facts, nodeAddress }: { readonly facts: Facts; readonly nodeAddress: string }) =>
   hasUsableNameservers(facts)
     ? { path: facts.resolver?.path ?? '/etc/resolv.conf' }
-    : { path: `${layout.config}/resolv.conf`, own: renderResolvConf(facts, nodeAddress) };
+    : { path: `${layout.config}/resolv.conf`, content: renderResolvConf(facts, nodeAddress) };
 
 function renderResolvConf({ resolver }: Facts, nodeAddress: string): string {
   const { servers = [], search = [] } = resolver ?? {};

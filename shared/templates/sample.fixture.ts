@@ -31,7 +31,7 @@ export function sampleCluster(overrides: JsonObject = {}): Sample {
   const spec = clusterSpec.parse(merge(minimal, overrides));
   const nodes = spec.nodes.map((nodeSpec) => ({
     ...withHostname(resolveNode(spec, nodeSpec), `${nodeSpec.name}.site`),
-    card: { name: 'eth1' },
+    nic: { name: 'eth1' },
     prefix: 24,
     facts: { arch: spec.arch, kernel: '6.1.0', os: { id: 'debian', version: '12' } },
   }));

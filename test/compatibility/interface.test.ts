@@ -15,7 +15,7 @@ const records = await Promise.all((await releaseNames()).map(async (name) => [na
 /** Parses the options of a command line. @throws {WrongCall} */
 function parseOptions(call: string): Readonly<Record<string, unknown>> {
   const parsed = parseCommandLine(wordsOf(call), 'en');
-  return 'given' in parsed ? parsed.given.values : expect.unreachable(call);
+  return 'args' in parsed ? parsed.args.values : expect.unreachable(call);
 }
 
 describe.each(records)('a client written for release %s', (_, released) => {

@@ -44,9 +44,9 @@ export const presentInterface = (): Omit<Interface, 'entryFiles'> => ({
 });
 
 function buildShortestInvocation(definition: CommandDefinition): string {
-  const { words, operand, operandOptional, oneOf = [], required = [] } = definition;
+  const { commandName, operand, operandOptional, oneOf = [], required = [] } = definition;
   const flags = [...oneOf.slice(-1), ...required].map((name) => `--${name}=x`);
-  return [words, ...(operand && !operandOptional ? ['x'] : []), ...flags].join(' ');
+  return [commandName, ...(operand && !operandOptional ? ['x'] : []), ...flags].join(' ');
 }
 
 function formatFlags({ name, short, value, strict, completes }: NamedOption): string[] {

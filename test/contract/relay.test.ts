@@ -44,8 +44,8 @@ function defineTests(shell: string): void {
     from,
     size: content.length,
     source: 'wire',
-    take: true,
-    onward: false,
+    shouldStore: true,
+    shouldForward: false,
   });
   /** Announces these items to the host, sends `bytes` as their data, and then closes the input. */
   const receive = async (items: readonly ChainTransfer[], bytes: Buffer) => {

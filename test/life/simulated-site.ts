@@ -53,8 +53,8 @@ function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, '
   const run = async (): Promise<BarqueResult> => {
     const from = performance.now();
     const parsed = parseCommandLine(argv, 'en');
-    if ('prints' in parsed) throw new Error(parsed.prints);
-    const status = await parsed.definition.run(parsed.given, console, cancel.signal).catch((error: unknown) => {
+    if ('output' in parsed) throw new Error(parsed.output);
+    const status = await parsed.definition.run(parsed.args, console, cancel.signal).catch((error: unknown) => {
       if (error instanceof ProblemError) {
         console.problems(error.problems);
         return exit.refused;

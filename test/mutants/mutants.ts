@@ -131,14 +131,14 @@ const ordering: readonly Mutant[] = [
   {
     name: 'stacked-members-join-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "const isSequential = !external || site.scope.kind === 'follow';",
-    replacement: "const isSequential = site.scope.kind === 'follow';",
+    text: "const isSequential = !external || site.scope.kind === 'reconcile';",
+    replacement: "const isSequential = site.scope.kind === 'reconcile';",
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
     name: 'masters-join-running-cluster-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "const isSequential = !external || site.scope.kind === 'follow';",
+    text: "const isSequential = !external || site.scope.kind === 'reconcile';",
     replacement: 'const isSequential = !external;',
     killers: ['shared/operations/planner/scope.test.ts'],
   },
@@ -180,8 +180,8 @@ const ordering: readonly Mutant[] = [
   {
     name: 'master-serves-before-it-is-ready',
     file: 'shared/operations/planner/rolling-update.ts',
-    text: '...(vipRelease?.back ?? []), ready([node], after ? 360 : 120)',
-    replacement: '...(vipRelease?.back ?? [])',
+    text: '...(vipRelease?.undo ?? []), ready([node], after ? 360 : 120)',
+    replacement: '...(vipRelease?.undo ?? [])',
     killers: ['shared/operations/renew/renew.test.ts'],
   },
   {

@@ -57,11 +57,11 @@ const columns: Readonly<Record<string, (entry: Report) => string | number | unde
 
 test('docs/systems.md lists the published facts of each OS and the newest Kubernetes for it, and marks unknown facts', async () => {
   const head = ['system', 'deployed', ...Object.keys(columns), 'sources'];
-  const rows = Object.entries(systems).map(([id, { name, proven }]) => {
+  const rows = Object.entries(systems).map(([id, { name, isTested }]) => {
     const all = reports.get(id) ?? [];
     return [
       name,
-      proven ? 'in the lab' : 'never',
+      isTested ? 'in the lab' : 'never',
       ...Object.values(columns).map((readCell) => [...new Set(all.flatMap((entry) => readCell(entry) ?? []))].join(', ') || '?'),
       all.map(({ source }, i) => `[${i + 1}](${source})`).join(' ') || 'none found',
     ];

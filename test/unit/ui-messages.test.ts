@@ -58,7 +58,7 @@ const modules = await Promise.all(files.map(async (path): Promise<unknown> => im
 const dictionaries = [
   ...modules.flatMap((module) => Object.values(Object(module) as object).filter(isDictionary)),
   ...formFields.flatMap(({ label, hint, choiceLabels = {} }) => [label, hint ?? [], Object.values(choiceLabels)].flat()),
-  ...Object.values(phaseLabels).map(({ heads }) => heads),
+  ...Object.values(phaseLabels).map(({ headings }) => headings),
   ...Object.values(consolePages).map(({ title }) => title),
   ...clusterOperations.flatMap(({ dialog: { fields = [] } }) => fields.map(({ label }) => label)),
   ...allOperations
@@ -108,8 +108,8 @@ describe('an error message in the UI', () => {
 test('known causes of failures mention no CLI command in the UI, and contain no English in the Chinese locale', () => {
   const listTexts = (language: Language) =>
     knownCauses.flatMap(({ id, messages }) => {
-      const { what, todo } = messages[language]('x', 'x', 'x');
-      return [what, ...selectMessages('window', todo)].map((text) => `${id}: ${text}`);
+      const { what, remedies } = messages[language]('x', 'x', 'x');
+      return [what, ...selectMessages('window', remedies)].map((text) => `${id}: ${text}`);
     });
   expect([...listTexts('en'), ...listTexts('zh')].filter((text) => commandLine.test(text))).toEqual([]);
   expect(listTexts('zh').filter(isEnglish)).toEqual([]);

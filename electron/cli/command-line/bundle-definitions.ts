@@ -14,9 +14,12 @@ const extraFileOption = {
   about: { en: 'another file; may be repeated', zh: '额外的文件；可重复指定' },
 };
 
-const define = (verb: keyof typeof bundleCommands, definition: Omit<CommandDefinition, 'words' | 'run'>): CommandDefinition => ({
+const define = (
+  verb: keyof typeof bundleCommands,
+  definition: Omit<CommandDefinition, 'commandName' | 'run'>,
+): CommandDefinition => ({
   ...definition,
-  words: `bundle ${verb}`,
+  commandName: `bundle ${verb}`,
   run: async ({ operands: [operand = ''], values }, console, signal) => {
     const [{ bundleCommands }, { bundleArguments }] = await Promise.all([
       import('../commands/bundle.ts'),

@@ -14,7 +14,7 @@ const languages = ['en', 'zh'] as const;
 function outputFor(language: (typeof languages)[number], ...argv: string[]): string {
   try {
     const parsed = parseCommandLine(argv, language);
-    return 'prints' in parsed ? parsed.prints : `(${parsed.definition.words} is run)\n`;
+    return 'output' in parsed ? parsed.output : `(${parsed.definition.commandName} is run)\n`;
   } catch (error) {
     if (!(error instanceof InvalidInvocation)) throw error;
     return `${error.message}\n${error.usage}`;
@@ -23,7 +23,7 @@ function outputFor(language: (typeof languages)[number], ...argv: string[]): str
 
 describe('help', () => {
   test.each(languages)('is complete for every command, in %s', async (language) => {
-    const calls = [[], ...groups.map(({ word }) => [word]), ...definitions.map(({ words }) => words.split(' '))];
+    const calls = [[], ...groups.map(({ word }) => [word]), ...definitions.map(({ commandName }) => commandName.split(' '))];
     const all = calls.map((words) => `$ barque ${[...words, '--help'].join(' ')}\n${outputFor(language, ...words, '--help')}`);
     await expect(all.join('\n')).toMatchFileSnapshot(`golden/help.${language}.golden`);
   });
@@ -41,10 +41,10 @@ describe('help', () => {
   });
 
   test('has two valid examples for every command', () => {
-    for (const { words, examples } of definitions)
+    for (const { commandName, examples } of definitions)
       for (const example of examples) {
         const [call = ''] = example.split(' >');
-        expect(outputFor('en', ...call.trim().split(' '))).toBe(`(${words} is run)\n`);
+        expect(outputFor('en', ...call.trim().split(' '))).toBe(`(${commandName} is run)\n`);
       }
   });
 });
@@ -84,7 +84,7 @@ test.each(languages)('prints usage errors for invalid invocations, in %s', async
 describe('parsed arguments', () => {
   test('omit an option that is not passed, so that it cannot override the inventory', () => {
     const parsed = parseCommandLine(['bundle', 'build', '--for', 'site.json', '-o', 'site.barque'], 'en');
-    expect('given' in parsed && parsed.given.values).toEqual({ for: 'site.json', out: 'site.barque' });
+    expect('args' in parsed && parsed.args.values).toEqual({ for: 'site.json', out: 'site.barque' });
   });
 
   test('do not depend on the position of the options', () => {
@@ -115,7 +115,7 @@ describe('parsed arguments', () => {
     ['bundle pack a -o b --size 1G --split 4G', { split: '4G' }],
     ['bundle split a --split 4G', { size: '4G' }],
   ])('accept --size and --split as aliases: %s', (call, values) => {
-    expect(parseCommandLine(call.split(' '), 'en')).toMatchObject({ given: { values, ignored: [] } });
+    expect(parseCommandLine(call.split(' '), 'en')).toMatchObject({ args: { values, ignored: [] } });
   });
 
   test('are undefined unless passed, so that commands set the defaults', () => {
@@ -129,7 +129,9 @@ describe('parsed arguments', () => {
 describe('completion', () => {
   const shells = ['bash', 'zsh', 'powershell'] as const;
   // one command of each shape, so that a new command changes no golden file
-  const sample = definitions.filter(({ words }) => ['apply', 'certs list', 'certs renew', 'completion'].includes(words));
+  const sample = definitions.filter(({ commandName }) =>
+    ['apply', 'certs list', 'certs renew', 'completion'].includes(commandName),
+  );
 
   test.each(shells)('is generated for %s', async (shell) => {
     await expect(completionScript(shell, sample, 'en')).toMatchFileSnapshot(`golden/completion.${shell}.golden`);
@@ -137,8 +139,8 @@ describe('completion', () => {
 
   test.each(shells)('names every command and option for %s', (shell) => {
     const script = completionScript(shell, definitions, 'en');
-    const names = definitions.flatMap(({ words, options }) => [
-      words,
+    const names = definitions.flatMap(({ commandName, options }) => [
+      commandName,
       ...options.flatMap((name) => (typeof name === 'string' ? `--${name}` : [])),
     ]);
     expect(names.filter((name) => !script.includes(name))).toEqual([]);

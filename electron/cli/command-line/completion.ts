@@ -15,7 +15,7 @@ interface Choice {
 /** The completions that are valid after a command prefix. */
 interface CompletionContext {
   /** `certs renew`; empty right after `barque`. */
-  readonly words: string;
+  readonly commandName: string;
   readonly choices: readonly Choice[];
   /** The kind of path that the operand is; undefined if it cannot be completed. */
   readonly operand: 'file' | 'directory' | undefined;
@@ -32,21 +32,23 @@ const help = listChoices('help', options.help);
 const helpCommand: Choice = { word: 'help', about: { en: programMessages.en.helpCommand, zh: programMessages.zh.helpCommand } };
 
 function buildContexts(definitions: readonly CommandDefinition[]): CompletionContext[] {
-  const topLevel = definitions.filter(({ words }) => !words.includes(' ')).map(({ words, about }) => ({ word: words, about }));
+  const topLevel = definitions
+    .filter(({ commandName }) => !commandName.includes(' '))
+    .map(({ commandName, about }) => ({ word: commandName, about }));
   const globalOptions = [...help, ...listChoices('version', options.version), ...listChoices('lang', options.lang)];
   return [
-    { words: '', choices: [...topLevel, ...groups, helpCommand, ...globalOptions], operand: undefined },
+    { commandName: '', choices: [...topLevel, ...groups, helpCommand, ...globalOptions], operand: undefined },
     ...groups.map(({ word }): CompletionContext => {
-      const subcommands = definitions.filter(({ words }) => words.startsWith(`${word} `));
-      const choices = subcommands.map(({ words, about }) => ({ word: words.slice(word.length + 1), about }));
-      return { words: word, choices: [...choices, ...help], operand: undefined };
+      const subcommands = definitions.filter(({ commandName }) => commandName.startsWith(`${word} `));
+      const choices = subcommands.map(({ commandName, about }) => ({ word: commandName.slice(word.length + 1), about }));
+      return { commandName: word, choices: [...choices, ...help], operand: undefined };
     }),
     ...definitions.map((definition): CompletionContext => {
-      const { words, about, operand } = definition;
+      const { commandName, about, operand } = definition;
       const completes = operand?.completes;
       const fixed = typeof completes === 'object' ? completes.map((word) => ({ word, about })) : [];
       return {
-        words,
+        commandName,
         choices: [...fixed, ...listCommandOptions(definition).flatMap((one) => listChoices(one.name, one)), ...help],
         operand: typeof completes === 'object' ? undefined : completes,
       };
@@ -77,12 +79,12 @@ const valueCases = (
     .join('\n');
 
 const commandPattern = (contexts: readonly CompletionContext[]): string =>
-  contexts.flatMap(({ words }) => (words === '' ? [] : [`'${words}'`])).join('|');
+  contexts.flatMap(({ commandName }) => (commandName === '' ? [] : [`'${commandName}'`])).join('|');
 
 function bash(contexts: readonly CompletionContext[]): string {
   const cases = contexts.map(
-    ({ words, choices, operand = '' }) =>
-      `    '${words}') choices='${choices.map(({ word }) => word).join(' ')}'; operand='${operand}' ;;`,
+    ({ commandName, choices, operand = '' }) =>
+      `    '${commandName}') choices='${choices.map(({ word }) => word).join(' ')}'; operand='${operand}' ;;`,
   );
   const complete = (compgenArgs: string) => `COMPREPLY=($(compgen ${compgenArgs} -- "$cur"))`;
   const names = (compgenArgs: string) => `compopt -o filenames 2>/dev/null; ${complete(compgenArgs)}`;
@@ -115,10 +117,10 @@ complete -F _barque barque
 
 function zsh(contexts: readonly CompletionContext[], language: Language): string {
   const quoted = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
-  const cases = contexts.map(({ words, choices, operand }) => {
+  const cases = contexts.map(({ commandName, choices, operand }) => {
     const all = choices.map(({ word, about }) => `      ${quoted(`${word}:${about[language].replaceAll(':', '\\:')}`)}`);
     const files = operand === undefined ? '' : `; operand=${operand}`;
-    return `    '${words}') choices=(\n${all.join('\n')}\n    )${files} ;;`;
+    return `    '${commandName}') choices=(\n${all.join('\n')}\n    )${files} ;;`;
   });
   return `#compdef barque
 # zsh completion for barque: save it as _barque in a directory of $fpath, or source it after compinit
@@ -156,9 +158,9 @@ if [[ "$funcstack[1]" == _barque ]]; then _barque "$@"; else compdef _barque bar
 
 function powershell(contexts: readonly CompletionContext[], language: Language): string {
   const quoted = (text: string) => `'${text.replaceAll("'", "''")}'`;
-  const table = contexts.map(({ words, choices }) => {
+  const table = contexts.map(({ commandName, choices }) => {
     const all = choices.map(({ word, about }) => `      ${quoted(word)} = ${quoted(about[language])}`);
-    return `    ${quoted(words)} = [ordered]@{\n${all.join('\n')}\n    }`;
+    return `    ${quoted(commandName)} = [ordered]@{\n${all.join('\n')}\n    }`;
   });
   const fixed = valueOptions.flatMap(({ flags, completes }) =>
     typeof completes === 'object' ? flags.map((flag) => `    ${quoted(flag)} = ${completes.map(quoted).join(', ')}`) : [],

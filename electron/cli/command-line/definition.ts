@@ -15,7 +15,7 @@ export interface RawArguments {
 /** A command: its name, its options and its help. */
 export interface CommandDefinition {
   /** The command's name, such as `certs renew`. */
-  readonly words: string;
+  readonly commandName: string;
   readonly about: LocalizedText;
   readonly operand?: { readonly name: LocalizedText | string; readonly completes?: OptionDefinition['completes'] };
   /** Whether the operand may be left out, because an option can replace it. */

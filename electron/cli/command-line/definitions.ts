@@ -9,7 +9,7 @@ import { workspaceDefinitions } from './workspace-definitions.ts';
 /** Every command, in the order of the help. */
 export const definitions: readonly CommandDefinition[] = [
   {
-    words: 'web',
+    commandName: 'web',
     about: { en: 'open Barque in the browser of this machine', zh: '在本机浏览器中打开 Barque 界面' },
     options: ['port', 'no-browser'],
     examples: ['web', 'web --no-browser --port 8080'],
@@ -21,7 +21,7 @@ export const definitions: readonly CommandDefinition[] = [
   },
   define(
     {
-      words: 'practice',
+      commandName: 'practice',
       about: { en: 'watch a whole deployment on simulated hosts; needs no server', zh: '在模拟主机上演练完整的部署；无需服务器' },
       options: ['masters', 'workers', 'speed', 'workspace'],
       examples: ['practice', 'practice --workers 5 --speed 1 -w practice.barque'],
@@ -30,7 +30,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'spec new',
+      commandName: 'spec new',
       about: { en: 'answer a few questions and get a spec; contacts no host', zh: '回答几个问题，生成集群配置；不连接任何主机' },
       operand: { name: { en: 'HOSTS', zh: '节点清单' }, completes: 'file' },
       operandOptional: true,
@@ -45,7 +45,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'spec example',
+      commandName: 'spec example',
       about: { en: 'print an example spec to begin with', zh: '生成配置示例' },
       options: ['preset'],
       examples: ['spec example > cluster.yaml', 'spec example --preset three-in-one'],
@@ -54,7 +54,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'spec check',
+      commandName: 'spec check',
       about: { en: 'check a spec and list every mistake in it', zh: '检查配置，列出所有错误' },
       operand: { name: { en: 'FILE', zh: '文件' }, completes: 'file' },
       operandOptional: true,
@@ -66,7 +66,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'allowlist',
+      commandName: 'allowlist',
       about: {
         en: 'list the paths, processes and digests that security agents must allow; contacts no host',
         zh: '列出主机安全软件需要放行的路径、进程和摘要；不连接任何主机',
@@ -81,7 +81,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'ports',
+      commandName: 'ports',
       about: {
         en: 'list who connects to whom on which ports, as a request to the network department; contacts no host',
         zh: '列出集群所需的网络访问（源、目的、端口），用于向网络部门申请；不连接任何主机',
@@ -95,7 +95,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'plan',
+      commandName: 'plan',
       about: {
         en: 'show every file and every command that apply would change or run; changes nothing',
         zh: '列出 apply 将更改的每个文件、执行的每条命令；不做任何更改',
@@ -110,7 +110,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'apply',
+      commandName: 'apply',
       about: {
         en: 'deploy the cluster; on a finished cluster, repair it, apply what changed in the spec and verify it',
         zh: '部署集群；对已建成的集群，则修复、应用配置中的更改并验证',
@@ -126,7 +126,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'resume',
+      commandName: 'resume',
       about: { en: 'continue an interrupted or failed run', zh: '继续被中断或失败的运行' },
       oneOf: ['file', 'workspace'],
       options: [...hosts, 'bundle', 'allow-unsigned', 'skip', 'until', 'confirm', 'skip-backup'],
@@ -137,7 +137,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'verify',
+      commandName: 'verify',
       about: {
         en: 'run every test of a finished cluster, including traffic between pods',
         zh: '执行全部验证，包括 Pod 之间的通信',
@@ -151,7 +151,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'status',
+      commandName: 'status',
       about: {
         en: 'check whether the cluster works, survives the loss of a master, and comes back from a reboot',
         zh: '检查集群是否工作正常、能否承受 master 故障、重启后能否恢复',
@@ -165,7 +165,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'scan',
+      commandName: 'scan',
       about: {
         en: 'compare the nodes with the CIS Kubernetes Benchmark; changes nothing',
         zh: '将节点与 CIS Kubernetes 基准比对；不做任何更改',
@@ -180,7 +180,7 @@ export const definitions: readonly CommandDefinition[] = [
   ...operationDefinitions,
   define(
     {
-      words: 'probe',
+      commandName: 'probe',
       about: {
         en: 'describe the hosts in a file for `barque bundle build --for`; changes nothing',
         zh: '收集主机信息，供 `barque bundle build --for` 使用；不做任何更改',
@@ -194,7 +194,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'doctor',
+      commandName: 'doctor',
       about: {
         en: 'check whether a bundle has everything that this spec and these hosts need',
         zh: '检查离线包是否包含该配置和这些主机所需的全部内容',
@@ -209,7 +209,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'certs list',
+      commandName: 'certs list',
       about: {
         en: 'list every certificate with its expiry date, compared with the copy in the workspace',
         zh: '列出所有证书及到期日，并与工作区中的副本比对',
@@ -225,7 +225,7 @@ export const definitions: readonly CommandDefinition[] = [
   ...workspaceDefinitions,
   define(
     {
-      words: 'images push',
+      commandName: 'images push',
       about: {
         en: 'put the images of a bundle into your own registry (`registry` in the spec); continues where it was interrupted',
         zh: '将离线包中的镜像推送到自有镜像仓库（配置中的 `registry`）；中断后可续传',
@@ -254,7 +254,7 @@ export const definitions: readonly CommandDefinition[] = [
   ...bundleDefinitions,
   define(
     {
-      words: 'classic',
+      commandName: 'classic',
       about: {
         en: 'write how Kubernetes 1.10 was deployed in 2018: without security fixes for years, not run by Barque, tested only with Kubernetes 1.23',
         zh: '生成 2018 年的 Kubernetes 1.10 部署步骤：该版本多年前已停止安全更新，Barque 不会执行，仅用 Kubernetes 1.23 测试过',
@@ -270,7 +270,7 @@ export const definitions: readonly CommandDefinition[] = [
     async () => (await import('../commands/classic.ts')).classic,
   ),
   {
-    words: 'completion',
+    commandName: 'completion',
     about: { en: 'print a script that completes commands, options and file names in a shell', zh: '生成 shell 自动补全脚本' },
     operand: { name: shells.join('|'), completes: shells },
     options: [],

@@ -37,9 +37,9 @@ const aliases: Readonly<Record<string, readonly [alias: OptionName, target: Opti
 
 /** The options that a command accepts only for backward compatibility. Help and completion omit them. */
 export function legacyOptions(definition: CommandDefinition): readonly OptionName[] {
-  const { options = [] } = sharedOptions.find(({ commands }) => commands.includes(definition.words)) ?? {};
+  const { options = [] } = sharedOptions.find(({ commands }) => commands.includes(definition.commandName)) ?? {};
   const current = new Set(listCommandOptions(definition).map(({ name }) => name));
-  return options.filter((name) => !current.has(name) && name !== rejected[definition.words]);
+  return options.filter((name) => !current.has(name) && name !== rejected[definition.commandName]);
 }
 
 /** Resolves an alias and drops the other legacy options, so that the command cannot act on them. */
@@ -47,7 +47,7 @@ export function dropLegacyOptions(
   definition: CommandDefinition,
   all: RawArguments['values'],
 ): Pick<RawArguments, 'values' | 'ignored'> {
-  const [alias, target] = aliases[definition.words] ?? [];
+  const [alias, target] = aliases[definition.commandName] ?? [];
   const ignored: readonly string[] = legacyOptions(definition).filter((name) => name !== alias && name in all);
   const values = Object.fromEntries(Object.entries(all).filter(([name]) => !ignored.includes(name)));
   return { values: alias && target && alias in values ? { [target]: values[alias], ...values } : values, ignored };

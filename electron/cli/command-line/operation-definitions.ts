@@ -28,7 +28,7 @@ function parseRollingOptions({ service: services, 'skip-drain': skipDrain, 'lose
 const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: LocalizedText): CommandDefinition =>
   define(
     {
-      words: `node ${action}`,
+      commandName: `node ${action}`,
       about,
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
@@ -46,7 +46,7 @@ const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: L
 export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
-      words: 'repair',
+      commandName: 'repair',
       about: {
         en: 'bring back what is missing, empty, stopped or disabled on the nodes, also while the API is down',
         zh: '恢复节点上缺失、为空、已停止或未启用的内容；API 不可用时同样适用',
@@ -60,7 +60,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'node remove',
+      commandName: 'node remove',
       about: { en: 'remove nodes from the cluster permanently', zh: '将节点永久移出集群' },
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
@@ -76,7 +76,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'node replace',
+      commandName: 'node replace',
       about: {
         en: 'put a new host in the place of one that is lost; its address is that of its row in the spec',
         zh: '用新主机替换已永久失效的主机；新主机的地址以配置中该节点一行为准',
@@ -101,7 +101,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   }),
   define(
     {
-      words: 'upgrade',
+      commandName: 'upgrade',
       about: {
         en: 'upgrade the cluster to the versions of a bundle, as a rolling update',
         zh: '以滚动方式将集群升级到离线包中的版本',
@@ -134,7 +134,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'reboot',
+      commandName: 'reboot',
       about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
       oneOf: ['file', 'workspace'],
       options: [...hosts, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
@@ -150,7 +150,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'drill',
+      commandName: 'drill',
       about: { en: 'inject one fault at a time, and measure the failover', zh: '故障切换测试：逐个注入故障并测量中断时间' },
       oneOf: ['file', 'workspace'],
       options: [...hosts, 'fault', 'reboot', 'unplug', 'service', 'skip-backup', 'dry-run', 'markdown'],
@@ -168,7 +168,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'backup',
+      commandName: 'backup',
       about: { en: 'save etcd into the workspace, encrypted', zh: '将 etcd 加密备份到工作区' },
       oneOf: ['file', 'workspace'],
       options: [...hosts, 'fetch'],
@@ -179,7 +179,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'restore',
+      commandName: 'restore',
       about: {
         en: 'replace the data of the cluster with that of a backup; with an earlier bundle, also undo an upgrade',
         zh: '将集群数据恢复为备份时的状态；指定旧离线包时同时回退升级',
@@ -194,7 +194,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'etcd defrag',
+      commandName: 'etcd defrag',
       about: {
         en: 'compact and defragment etcd, one member at a time, and disarm the alarm NOSPACE',
         zh: '压缩 etcd，逐个成员整理碎片，并解除 NOSPACE 告警',
@@ -208,7 +208,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'shutdown',
+      commandName: 'shutdown',
       about: {
         en: 'stop the whole cluster in order, for example before a power cut',
         zh: '按顺序停止整个集群，例如在计划停电之前',
@@ -222,7 +222,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'start',
+      commandName: 'start',
       about: {
         en: 'start a cluster that was shut down and test it; switch its hosts on first',
         zh: '启动已停机的集群并验证；请先为主机开机',
@@ -236,7 +236,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'reset',
+      commandName: 'reset',
       about: {
         en: 'undo everything that Barque changed on hosts',
         zh: '将主机恢复到部署集群之前的状态',
@@ -255,7 +255,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
 
 export const certsRenew: CommandDefinition = define(
   {
-    words: 'certs renew',
+    commandName: 'certs renew',
     about: {
       en: 'renew certificates, one master at a time; run it again to continue after an interruption',
       zh: '逐台 master 更换证书；中断后再次执行即继续',

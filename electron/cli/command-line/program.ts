@@ -11,7 +11,7 @@ import { unknownCommandHints, helpSections } from './help-sections.ts';
 
 /** The result of parsing a command line: a text to print, or a command with its arguments. */
 export type ParsedCommandLine =
-  { readonly prints: string } | { readonly definition: CommandDefinition; readonly given: RawArguments };
+  { readonly output: string } | { readonly definition: CommandDefinition; readonly args: RawArguments };
 
 /** An invalid invocation, with the relevant usage line. */
 export class InvalidInvocation extends UsageError {
@@ -36,10 +36,10 @@ export function parseCommandLine(argv: readonly string[], language: Language): P
     root.parse(words, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    if (error.code === 'commander.helpDisplayed' || error.code === 'commander.version') return { prints: printed };
+    if (error.code === 'commander.helpDisplayed' || error.code === 'commander.version') return { output: printed };
     if (error.code === 'commander.help' && words[0]?.startsWith('-') !== false) {
       root.outputHelp();
-      return { prints: printed };
+      return { output: printed };
     }
     if (error.code === 'commander.help')
       throw new InvalidInvocation(programMessages[language].commandMissing(words[0] ?? ''), formatUsage(words, language));
@@ -66,7 +66,8 @@ export function parseCommandLine(argv: readonly string[], language: Language): P
 const isOption = (word: string): boolean =>
   Object.entries<OptionDefinition>(options).some(([name, { short }]) => word === `--${name}` || word === `-${short ?? name}`);
 
-const isCommand = (word: string | undefined): boolean => definitions.some(({ words }) => words.split(' ')[0] === word);
+const isCommand = (word: string | undefined): boolean =>
+  definitions.some(({ commandName }) => commandName.split(' ')[0] === word);
 
 /**
  * Turns `help COMMAND` into `COMMAND --help`. For an unknown command the help option is removed, so that commander reports the
@@ -81,8 +82,8 @@ function normalizeHelp(argv: readonly string[]): readonly string[] {
 
 /** Rejects missing, unexpected and invalid arguments. commander has rejected unknown options. @throws {InvalidInvocation} */
 function validateArguments(parsed: ParsedCommandLine, language: Language): void {
-  if ('prints' in parsed) return;
-  const { definition, given: args } = parsed;
+  if ('output' in parsed) return;
+  const { definition, args } = parsed;
   const msg = programMessages[language];
   const [extra] = args.operands.slice(definition.operand ? 1 : 0);
   const isMissing = (name: OptionName) => args.values[name] === undefined;
@@ -93,7 +94,7 @@ function validateArguments(parsed: ParsedCommandLine, language: Language): void 
     ...(definition.oneOf?.every(isMissing) && !definition.promptsIfMissing ? [msg.missing(flags(definition.oneOf))] : []),
     ...(definition.required ?? []).filter(isMissing).map((name) => msg.missing(flags([name]))),
   ];
-  if (reasons[0] !== undefined) throw new InvalidInvocation(reasons[0], formatUsage(definition.words.split(' '), language));
+  if (reasons[0] !== undefined) throw new InvalidInvocation(reasons[0], formatUsage(definition.commandName.split(' '), language));
 }
 
 /** The option that a file name was probably meant for: `-f` for a spec, `-b` or `-w` for a name that ends in .barque. */
@@ -128,7 +129,7 @@ export function formatUsage(words: readonly string[], language: Language): strin
   const definition = findDefinition(words);
   const { usage, more: helpFooter } = programMessages[language];
   if (definition)
-    return `${usage}: barque ${definition.words} ${synopsis(definition, language)}\n${helpFooter(definition.words)}\n`;
+    return `${usage}: barque ${definition.commandName} ${synopsis(definition, language)}\n${helpFooter(definition.commandName)}\n`;
   const group = groups.find(({ word }) => word === words[0]);
   if (!group) return `${usage}: barque ${programMessages[language].command} ...\n${helpFooter('')}\n`;
   return `${usage}: barque ${group.word} ${listSubcommands(group.word).join('|')} ...\n${helpFooter(group.word)}\n`;
@@ -136,10 +137,10 @@ export function formatUsage(words: readonly string[], language: Language): strin
 
 /** The subcommands of a group. */
 const listSubcommands = (word: string): string[] =>
-  definitions.flatMap((one) => (one.words.startsWith(`${word} `) ? [one.words.slice(word.length + 1)] : []));
+  definitions.flatMap((one) => (one.commandName.startsWith(`${word} `) ? [one.commandName.slice(word.length + 1)] : []));
 
 const findDefinition = (words: readonly string[]): CommandDefinition | undefined =>
-  definitions.find((one) => [1, 2].some((length) => one.words === words.slice(0, length).join(' ')));
+  definitions.find((one) => [1, 2].some((length) => one.commandName === words.slice(0, length).join(' ')));
 
 const localize = (text: LocalizedText | string, language: Language): string => (typeof text === 'string' ? text : text[language]);
 
@@ -167,7 +168,7 @@ function moveCommandFirst(argv: readonly string[]): string[] {
   for (let index = 0; index < argv.length; index++) {
     const word = argv[index] ?? '';
     if (!word.startsWith('-')) {
-      const isCommandWord = words.length < 2 && definitions.some((one) => startsWith(one.words, [...words, word]));
+      const isCommandWord = words.length < 2 && definitions.some((one) => startsWith(one.commandName, [...words, word]));
       (isCommandWord || (words.length === 0 && rest.every((one) => one.startsWith('-'))) ? words : rest).push(word);
       continue;
     }
@@ -191,12 +192,12 @@ export function buildProgram(language: Language, onParsed: (parsed: ParsedComman
   const group = new Map<string, Command>();
   const inOrder = helpSections.flatMap(({ heading, commands }) =>
     commands.flatMap((word) =>
-      definitions.filter(({ words }) => words.split(' ')[0] === word).map((one) => [heading, one] as const),
+      definitions.filter(({ commandName }) => commandName.split(' ')[0] === word).map((one) => [heading, one] as const),
     ),
   );
   for (const [heading, definition] of inOrder) {
     root.commandsGroup(heading[language]);
-    const [first = '', second] = definition.words.split(' ');
+    const [first = '', second] = definition.commandName.split(' ');
     let parent = root;
     if (second !== undefined) {
       const known = group.get(first);
@@ -243,7 +244,7 @@ function addCommand(
         return passed === undefined ? [] : [[one.long?.slice(2) ?? '', passed]];
       }),
     );
-    onParsed({ definition, given: { operands: command.args, ...dropLegacyOptions(definition, values) } });
+    onParsed({ definition, args: { operands: command.args, ...dropLegacyOptions(definition, values) } });
   });
 }
 

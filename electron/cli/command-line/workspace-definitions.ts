@@ -5,7 +5,7 @@ import type { CommandDefinition } from './definition.ts';
 export const workspaceDefinitions: readonly CommandDefinition[] = [
   define(
     {
-      words: 'kubeconfig',
+      commandName: 'kubeconfig',
       about: { en: 'make a kubeconfig for a user; asks no host', zh: '为用户生成 kubeconfig；不连接任何主机' },
       oneOf: ['file', 'workspace'],
       required: ['user'],
@@ -17,7 +17,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'join-command',
+      commandName: 'join-command',
       about: {
         en: 'print the `kubeadm join` command for adding a worker by hand, with a new token',
         zh: '生成新令牌，打印手动加入 worker 的 `kubeadm join` 命令',
@@ -31,7 +31,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'tokens list',
+      commandName: 'tokens list',
       about: { en: 'list the bootstrap tokens', zh: '列出引导令牌' },
       oneOf: ['file', 'workspace'],
       options: [...hosts],
@@ -42,7 +42,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'tokens delete',
+      commandName: 'tokens delete',
       about: { en: 'delete a bootstrap token: no node can join with it any more', zh: '删除引导令牌，不能再用于加入集群' },
       operand: { name: 'ID' },
       oneOf: ['file', 'workspace'],
@@ -54,7 +54,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'export',
+      commandName: 'export',
       about: {
         en: 'write kubeconfig, certificates, configuration and reports into one zip; private keys only with --keys',
         zh: '将 kubeconfig、证书、配置和报告导出为一个 zip；指定 --keys 才包含私钥',
@@ -68,7 +68,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'workspace recover',
+      commandName: 'workspace recover',
       about: {
         en: 'make a new workspace for a cluster whose workspace was lost; changes no host',
         zh: '工作区丢失后，从已有集群重建工作区；不更改任何主机',
@@ -88,7 +88,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'workspace sync',
+      commandName: 'workspace sync',
       about: {
         en: 'update a workspace with what other copies of it have done to the cluster; changes no host',
         zh: '将其他副本对集群所做的更改同步到此工作区；不更改任何主机',
@@ -101,7 +101,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'support',
+      commandName: 'support',
       about: {
         en: 'write a support bundle: runs, state, facts and logs, without secrets',
         zh: '生成支持包：运行记录、状态、主机信息和日志，不含凭据',
@@ -115,7 +115,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'vault status',
+      commandName: 'vault status',
       about: {
         en: 'show whether the vault is encrypted, and whether its keys were handed over or erased',
         zh: '查看凭据库是否已加密，以及密钥的移交和擦除记录',
@@ -129,7 +129,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'vault protect',
+      commandName: 'vault protect',
       about: { en: 'encrypt the vault with a passphrase', zh: '用口令加密凭据库' },
       oneOf: ['file', 'workspace'],
       options: [...workspace, 'new-passphrase'],
@@ -139,7 +139,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'vault passphrase',
+      commandName: 'vault passphrase',
       about: { en: 'change the passphrase', zh: '更改口令' },
       oneOf: ['file', 'workspace'],
       options: [...workspace, 'new-passphrase'],
@@ -149,7 +149,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'vault hand-over',
+      commandName: 'vault hand-over',
       about: {
         en: 'copy the workspace for the customer, its vault encrypted with their passphrase',
         zh: '为客户制作工作区副本，用客户的口令加密',
@@ -167,7 +167,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'vault forget',
+      commandName: 'vault forget',
       about: {
         en: "erase the private keys and passwords on this machine; asks for the cluster's name first",
         zh: '输入集群名称后，擦除本机上的私钥和密码',
@@ -181,7 +181,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'known-hosts list',
+      commandName: 'known-hosts list',
       about: { en: 'list the trusted host keys', zh: '列出已信任的主机密钥' },
       oneOf: ['file', 'workspace'],
       options: [...workspace],
@@ -192,7 +192,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'known-hosts import',
+      commandName: 'known-hosts import',
       about: { en: 'trust the host keys in an OpenSSH known_hosts file', zh: '信任 OpenSSH known_hosts 文件中的主机密钥' },
       operand: { name: { en: 'FILE', zh: '文件' }, completes: 'file' },
       oneOf: ['file', 'workspace'],
@@ -204,7 +204,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'known-hosts export',
+      commandName: 'known-hosts export',
       about: {
         en: "print the trusted host keys in OpenSSH's format, or add them to a known_hosts file",
         zh: '以 OpenSSH 格式输出已信任的主机密钥，或追加到 known_hosts 文件',
@@ -217,7 +217,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
-      words: 'known-hosts remove',
+      commandName: 'known-hosts remove',
       about: {
         en: 'remove the key of a host; the next connection asks about its new one',
         zh: '删除一台主机的密钥；下次连接时重新确认',

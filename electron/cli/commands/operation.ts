@@ -58,8 +58,8 @@ export const nodeReplace: Command = async (invocation) => {
   if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const session = await openSession(args, console, false, signal);
   const options = { ...session, allowUnsigned: args['allow-unsigned'] };
-  for await (const { request, reach, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
-    const exitCode = await runInTerminal(invocation, { ...session, reach }, request, {
+  for await (const { request, connectOptions, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
+    const exitCode = await runInTerminal(invocation, { ...session, connectOptions }, request, {
       hasMoreRuns: !isLast,
     });
     if (exitCode !== exit.success) return exitCode;

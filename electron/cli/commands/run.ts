@@ -67,7 +67,7 @@ export async function runInTerminal(
   const request = args['skip-backup'] ? withoutBackup(baseRequest) : baseRequest;
   const { eventFormatter, hasReport } = operationOf(request);
   const formatEvent = await eventFormatter?.();
-  const progress = openProgress(args, console, session.hide);
+  const progress = openProgress(args, console, session.maskSecrets);
   let availability: readonly Availability[] = [];
   const listener: RunListener = {
     stage: (stage) => {
@@ -104,7 +104,7 @@ export async function runInTerminal(
       run,
       ended,
       notified: notificationProblems,
-    } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
+    } = await startRun({ ...options, openConnection: () => Promise.resolve(session) }, listener, signal);
     const end = await ended;
     if (end === 'declined') {
       progress.note(msg.declined);
@@ -133,16 +133,16 @@ export async function runInTerminal(
 async function buildClosingLines(
   request: AnyRequest,
   { outcome, skipped }: RunEnd,
-  { workspace, reach: { local } }: Session,
+  { workspace, connectOptions: { local } }: Session,
   language: Language,
   signal: AbortSignal,
 ): Promise<string[]> {
   const msg = messages[language];
-  const { done, resumable } = operationOf(request);
+  const { successMessage, resumable } = operationOf(request);
   const consequences = skipped.map((step) => msg.skipped(step, skipCost(stepTitleFromId(step), language) ?? ''));
   if (outcome === 'success')
     return [
-      done?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? msg.done,
+      successMessage?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? msg.done,
       ...consequences,
     ];
   if (resumable === 'never') return [];

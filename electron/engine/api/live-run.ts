@@ -78,7 +78,7 @@ export class LiveRun {
         request: newRequest,
         yaml: newRequest.spec,
         skipped: newRequest.skipped,
-        reaching: () => openConnectionContext(workspace, operator, signal),
+        openConnection: () => openConnectionContext(workspace, operator, signal),
         pausing: this.#pause,
         journalRefusal: true,
       },

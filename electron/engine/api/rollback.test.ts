@@ -31,9 +31,9 @@ it('an upgrade rollback validates before it resets, resumes after each run, and 
   await expect(practice.operate(restore, { spec })).rejects.toMatchObject({ problems: [{ code: 'restore.older-version' }] });
   const planRemainingRuns = async (bundle: string) => {
     const access = {
-      reach: await practice.connectOptions(),
-      hide: (text: string) => text,
-      conceal: () => undefined,
+      connectOptions: await practice.connectOptions(),
+      maskSecrets: (text: string) => text,
+      addToMask: () => undefined,
       who: 'ops@laptop',
     };
     return (await planRollback({ ...access, workspace, spec, yaml: await workspace.readSpec() }, restore, bundle, signal)).runs;

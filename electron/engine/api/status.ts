@@ -17,8 +17,12 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
   const startWatch = (dir: string) =>
     new Watch<StatusItem>(
       async (emit, signal) => {
-        const { workspace, reach } = await openClusterAccess(engine, dir, emit, signal);
-        const observer = await createClusterObserver(workspace, reach, () => engine.runs.find(workspace.dir) !== undefined);
+        const { workspace, connectOptions } = await openClusterAccess(engine, dir, emit, signal);
+        const observer = await createClusterObserver(
+          workspace,
+          connectOptions,
+          () => engine.runs.find(workspace.dir) !== undefined,
+        );
         return {
           ...observer,
           poll: async (abort) => {

@@ -13,8 +13,12 @@ export const supportCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
     progressStream<SupportItem>(async (put, abort) => {
       const workspace = await engine.clusters.get(dir);
       const spec = await optionalSpec(readCurrentSpec(workspace));
-      const { reach } = await prepareConnections(engine, workspace, put, abort);
-      const bundle = await createSupportBundle({ workspace, spec, reach }, { hideAddresses, version: engine.version }, abort);
+      const { connectOptions } = await prepareConnections(engine, workspace, put, abort);
+      const bundle = await createSupportBundle(
+        { workspace, spec, connectOptions },
+        { hideAddresses, version: engine.version },
+        abort,
+      );
       put({ type: 'made', ...bundle, unreachable: [...bundle.unreachable] });
     }, signal),
 });

@@ -16,11 +16,11 @@ const spec = clusterSpec.parse({ ...buildTestSpec({ workers: 2 }), registry: { k
 const names = spec.nodes.map(({ name }) => name);
 const trust = new Map(names.map((name) => [name, `ssh-ed25519 ${name}`]));
 const scope: Scope = {
-  kind: 'follow',
+  kind: 'reconcile',
   joining: new Set(['w2']),
-  started: new Set(),
+  startedMembers: new Set(),
   settings: new Set(['time', 'registry', 'mutualTrust']),
-  left: new Set(),
+  skippedSteps: new Set(),
   brokenMasters: new Set(),
 };
 const record = buildTestRecord(spec);

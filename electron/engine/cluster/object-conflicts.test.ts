@@ -11,7 +11,14 @@ import { findObjectConflicts } from './object-conflicts.ts';
 const { signal } = new AbortController();
 const site = buildTestSite();
 const none = new Set<never>();
-const follow: Scope = { kind: 'follow', joining: none, started: none, settings: none, left: none, brokenMasters: none };
+const follow: Scope = {
+  kind: 'reconcile',
+  joining: none,
+  startedMembers: none,
+  settings: none,
+  skippedSteps: none,
+  brokenMasters: none,
+};
 
 const addOn = (settings: object): readonly Resource[] => resolveApplication(applicationSchema.parse(settings)).resources(site);
 const manifest = (content: string): Resource => ({ kind: 'manifest', path: '/a.yaml', content });

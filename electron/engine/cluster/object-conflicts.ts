@@ -21,8 +21,8 @@ export async function findObjectConflicts(
   const wanted = diffs.flatMap(({ resource, state }) =>
     resource.kind === 'manifest' && state === 'unsatisfied' ? parseKubernetesObjects(resource.content) : [],
   );
-  // the scope `follow` is a change to an existing cluster
-  const master = scope.kind === 'follow' && !scope.brokenMasters.has(first.name) ? nodes.get(first.name) : undefined;
+  // the scope `reconcile` is a change to an existing cluster
+  const master = scope.kind === 'reconcile' && !scope.brokenMasters.has(first.name) ? nodes.get(first.name) : undefined;
   const existing = master ? await queryExistingObjects(master, wanted, signal) : { objects: [], classes: [] };
   const problems =
     'failed' in existing

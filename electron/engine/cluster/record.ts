@@ -115,10 +115,10 @@ const identityBuilder =
  * again from the spec and the hosts each time.
  */
 export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
-  // the scope is `create` for a new cluster (`founded` once kubeadm init has started), `follow` for an existing one
+  // the scope is `create` for a new cluster (`founded` once kubeadm init has started), `reconcile` for an existing one
   const { scope, spec, nodes, first } = site;
   const toIdentity = identityBuilder(newMachineIds(site));
-  if (before === undefined || (scope.kind === 'create' && !scope.founded))
+  if (before === undefined || (scope.kind === 'create' && !scope.initStarted))
     return {
       schema: recordSchema,
       stage: 'preparing',
@@ -137,7 +137,7 @@ export function recordAtBegin(site: Site, before: ClusterRecord | undefined): Cl
     });
   const added = nodes.filter(({ name }) => !retained.some((node) => node.name === name)).map(toIdentity);
   const started = { ...before, nodes: [...retained, ...added] };
-  return scope.kind === 'follow' && scope.settings.size > 0 ? { ...started, attempted: withAttempt(before, spec) } : started;
+  return scope.kind === 'reconcile' && scope.settings.size > 0 ? { ...started, attempted: withAttempt(before, spec) } : started;
 }
 
 const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): ClusterSpec[] =>

@@ -33,7 +33,7 @@ export async function readReplicas(
   signal: AbortSignal,
 ): Promise<LoadedReplica[]> {
   const requests = [
-    read(barqueFiles.mark, 100),
+    read(barqueFiles.clusterMarker, 100),
     read(barqueFiles.record, MAX_FILE_BYTES),
     read(barqueFiles.applied, MAX_FILE_BYTES),
   ] as const;

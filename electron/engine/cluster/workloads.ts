@@ -11,16 +11,18 @@ export async function queryWorkloads(
   site: Site,
   { nodes }: Fleet,
   signal: AbortSignal,
-): Promise<Pick<Site, 'running' | 'beyondBaseline'>> {
+): Promise<Pick<Site, 'daemonSetImages' | 'baselineViolations'>> {
   const { spec, scope, first } = site;
-  // the scope `follow` is a change to an existing cluster
-  if (scope.kind !== 'follow') return {};
+  // the scope `reconcile` is a change to an existing cluster
+  if (scope.kind !== 'reconcile') return {};
   const runKubectl = async (seconds: number, query: readonly string[]) =>
     (await nodes.get(first.name)?.request([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];
   // the only master may be unresponsive because of an earlier attempt, which has already run this query
   const becomesStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.brokenMasters.has(first.name);
   return {
-    ...(scope.joining.size > 0 && { running: parseRunningImages((await runKubectl(10, daemonSetImagesQuery))?.output ?? '') }),
-    ...(becomesStrict && { beyondBaseline: parseBaselineViolations(await runKubectl(120, baselineQuery)) }),
+    ...(scope.joining.size > 0 && {
+      daemonSetImages: parseRunningImages((await runKubectl(10, daemonSetImagesQuery))?.output ?? ''),
+    }),
+    ...(becomesStrict && { baselineViolations: parseBaselineViolations(await runKubectl(120, baselineQuery)) }),
   };
 }

@@ -15,10 +15,10 @@ export interface Operator extends Pick<ConnectOptions, 'ask' | 'onFirstContact' 
 
 /** How to connect to the hosts of a workspace, and which secrets to mask. */
 export interface ConnectionContext {
-  readonly reach: ConnectOptions;
-  /** Masks every secret that was used, or added with `conceal`. */
-  readonly hide: Mask;
-  readonly conceal: (values: Iterable<string>) => void;
+  readonly connectOptions: ConnectOptions;
+  /** Masks every secret that was used, or added with `addToMask`. */
+  readonly maskSecrets: Mask;
+  readonly addToMask: (values: Iterable<string>) => void;
   /** The holder's name for leases: `user@machine`. */
   readonly who: string;
 }
@@ -34,7 +34,7 @@ export async function openConnectionContext(
   const secrets = new Secrets(operator.given, workspace.vault, operator.askSecret, signal);
   const { ask, onFirstContact, local, inProcess, timeoutFactor } = operator;
   return {
-    reach: {
+    connectOptions: {
       secrets: secrets.get,
       hostKeys: await openHostKeys(workspace.knownHosts),
       local,
@@ -43,8 +43,8 @@ export async function openConnectionContext(
       ask,
       timeoutFactor,
     },
-    hide: createLiveMask(secrets.valuesToMask),
-    conceal: secrets.conceal,
+    maskSecrets: createLiveMask(secrets.valuesToMask),
+    addToMask: secrets.addToMask,
     who: currentUser(),
   };
 }
@@ -55,15 +55,15 @@ export async function openConnectionContext(
  */
 export async function withVault<T>(
   { vault }: Pick<Workspace, 'vault'>,
-  { conceal, hide }: Pick<ConnectionContext, 'conceal' | 'hide'>,
+  { addToMask, maskSecrets }: Pick<ConnectionContext, 'addToMask' | 'maskSecrets'>,
   work: () => Promise<T>,
 ): Promise<T> {
-  const unwatch = vault.watch(conceal);
+  const unwatch = vault.watch(addToMask);
   const release = vault.hold();
   try {
     return await work();
   } catch (error) {
-    throw maskError(error, hide);
+    throw maskError(error, maskSecrets);
   } finally {
     release();
     unwatch();

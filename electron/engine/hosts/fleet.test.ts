@@ -62,7 +62,7 @@ const buildSpec = (...ports: (number | undefined)[]): ClusterSpec =>
   });
 
 /** Connection options, and the in-process hosts that were closed. */
-async function buildOptions(inProcess: readonly string[] = []): Promise<{ reach: ConnectOptions; closed: string[] }> {
+async function buildOptions(inProcess: readonly string[] = []): Promise<{ connectOptions: ConnectOptions; closed: string[] }> {
   const { deps, dispose } = await workspace();
   cleanup.push(dispose);
   const closed: string[] = [];
@@ -73,7 +73,7 @@ async function buildOptions(inProcess: readonly string[] = []): Promise<{ reach:
     close: () => Promise.resolve(void closed.push(host)),
   });
   const findInProcess = (host: string) => (inProcess.includes(host) ? transport(host) : undefined);
-  return { reach: { ...deps, local: undefined, inProcess: findInProcess }, closed };
+  return { connectOptions: { ...deps, local: undefined, inProcess: findInProcess }, closed };
 }
 const closeAfterTest = (fleet: Fleet): Fleet => {
   cleanup.push(fleet.close);
@@ -89,8 +89,8 @@ const sorted = (problems: unknown): unknown => (Array.isArray(problems) ? proble
 describe('connecting to all hosts', () => {
   it('opens a connection for each node of the spec, and closes all of them', async () => {
     const [one, two] = [await server(), await server()];
-    const { reach, closed } = await buildOptions(['m3']);
-    const fleet = await openFleet(buildSpec(one.port, two.port, undefined), reach, noAbort);
+    const { connectOptions, closed } = await buildOptions(['m3']);
+    const fleet = await openFleet(buildSpec(one.port, two.port, undefined), connectOptions, noAbort);
     expect([...fleet.nodes].map(([name, { host }]) => [name, host]).sort()).toEqual(
       ['m1', 'm2', 'm3'].map((name) => [name, name]),
     );
@@ -102,9 +102,12 @@ describe('connecting to all hosts', () => {
 
   it('reports every unreachable host, not only the first, and closes the other connections', async () => {
     const reachable = await server();
-    const { reach, closed } = await buildOptions(['m4']);
+    const { connectOptions, closed } = await buildOptions(['m4']);
     const spec = buildSpec(await deadPort(), reachable.port, await deadPort(), undefined);
-    expect(sorted(await catchProblems(openFleet(spec, reach, noAbort)))).toEqual(['ssh.unreachable m1', 'ssh.unreachable m3']);
+    expect(sorted(await catchProblems(openFleet(spec, connectOptions, noAbort)))).toEqual([
+      'ssh.unreachable m1',
+      'ssh.unreachable m3',
+    ]);
     expect(reachable.connections()).toBe(1);
     expect(closed).toEqual(['m4']);
     await reachable.allClosed();
@@ -113,8 +116,8 @@ describe('connecting to all hosts', () => {
   it('does not retry a refused password on any host', async () => {
     const servers: FakeServer[] = [];
     for (let i = 0; i < 4; i++) servers.push(await server({ login: byPassword('changed') }));
-    const { reach } = await buildOptions();
-    const problems = await catchProblems(openFleet(buildSpec(...servers.map(({ port }) => port)), reach, noAbort));
+    const { connectOptions } = await buildOptions();
+    const problems = await catchProblems(openFleet(buildSpec(...servers.map(({ port }) => port)), connectOptions, noAbort));
     expect(sorted(problems)).toEqual([
       expect.stringMatching(/^ssh\.credential-refused m\d$/),
       expect.stringMatching(/^ssh\.credential-refused m\d$/),
@@ -128,17 +131,17 @@ describe('connecting to all hosts', () => {
 describe('connecting to all reachable hosts', () => {
   it('returns the connected hosts, and an error for each unreachable one', async () => {
     const reachable = await server();
-    const { reach, closed } = await buildOptions(['m2']);
+    const { connectOptions, closed } = await buildOptions(['m2']);
     const spec = buildSpec(reachable.port, undefined, await deadPort());
-    const fleet = closeAfterTest(await openFleet(spec, reach, noAbort, 'reachable'));
+    const fleet = closeAfterTest(await openFleet(spec, connectOptions, noAbort, 'reachable'));
     expect([...fleet.nodes.keys()].sort()).toEqual(['m1', 'm2']);
     expect(fleet.unreachable).toMatchObject([{ code: 'ssh.unreachable', host: 'm3' }]);
     expect([closed, reachable.open()]).toEqual([[], 1]);
   });
 
   it('succeeds even if no host is reachable', async () => {
-    const { reach } = await buildOptions();
-    const fleet = closeAfterTest(await openFleet(buildSpec(await deadPort()), reach, noAbort, 'reachable'));
+    const { connectOptions } = await buildOptions();
+    const fleet = closeAfterTest(await openFleet(buildSpec(await deadPort()), connectOptions, noAbort, 'reachable'));
     expect([fleet.nodes.size, fleet.unreachable]).toMatchObject([0, [{ host: 'm1' }]]);
   });
 });
@@ -148,9 +151,9 @@ describe.each(['all', 'reachable'] as const)('cancelling while hosts are being c
     const abort = new AbortController();
     const [established, pending] = [await server(), await server({ login: () => undefined })];
     const aborting = await server({ login: () => abort.abort() });
-    const { reach, closed } = await buildOptions(['m1']);
+    const { connectOptions, closed } = await buildOptions(['m1']);
     const spec = buildSpec(undefined, established.port, pending.port, aborting.port);
-    await expect(openFleet(spec, reach, abort.signal, mode)).rejects.toMatchObject({ name: 'AbortError' });
+    await expect(openFleet(spec, connectOptions, abort.signal, mode)).rejects.toMatchObject({ name: 'AbortError' });
     expect(closed).toEqual(['m1']);
     await Promise.all([established.allClosed(), pending.allClosed(), aborting.allClosed()]);
   });
@@ -159,8 +162,8 @@ describe.each(['all', 'reachable'] as const)('cancelling while hosts are being c
 describe('reconnecting a host', () => {
   it('does nothing while its connection works, and otherwise affects only this host', async () => {
     const [one, two] = [await server(), await server()];
-    const { reach } = await buildOptions();
-    const fleet = closeAfterTest(await openFleet(buildSpec(one.port, two.port), reach, noAbort));
+    const { connectOptions } = await buildOptions();
+    const fleet = closeAfterTest(await openFleet(buildSpec(one.port, two.port), connectOptions, noAbort));
     await fleet.reconnect('m1', noAbort);
     expect([one.connections(), two.connections()]).toEqual([1, 1]);
     one.drop();

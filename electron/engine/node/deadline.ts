@@ -6,20 +6,20 @@ const MAX_EXTENSION = 4;
 /** A deadline for polling hosts. Its timeout scales with the slowest host, and restarts when there is progress. */
 export class Deadline {
   readonly #baseSeconds: number;
-  readonly #nodes: readonly Pick<Node, 'pace'>[];
+  readonly #nodes: readonly Pick<Node, 'speed'>[];
   readonly #startedAt = performance.now();
   #lastProgressAt = this.#startedAt;
   readonly #knownStates = new Set<string>();
 
   /** @param seconds the timeout on a host of normal speed */
-  constructor(seconds: number, ...nodes: readonly Pick<Node, 'pace'>[]) {
+  constructor(seconds: number, ...nodes: readonly Pick<Node, 'speed'>[]) {
     this.#baseSeconds = seconds;
     this.#nodes = nodes;
   }
 
   /** The current, scaled timeout. */
   get seconds(): number {
-    return this.#baseSeconds * Math.max(...this.#nodes.map(({ pace }) => pace.factor));
+    return this.#baseSeconds * Math.max(...this.#nodes.map(({ speed }) => speed.factor));
   }
 
   get passed(): boolean {

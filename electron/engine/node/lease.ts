@@ -76,6 +76,6 @@ export async function takeLease(node: Node, owner: string, run: string, who: str
           { host: node.host },
         ),
       );
-    await sleep(node.pace.pauseMs(500), undefined, { signal });
+    await sleep(node.speed.pauseMs(500), undefined, { signal });
   }
 }

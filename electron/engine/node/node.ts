@@ -20,7 +20,7 @@ export interface Node {
    */
   readonly request: <const A extends readonly NodeRequest<unknown>[]>(requests: A, signal: AbortSignal) => Promise<Results<A>>;
   /** The host's measured speed, which scales all its timeouts. */
-  readonly pace: HostSpeed;
+  readonly speed: HostSpeed;
   /** Opens a TCP connection from the host; absent if that is impossible. */
   readonly dial?: Dial | undefined;
   /** Stops the helper's processes on the host. Supervised commands continue. */
@@ -31,7 +31,7 @@ export interface Node {
 export function openNode(
   transport: Transport,
   directories: HelperDirectories = productionDirectories,
-  pace = new HostSpeed(),
+  speed = new HostSpeed(),
   layout: HostLayout = barqueLayout,
 ): Node {
   const pool = new ChannelPool(transport, directories);
@@ -39,10 +39,10 @@ export function openNode(
   return {
     host,
     layout,
-    pace,
+    speed,
     request: async <const A extends readonly NodeRequest<unknown>[]>(requests: A, signal: AbortSignal) => {
       if (requests.length === 0) return parseAnswers(host, requests, []);
-      const answers = await pace.exchange(requests, (scaled) => pool.exchange(scaled, signal));
+      const answers = await speed.exchange(requests, (scaled) => pool.exchange(scaled, signal));
       return parseAnswers(host, requests, answers);
     },
     dial: transport.dial,

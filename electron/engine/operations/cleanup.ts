@@ -9,7 +9,7 @@ import { type Emit, type RunResult, summarizeSteps } from '../util/scheduler/ste
 /** Applies the resources of a clean-up step. */
 export type PerformCleanup = (step: Step, awaitsHost: boolean, signal: AbortSignal) => Promise<'satisfied' | 'changed'>;
 
-const serialLimits = { perHost: 1, overall: 1, sending: 1 };
+const serialLimits = { perHost: 1, overall: 1, uploads: 1 };
 
 /**
  * Runs the clean-up steps that a failed or cancelled run needs. Only its own timeout ends a step: cancelling or pausing the
@@ -25,7 +25,7 @@ export async function runCleanup(
   const wasStarted = (id: string) => outcomes.has(id) && outcomes.get(id) !== 'skipped';
   const hasSucceeded = (id = '') => outcomes.get(id) === 'changed' || outcomes.get(id) === 'satisfied';
   const due = cleanup
-    .filter(({ after, unless }) => wasStarted(after) && !hasSucceeded(unless))
+    .filter(({ ifStarted, unlessSucceeded }) => wasStarted(ifStarted) && !hasSucceeded(unlessSucceeded))
     .map((draft) => ({ draft, step: stepOf({ ...draft, skippable: false }, 0) }));
   if (due.length === 0) return [];
   emit({ type: 'cleanup-started', steps: summarizeSteps({ steps: due.map(({ step }) => step) }) });

@@ -51,7 +51,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   context: PrepareContext,
   signal: AbortSignal,
 ): Promise<PreparedRun & { readonly intent: Planned }> {
-  const { workspace, reach, stage } = context;
+  const { workspace, connectOptions, stage } = context;
   const { allowedIn, titles } = operation;
   const extraHosts = planner.targetNodes?.(request) ?? [];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
@@ -127,10 +127,10 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     },
   );
   // the record when the run starts, and after it has succeeded
-  const atBegin = intent.begun?.(record) ?? record;
+  const atBegin = intent.recordAtStart?.(record) ?? record;
   const recording: RecordTransition = {
     ...{ found: record, atBegin },
-    atEnd: ({ seen }) => (deletedRecord ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })),
+    atEnd: ({ seen }) => (deletedRecord ? undefined : intent.recordOnSuccess({ ...atBegin, ...(seen && { seen }) })),
   };
   refuseUnsafeRecordChange(recording, [], observed);
   const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
@@ -159,14 +159,14 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
     salvage: (result, abort) => saveUntestedBackup(plan.steps, result, fleet.nodes, snapshotStore, abort),
     finish: async () => {
-      const remaining = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
+      const remaining = new Set((intent.recordOnSuccess(record) ?? record).nodes.map(({ name }) => name));
       const removed = record.nodes.map(({ name }) => name).filter((name) => !remaining.has(name));
       // a host that later answers at this address is another machine or was reinstalled, so its host key will differ
       const lostRows = spec.nodes.filter(({ name }) => removed.includes(name) && !fleet.nodes.has(name));
       for (const { address, port } of lostRows.map((row) => resolveNode(spec, row)))
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
       await deleteNodeCredentials(workspace, removed);
-      const { spec: upgraded } = intent.after(record) ?? record;
+      const { spec: upgraded } = intent.recordOnSuccess(record) ?? record;
       if (needsBundle(request))
         await saveUpgraded(workspace, record.spec, upgraded, { bundle: resolve(request.bundle), accepted: [...accepted] });
       await removeNodesFromSpec(
@@ -177,7 +177,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
         await writeAdminKubeconfig(workspace, { ...spec, nodes: spec.nodes.filter(({ name }) => !removed.includes(name)) });
     },
     bundle,
-    secrets: reach.secrets,
+    secrets: connectOptions.secrets,
     accepted,
     warnings: [
       ...findings,

@@ -42,7 +42,7 @@ async function startRun(
   const { hosts } = practice;
   const run = await workspace.newRun();
   const options: RunOptions = {
-    reach: {
+    connectOptions: {
       secrets: () => Promise.resolve(hosts.credentials.password),
       hostKeys: await openHostKeys(workspace.knownHosts),
       local: undefined,
@@ -50,8 +50,8 @@ async function startRun(
       onFirstContact: () => true,
       ask: () => Promise.reject(new Error('nobody to ask')),
     },
-    hide: (text) => text,
-    conceal: () => undefined,
+    maskSecrets: (text) => text,
+    addToMask: () => undefined,
     who: 'ops@laptop',
     workspace,
     run,
@@ -88,10 +88,10 @@ describe('a run', () => {
     const report = await gatherReport(workspace, spec, healthy, signal);
     expect(report.nodes[0]?.hardware?.os.id).toBe('debian');
     expect(report.accepted[0]?.problem?.code).toBe('bundle.unsigned');
-    const tested = (title: string) => report.tested?.find(({ step }) => step.title === title);
+    const tested = (title: string) => report.testRecords?.find(({ step }) => step.title === title);
     expect(tested('nodes-ready')).toMatchObject({ run: second.run, step: { lastOutput: '1/1 Ready' } });
     // the second run added no node and started no pods
-    expect(report.checked?.run).toBe(first.run);
+    expect(report.preflight?.run).toBe(first.run);
     expect(tested('pod-network')?.run).toBe(first.run);
     const files = await collectExportFiles(workspace, {
       spec,

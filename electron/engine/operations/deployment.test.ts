@@ -32,7 +32,7 @@ async function refusals(options: PreparedOptions = {}, requests: HostRequest[] =
 }
 /** A fleet in which this host is unreachable. */
 async function fleetWithout(host: string): Promise<Fleet> {
-  const fleet = await operator.reach();
+  const fleet = await operator.connectOptions();
   const unreachable = problem('ssh.unreachable', { address: '127.0.0.1', port: 22, reason: 'timeout' }, { host });
   return { ...fleet, nodes: new Map([...fleet.nodes].filter(([name]) => name !== host)), unreachable: [unreachable] };
 }

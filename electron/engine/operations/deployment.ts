@@ -47,7 +47,7 @@ export interface RunExtension {
 }
 
 /** A run that was planned and diffed against the hosts, but not started. */
-export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
+export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   readonly site: Site;
   /** The observed state of the cluster. */
   readonly state: ClusterState;

@@ -22,7 +22,7 @@ test('connects to and probes a load balancer host, even if only an earlier spec 
       expect(others).toEqual([]);
       // a simulated kernel has no IPVS
       expect(host).toMatchObject({ name: `lvs-${nodeAddress?.replaceAll('.', '-')}`, master: false, probeOutput: undefined });
-      expect(host?.card).toBeDefined();
+      expect(host?.nic).toBeDefined();
     } finally {
       await fleet.close();
     }

@@ -38,7 +38,7 @@ export interface ExecutionOptions {
   readonly run: string;
   /** Who starts the run, as shown to other operators: `user@machine`. */
   readonly who: string;
-  readonly hide: Mask;
+  readonly maskSecrets: Mask;
   /** Whether the pod network test runs even if nothing was changed. */
   readonly forcePodNetworkTest: boolean;
   /** Receives every event, with secrets masked. */
@@ -48,7 +48,7 @@ export interface ExecutionOptions {
   /** The end of the maintenance window, in ms since the epoch. After it the run stops before the next irreversible step. */
   readonly until?: number | undefined;
   /** How long to keep reconnecting to lost hosts. */
-  readonly persistence?: ReconnectPolicy | undefined;
+  readonly reconnectPolicy?: ReconnectPolicy | undefined;
   /** The steps that the operator has decided to skip. */
   readonly skipped?: readonly Skip[] | undefined;
   /** In practice mode: how many times faster the simulated hosts are than real ones. */
@@ -59,7 +59,7 @@ export interface ExecutionOptions {
  * The node helper opens at most three channels per host. Only a few uploads run at a time, the first master's first: if all
  * shared the bandwidth, its kubeadm init, which everything depends on, would wait for the last worker's images.
  */
-const limits = { perHost: 3, overall: 64, sending: 4 };
+const limits = { perHost: 3, overall: 64, uploads: 4 };
 
 /**
  * Executes a plan: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the handover
@@ -94,7 +94,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       await store.save(recording.atBegin);
       throwAll(await store.replicate(signal));
     }
-    journal = await openJournal(workspace.journalOf(options.run), options.hide);
+    journal = await openJournal(workspace.journalOf(options.run), options.maskSecrets);
   } catch (error) {
     if (needsLease) await releaseLeases();
     throw error;
@@ -102,7 +102,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   const emit = (body: RunEventBody) => {
     const event = { at: Date.now(), ...body };
     journal.append(event);
-    options.observer(maskEvent(event, options.hide));
+    options.observer(maskEvent(event, options.maskSecrets));
   };
   // a lease ends with its connection, so it must be taken again
   const reconnect = async (host: string, abort: AbortSignal) => {
@@ -113,7 +113,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     // another copy of the workspace may have held the lease in the meantime
     if (needsLease) await refuseSupersededRecord(workspace, store.current, node, abort);
   };
-  const reconnector = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.persistence);
+  const reconnector = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.reconnectPolicy);
   const baselines = new Baselines(site, fleet);
   let supply: BlobDistributor | undefined;
   let monitor: Monitor | undefined;
@@ -134,7 +134,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
         .catch(unlessCancelled(runSignal));
     supply = needsLease ? await startBlobSupply(deployment, runSignal) : undefined;
     monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
-    const concurrency = supply ? { ...limits, sending: limits.overall } : limits;
+    const concurrency = supply ? { ...limits, uploads: limits.overall } : limits;
     const perform = createStepRunner(deployment, options, emit, reconnector, { supply, handlers: extension?.handlers }, store);
     const pastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {

@@ -96,7 +96,7 @@ export function withHealthGate(
       ]);
       if (message !== lastMessage) emit({ type: 'step-waiting', what: message });
       lastMessage = message;
-      await sleep(node.pace.pauseMs(workspace.cluster.practice ? pauseMs / 10 : pauseMs), undefined, { signal });
+      await sleep(node.speed.pauseMs(workspace.cluster.practice ? pauseMs / 10 : pauseMs), undefined, { signal });
     }
   };
   return (host, emit, signal) => {

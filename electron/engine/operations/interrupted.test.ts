@@ -159,7 +159,7 @@ const cases: readonly Case[] = [
     run: async (spec) => {
       practice.onHost('master-1').fillEtcd({ live: 0.1, history: 0.9 });
       const interruptions = await operate({ operation: 'defrag', ordered: '20260131-093005' }, spec);
-      for (const { name } of spec.nodes) expect(practice.onHost(name).readFile(keepalivedPaths.aside)).toBeUndefined();
+      for (const { name } of spec.nodes) expect(practice.onHost(name).readFile(keepalivedPaths.vipRelease)).toBeUndefined();
       return interruptions;
     },
     kinds: ['defragment', 'serve-again', 'clear-progress'],

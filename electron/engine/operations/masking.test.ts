@@ -3,7 +3,7 @@ import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 
 const hidden = '*';
-const hide = () => hidden;
+const maskSecrets = () => hidden;
 
 async function setUpCluster() {
   const { practice } = await savedCluster(3, 1);
@@ -13,7 +13,7 @@ async function setUpCluster() {
 
 test('masks secrets in the problem that refuses an operation', async () => {
   const practice = await setUpCluster();
-  const refused = practice.operate({ operation: 'reset', cluster: 'a secret' }, { hide });
+  const refused = practice.operate({ operation: 'reset', cluster: 'a secret' }, { maskSecrets });
   await expect(refused).rejects.toMatchObject({ problems: [{ params: { typed: hidden } }] });
 });
 
@@ -24,7 +24,10 @@ test('masks secrets in the problems and events of a failed operation', async () 
     if (event.type === 'run-started') for (const name of ['master-1', 'master-2', 'master-3']) practice.onHost(name).cutPower();
     events.push(event);
   };
-  const { outcome, problems } = await practice.operate({ operation: 'back-up', name: '20260131-093005' }, { hide, observer });
+  const { outcome, problems } = await practice.operate(
+    { operation: 'back-up', name: '20260131-093005' },
+    { maskSecrets, observer },
+  );
   expect(outcome).toBe('failed');
   const texts = problems.flatMap(({ params }) => Object.values(params)).filter((value) => typeof value === 'string');
   expect([...new Set(texts)]).toEqual([hidden]);

@@ -47,16 +47,16 @@ export class Operator {
   async prepare({ before, ...overrides }: PreparedOptions = {}, requests: HostRequest[] = []): Promise<Prepared> {
     const { workspace, hosts, spec } = this.practice;
     const secrets = () => Promise.resolve(hosts.credentials.password);
-    const fleet = overrides.fleet ?? (await this.reach(overrides.spec));
+    const fleet = overrides.fleet ?? (await this.connectOptions(overrides.spec));
     const bundle = await openBundle(hosts.bundle, neverAborted);
-    const options = { workspace, spec, bundle, secrets, conceal: () => undefined, accepted: [], ...overrides };
+    const options = { workspace, spec, bundle, secrets, addToMask: () => undefined, accepted: [], ...overrides };
     return {
       deployment: await prepareDeployment({ ...options, fleet: recordRequests(fleet, requests, before) }, neverAborted),
       requests,
     };
   }
 
-  async reach(spec = this.practice.spec): Promise<Fleet> {
+  async connectOptions(spec = this.practice.spec): Promise<Fleet> {
     const fleet = await this.practice.connect(spec);
     this.#fleets.push(fleet);
     return fleet;
@@ -64,10 +64,10 @@ export class Operator {
 
   async execute(deployment: Deployment, overrides: Partial<ExecutionOptions> = {}, signal = neverAborted): Promise<RunResult> {
     const run = overrides.run ?? (await this.practice.workspace.newRun());
-    const defaults = { who: 'ops@laptop', hide: (text: string) => text, observer: () => undefined };
+    const defaults = { who: 'ops@laptop', maskSecrets: (text: string) => text, observer: () => undefined };
     return executePlan(
       deployment,
-      { ...defaults, forcePodNetworkTest: false, persistence: fastReconnect, ...overrides, run },
+      { ...defaults, forcePodNetworkTest: false, reconnectPolicy: fastReconnect, ...overrides, run },
       signal,
     );
   }

@@ -41,7 +41,7 @@ describe('clean-up steps', () => {
     timeoutSeconds: 10,
     undo: 'none-needed',
   };
-  const kind = (title: string) => ({ title, words: { en: title, zh: title } });
+  const kind = (title: string) => ({ title, label: { en: title, zh: title } });
 
   /** On the worker and then on the master: injects a fault, measures, and heals it. */
   const drill = (measurement: Resource[], cleanups: Partial<CleanupStep>[] = [{}]): Planner<OperationRequest> => ({
@@ -56,12 +56,17 @@ describe('clean-up steps', () => {
         add('inject', [{ kind: 'file', path: fault, mode: 0o600, content: 'on\n' }]);
         add('measure', measurement);
         add('heal', [removal]);
-        const undo = { after: `inject/${node.name}`, unless: `heal/${node.name}`, timeoutSeconds: 20, resources: [removal] };
+        const undo = {
+          ifStarted: `inject/${node.name}`,
+          unlessSucceeded: `heal/${node.name}`,
+          timeoutSeconds: 20,
+          resources: [removal],
+        };
         cleanup.push(
           ...cleanups.map((overrides): CleanupStep => ({ phase: 'etcd', kind: kind('undo'), node, ...undo, ...overrides })),
         );
       }
-      return { refused: [], warnings: [], steps, cleanup, after: (record) => record };
+      return { refused: [], warnings: [], steps, cleanup, recordOnSuccess: (record) => record };
     },
   });
 
@@ -142,7 +147,7 @@ test("passes the bundle's manifest to the planner if the request names a bundle"
   const planner: Planner<OperationRequest> = {
     plan: ({ bundle }) => {
       versions.push(bundle?.kubernetes);
-      return { refused: [], warnings: [], steps: [], after: (record) => record };
+      return { refused: [], warnings: [], steps: [], recordOnSuccess: (record) => record };
     },
   };
   const request = { operation: 'start' as const, bundle: practice.hosts.bundle, accepted: [] };
@@ -163,8 +168,11 @@ describe('a renewal', () => {
     const observer = (event: RunEvent) => {
       if (event.type === 'run-started') practice.onHost('master-1').cutPower();
     };
-    const persistence = { within: 1, firstPause: 1, longestPause: 1 };
-    const { outcome, problems } = await practice.operate({ operation: 'renew' }, { observer, persistence, hide: () => '*' });
+    const reconnectPolicy = { within: 1, firstPause: 1, longestPause: 1 };
+    const { outcome, problems } = await practice.operate(
+      { operation: 'renew' },
+      { observer, reconnectPolicy, maskSecrets: () => '*' },
+    );
     expect([outcome, problems[0]?.code]).toEqual(['failed', 'ssh.connection-lost']);
     const texts = problems.flatMap(({ params }) => Object.values(params)).filter((value) => typeof value === 'string');
     expect([...new Set(texts)]).toEqual(['*']);

@@ -27,7 +27,7 @@ export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'wo
 }
 
 export interface RunOptions
-  extends PlanOptions, Pick<ExecutionOptions, 'run' | 'pausing' | 'persistence' | 'skipped' | 'speed' | 'until'> {}
+  extends PlanOptions, Pick<ExecutionOptions, 'run' | 'pausing' | 'reconnectPolicy' | 'skipped' | 'speed' | 'until'> {}
 
 export interface PlanListener {
   readonly stage?: (stage: 'reach' | PreparationStage) => void;
@@ -60,7 +60,7 @@ export function executeOperation(
   signal: AbortSignal,
   prepare: Prepare<AnyRequest> = prepareRequest,
 ): Promise<RunEnd | 'declined'> {
-  const { workspace, run, who, yaml, skipped = [], persistence: limits = bootWaitPolicy } = options;
+  const { workspace, run, who, yaml, skipped = [], reconnectPolicy: limits = bootWaitPolicy } = options;
   const store = (request: AnyRequest) =>
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
   const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
@@ -71,7 +71,7 @@ export function executeOperation(
     await prepared.beforeStart?.(run);
     if (needsBundle(options.request) && prepared.start === 'if-confirmed') listener.verifyingBundle?.();
     const result = await execute(prepared, options, listener, signal);
-    return { ...result, problems: result.problems.map((cause) => maskProblem(cause, options.hide)) };
+    return { ...result, problems: result.problems.map((cause) => maskProblem(cause, options.maskSecrets)) };
   });
 }
 
@@ -99,7 +99,7 @@ function withContext<T>(
   signal: AbortSignal,
   work: (context: PrepareContext) => Promise<T>,
 ): Promise<T> {
-  const { workspace, request, reach, who, allowUnsigned } = options;
+  const { workspace, request, connectOptions, who, allowUnsigned } = options;
   return withVault(workspace, options, async () => {
     const bundleRequest = needsBundle(request) ? { ...request, bundle: resolve(request.bundle), manifest: undefined } : undefined;
     // store the request first, so that a run with an unusable bundle is recorded too
@@ -108,7 +108,7 @@ function withContext<T>(
     const fleets: Fleet[] = [];
     const connect: PrepareContext['connect'] = async (spec, { awaitsHosts } = {}) => {
       stage('reach');
-      const fleet = await openFleet(spec, reach, signal, awaitsHosts && bootWait ? bootWait : 'reachable');
+      const fleet = await openFleet(spec, connectOptions, signal, awaitsHosts && bootWait ? bootWait : 'reachable');
       fleets.push(fleet);
       return fleet;
     };
@@ -140,10 +140,10 @@ async function execute(
     listener.event(event);
   };
   try {
-    const { persistence = operationOf(options.request).rebootsHosts && bootWaitPolicy } = options;
+    const { reconnectPolicy = operationOf(options.request).rebootsHosts && bootWaitPolicy } = options;
     const result = await executePlan(
       deployment,
-      { ...options, persistence, forcePodNetworkTest: forcePodNetworkTest === true, observer },
+      { ...options, reconnectPolicy, forcePodNetworkTest: forcePodNetworkTest === true, observer },
       signal,
     );
     progress.skipped = result.skipped;

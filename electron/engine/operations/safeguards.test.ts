@@ -66,7 +66,7 @@ it('saves a snapshot as untested if its test restore fails, blocks the node remo
   expect([failed.outcome, failed.problems.at(-1)?.code]).toEqual(['failed', 'backup.untested']);
   expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }]);
   expect(await snapshotsOn('master-1')).toBe('');
-  expect(practice.onHost('worker-1').readFile(layout.mark)).toBeDefined();
+  expect(practice.onHost('worker-1').readFile(layout.clusterMarker)).toBeDefined();
 
   await practice.run('master-1', 'mv', '/root/etcdutl', etcdutl);
   expect(await practice.operate(removal)).toMatchObject(succeeded);

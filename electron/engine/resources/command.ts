@@ -99,7 +99,7 @@ const notVisibleError = (resource: CommandResource, { node }: ResourceContext): 
   new ProblemError(
     problem(
       'command.not-shown',
-      { command: displayName(resource), seconds: VISIBLE_TIMEOUT_SECONDS * node.pace.factor },
+      { command: displayName(resource), seconds: VISIBLE_TIMEOUT_SECONDS * node.speed.factor },
       { host: node.host },
     ),
   );
@@ -209,7 +209,7 @@ async function waitForExit(resource: CommandResource, context: ResourceContext):
       evidence: [...lines.evidence, ...(await runDiagnostics(diagnostics ?? [], context))],
     });
   for (let offset = 0; ;) {
-    const [poll] = await node.request([waitForCommand(unit, offset, POLL_SECONDS * node.pace.factor)], signal);
+    const [poll] = await node.request([waitForCommand(unit, offset, POLL_SECONDS * node.speed.factor)], signal);
     if (poll.state === 'none') throw await failure(problem('command.lost', { command }));
     offset += poll.output.length;
     lines.push(poll.output);
@@ -256,6 +256,6 @@ async function waitUntilVisible(resource: CommandResource, context: ResourceCont
   for (;;) {
     const current = await observe([command.probes(resource, context.node.layout)], new Map(), context);
     if (isDone(resource, current) || deadline.passed) return current;
-    await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
+    await sleep(context.node.speed.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

@@ -43,7 +43,7 @@ type Pod = ReturnType<typeof pod>;
 /** Fakes a master whose kubectl lists these pods. Each `kubectl drain` calls `evict` with the number of its round. */
 function clusterWith(pods: Pod[], evict: (round: number) => { pods?: Pod[]; errors?: string }) {
   const { node, context } = createReconcileFixture();
-  node.pace = Object.assign(new HostSpeed(), { pauseMs: () => 0 });
+  node.speed = Object.assign(new HostSpeed(), { pauseMs: () => 0 });
   const state = { pods, replicas: 2, annotation: '', drains: new Array<readonly string[]>() };
   node.run = (argv) => {
     const formatList = (items: object[]) => {

@@ -61,7 +61,7 @@ function parseEvictionState(
 export const drained: SlowKind<DrainedResource> = {
   probes: probesFor,
   differences: (resource, current) => {
-    const names = parseEvictionState(resource, current)?.leaving.map(({ name }) => name);
+    const names = parseEvictionState(resource, current)?.evictablePods.map(({ name }) => name);
     return [
       ...differs('new pods', isCordoned(resource, current) ? 'refused' : 'accepted', 'refused'),
       ...differs('pods', names === undefined ? 'not known' : names.join(', ') || 'none', 'none'),
@@ -78,7 +78,7 @@ export const drained: SlowKind<DrainedResource> = {
 async function reconcile(resource: DrainedResource, context: ResourceContext, state: ReconcileState): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  const seconds = resource.timeoutSeconds * node.pace.factor;
+  const seconds = resource.timeoutSeconds * node.speed.factor;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
   const runAndLog = async (limit: number, argv: readonly string[]): Promise<CommandResult> => {
     const [result] = await node.request([run(limit, argv)], signal);
@@ -108,19 +108,19 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
       isCordoned(resource, current) &&
       (await annotateWorkloads(resource, all, context, lines))
     ) {
-      evicting = new Set(all.leaving.map(({ uid }) => uid));
+      evicting = new Set(all.evictablePods.map(({ uid }) => uid));
       if (!resource.isOff) await keepDnsUp(all, context);
     }
     const remaining = parseEvictionState(resource, current, evicting);
-    if (evicting && remaining?.leaving.length === 0) break;
+    if (evicting && remaining?.evictablePods.length === 0) break;
     // kubectl refuses to drain a node with pods that have no controller, so retrying is pointless
-    if (remaining && remaining.bare.length > 0 && !resource.losesPods)
-      throw failure(problem('leave.bare-pods', { pods: remaining.bare }));
+    if (remaining && remaining.barePods.length > 0 && !resource.losesPods)
+      throw failure(problem('leave.bare-pods', { pods: remaining.barePods }));
     if (elapsedSeconds >= seconds) throw failure(blockedProblem(remaining, seconds));
 
     // each round lists the pods again, so exclude replacement pods that tolerate the cordon, or they would be evicted repeatedly
-    const notYetEvicted = remaining?.leaving.filter(({ endsAt }) => endsAt === undefined) ?? [];
-    const replacements = all?.leaving.filter(({ uid }) => evicting?.has(uid) === false) ?? [];
+    const notYetEvicted = remaining?.evictablePods.filter(({ endsAt }) => endsAt === undefined) ?? [];
+    const replacements = all?.evictablePods.filter(({ uid }) => evicting?.has(uid) === false) ?? [];
     const result =
       evicting && notYetEvicted.length > 0
         ? await runAndLog(
@@ -129,7 +129,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
           )
         : undefined;
     const isFullRound = result?.errors.includes('global timeout reached') === true;
-    if (result?.status !== 0 && !isFullRound) await sleep(node.pace.pauseMs(PAUSE_SECONDS * 1000), undefined, { signal });
+    if (result?.status !== 0 && !isFullRound) await sleep(node.speed.pauseMs(PAUSE_SECONDS * 1000), undefined, { signal });
     current = await observeAgain();
     elapsedSeconds += Math.max((performance.now() - startedAt) / 1000, isFullRound ? ROUND_SECONDS : PAUSE_SECONDS);
   }
@@ -146,7 +146,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
 }
 
 function blockedProblem(remaining: Eviction | undefined, seconds: number): Problem {
-  const { leaving: podsToEvict = [], budgets = [], overlapping = [] } = remaining ?? {};
+  const { evictablePods: podsToEvict = [], budgets = [], overlapping = [] } = remaining ?? {};
   const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined);
   const finalizers = [...new Set(terminating.flatMap((pod) => pod.finalizers))];
   return problem('leave.held-up', { pods: podsToEvict.map(({ name }) => name), budgets, seconds, overlapping, finalizers });
@@ -155,7 +155,7 @@ function blockedProblem(remaining: Eviction | undefined, seconds: number): Probl
 /** Annotates the Node with the Ready pod counts of its workloads, if requested. Returns false if an API request failed. */
 async function annotateWorkloads(
   { node: name, notesWorkloads: shouldAnnotate = false }: DrainedResource,
-  { leaving: podsToEvict }: Eviction,
+  { evictablePods: podsToEvict }: Eviction,
   { node, signal }: ResourceContext,
   lines: OutputLines,
 ): Promise<boolean> {

@@ -85,7 +85,7 @@ async function reconcile(
       ? planMemberChange(resource, membership)
       : { kind: 'wait', unmet: [unmet('etcd-silent')] };
     if (next.kind === 'nothing') return latest;
-    const attempts = next.kind === 'change' ? [run(20, [node.layout.etcdctl, ...etcdctl(pki), ...next.words])] : [];
+    const attempts = next.kind === 'change' ? [run(20, [node.layout.etcdctl, ...etcdctl(pki), ...next.args])] : [];
     const [attempt] = await node.request(attempts, signal);
     const evidence = extractEvidence(attempt?.errors ?? '', 3);
     const progress = membership && wanted === 'voter' ? formatLearnerProgress(resource, membership) : undefined;
@@ -100,6 +100,6 @@ async function reconcile(
     const what = waitingFor(reasons);
     if (what !== lastReported) emit({ type: 'step-waiting', what });
     lastReported = what;
-    await sleep(node.pace.pauseMs(pollIntervalMs), undefined, { signal });
+    await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
   }
 }

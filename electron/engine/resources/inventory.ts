@@ -4,11 +4,11 @@ import { differs, type QuickKind } from './kind.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
 export const inventory: QuickKind<InventoryResource> = {
-  probes: () => ({ files: [inventoryIndexPath, barqueFiles.mark] }),
+  probes: () => ({ files: [inventoryIndexPath, barqueFiles.clusterMarker] }),
   differences: ({ directories }, { observed: { files } }) => {
     const recorded = files.get(inventoryIndexPath)?.toString('utf8').split('\n');
     // an earlier release has already deployed here: the cluster's files would be mistaken for pre-existing ones
-    if (recorded === undefined && files.get(barqueFiles.mark) !== undefined) return [];
+    if (recorded === undefined && files.get(barqueFiles.clusterMarker) !== undefined) return [];
     return directories.every((path) => recorded?.includes(path)) ? [] : differs('inventoried', 'no', 'yes');
   },
   changes: ({ directories }) => [takeInventory(directories)],

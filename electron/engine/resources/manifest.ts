@@ -97,7 +97,7 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
     if (!transientError.test(errors) || deadline.passed)
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
-    await sleep(context.node.pace.pauseMs(1000), undefined, { signal });
+    await sleep(context.node.speed.pauseMs(1000), undefined, { signal });
   }
 }
 
@@ -124,7 +124,7 @@ async function assertNoConflicts({ path, content }: ManifestResource, { node, em
     )
       throw new ProblemError(problem('manifest.unchecked', {}, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
-    await sleep(node.pace.pauseMs(1000), undefined, { signal });
+    await sleep(node.speed.pauseMs(1000), undefined, { signal });
   }
 }
 
@@ -139,6 +139,6 @@ async function observeWithRetry(
     const latest = await observeBatch([manifest.probes(resource, context.node.layout)], contents, context);
     if (latest.observed.runs.get(queryKey(digestQuery(resource, latest.layout).argv))?.status === 0 || deadline.passed)
       return latest;
-    await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
+    await sleep(context.node.speed.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

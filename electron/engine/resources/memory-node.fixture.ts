@@ -31,7 +31,7 @@ const typeBits = { file: 0o100000, directory: 0o040000, link: 0o120000 };
 export class MemoryNode implements Node {
   layout: HostLayout = barqueLayout;
   readonly host = 'm1';
-  pace = new HostSpeed();
+  speed = new HostSpeed();
   readonly files = new Map<string, Entry>();
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>();

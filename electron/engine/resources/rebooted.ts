@@ -36,7 +36,7 @@ async function reconcile({ requested, pending }: RebootedResource, { node, signa
     errors = answer.errors;
     // systemctl also fails if a shutdown is under way already
     while (!deadline.passed) {
-      await sleep(node.pace.pauseMs(1000), undefined, { signal });
+      await sleep(node.speed.pauseMs(1000), undefined, { signal });
       const [[state]] = await node.request([statPaths([pending])], signal);
       // the host has rebooted between two polls
       if (state?.type === 'missing') return undefined;

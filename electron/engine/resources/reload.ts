@@ -74,7 +74,7 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
     if (!difference) return;
     if (deadline.passed) throw notAppliedError(resource, node.host, difference);
     emit({ type: 'step-waiting', what: waitingFor([unmet('older-files', resource.container)]) });
-    await sleep(node.pace.pauseMs(pollIntervalMs), undefined, { signal });
+    await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
   }
 }
 

@@ -106,7 +106,7 @@ async function waitUntilServing(
     const what = unresponsive.length > 0 ? unresponsive : [unmet(state === 'starting' ? 'starting' : 'no-answer', unit)];
     if (waitingFor(what) !== lastReported) emit({ type: 'step-waiting', what: waitingFor(what) });
     lastReported = waitingFor(what);
-    await sleep(node.pace.pauseMs(PAUSE_MS), undefined, { signal });
+    await sleep(node.speed.pauseMs(PAUSE_MS), undefined, { signal });
     // without its files, which are large and have been observed already
     const unwatched = { ...resource, watch: [] };
     current = await observeBatch([serviceProbes(unwatched)], contents, context);
@@ -130,7 +130,7 @@ async function buildError(resource: ServiceResource, result: WaitResult, context
   const probeResult =
     serves && result.state === 'not-ready' ? result.current.observed.runs.get(queryKey(serves.argv)) : undefined;
   const evidence = await collectEvidence(unit, `${probeResult?.output ?? ''}\n${probeResult?.errors ?? ''}`, context);
-  return new ProblemError({ ...toProblem(resource, result, context.node.pace.factor), host, evidence });
+  return new ProblemError({ ...toProblem(resource, result, context.node.speed.factor), host, evidence });
 }
 
 function toProblem({ unit, serves }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {

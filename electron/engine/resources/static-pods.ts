@@ -166,6 +166,6 @@ async function reconcile(
     const what = waitingFor([...reasons]);
     if (what !== lastReported) emit({ type: 'step-waiting', what });
     lastReported = what;
-    if (kills.length === 0) await sleep(node.pace.pauseMs(1000), undefined, { signal });
+    if (kills.length === 0) await sleep(node.speed.pauseMs(1000), undefined, { signal });
   }
 }

@@ -32,7 +32,7 @@ export class Secrets {
   }
 
   /** Adds other values that have to be masked. */
-  readonly conceal = (values: Iterable<string>): void => {
+  readonly addToMask = (values: Iterable<string>): void => {
     for (const value of values) this.#toMask.add(value);
   };
 

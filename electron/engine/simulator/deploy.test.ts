@@ -60,7 +60,7 @@ describe('deploying to practice hosts', () => {
       fleet,
       bundle: await openBundle(hosts.bundle, signal),
       secrets: rejectSecrets,
-      conceal: () => undefined,
+      addToMask: () => undefined,
       accepted: [],
     };
     const { plan, warnings } = await prepareDeployment(options, signal);

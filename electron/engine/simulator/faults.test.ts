@@ -21,7 +21,7 @@ const collectProblems = (attempt = practice.deploy()): Promise<readonly Problem[
 /** The id of a problem's known cause, and the values in its texts. */
 const findCause = (problem: Problem | undefined): string[] => {
   const [first] = problem === undefined ? [] : findProblemCauses(problem);
-  return first === undefined ? [] : [first.cause.id, ...first.named];
+  return first === undefined ? [] : [first.cause.id, ...first.captures];
 };
 
 describe('a fault of a practice host', () => {

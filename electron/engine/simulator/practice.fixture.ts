@@ -42,8 +42,8 @@ export interface DeployOptions {
   readonly onPlanned?: () => void;
 }
 
-export interface OperateOptions extends Omit<DeployOptions, 'onPlanned'>, Pick<RunOptions, 'persistence' | 'speed'> {
-  readonly hide?: (text: string) => string;
+export interface OperateOptions extends Omit<DeployOptions, 'onPlanned'>, Pick<RunOptions, 'reconnectPolicy' | 'speed'> {
+  readonly maskSecrets?: (text: string) => string;
   readonly onPlanned?: (deployment: Deployment) => void;
   /** Runs between the plan and its first step. */
   readonly begin?: () => Promise<void>;
@@ -107,17 +107,17 @@ export class Practice {
       begin: beforeFirstStep,
       missing = () => undefined,
       skipped = [],
-      hide = (text) => text,
+      maskSecrets = (text) => text,
       prepare,
-      persistence = fastRetries,
+      reconnectPolicy = fastRetries,
       speed,
     }: OperateOptions = {},
   ): Promise<RunEnd> {
     const { workspace } = this;
     const yaml = await workspace.readSpec();
-    const reach = await this.connectOptions();
-    const runOptions = { hide, conceal: () => undefined, who: 'ops@laptop', persistence, speed };
-    const options = { ...runOptions, workspace, spec, yaml, request, reach, skipped, run: await workspace.newRun() };
+    const connectOptions = await this.connectOptions();
+    const runOptions = { maskSecrets, addToMask: () => undefined, who: 'ops@laptop', reconnectPolicy, speed };
+    const options = { ...runOptions, workspace, spec, yaml, request, connectOptions, skipped, run: await workspace.newRun() };
     const listener: RunListener = {
       missing,
       planned: ({ deployment }) => onPlanned(deployment),
@@ -143,13 +143,20 @@ export class Practice {
     const fleet = await this.connect(spec);
     try {
       const bundle = await openBundle(this.hosts.bundle, signal);
-      const options = { workspace, spec, bundle, fleet, secrets: this.#secrets, conceal: () => undefined, accepted: [] };
+      const options = { workspace, spec, bundle, fleet, secrets: this.#secrets, addToMask: () => undefined, accepted: [] };
       const deployment = await prepareDeployment(options, signal);
       onPlanned();
       const run = await workspace.newRun();
       const result = await executePlan(
         deployment,
-        { run, who: 'ops@laptop', hide: (text) => text, forcePodNetworkTest: false, observer, persistence: fastRetries },
+        {
+          run,
+          who: 'ops@laptop',
+          maskSecrets: (text) => text,
+          forcePodNetworkTest: false,
+          observer,
+          reconnectPolicy: fastRetries,
+        },
         signal,
       );
       return { result, changes: listChangingSteps(deployment).length };
@@ -160,14 +167,14 @@ export class Practice {
 
   /** Recovers a workspace from the hosts, as the command line does. */
   async recover(workspace: Workspace, { spec = this.spec, signal = neverAborted }: DeployOptions = {}): Promise<RecoveryResult> {
-    const reach = await new Practice(this.folder, this.hosts, workspace, this.transport).connectOptions();
-    return recover({ workspace, spec, yaml: await workspace.readSpec(), reach }, signal);
+    const connectOptions = await new Practice(this.folder, this.hosts, workspace, this.transport).connectOptions();
+    return recover({ workspace, spec, yaml: await workspace.readSpec(), connectOptions }, signal);
   }
 
   /** Syncs the workspace with changes that were made from other copies of it. */
   async sync(spec = this.spec): Promise<SyncResult> {
     return syncWorkspace(
-      { workspace: this.workspace, spec, reach: await this.connectOptions(), who: 'ops@laptop' },
+      { workspace: this.workspace, spec, connectOptions: await this.connectOptions(), who: 'ops@laptop' },
       neverAborted,
     );
   }

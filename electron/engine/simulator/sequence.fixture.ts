@@ -137,7 +137,7 @@ class Site {
   }
 
   #isReachable = (host: string): boolean => !this.#poweredOff.has(host) && !this.#blocked.has(host);
-  #isMarked = (host: string): boolean => this.practice.onHost(host).readFile(layout.mark) !== undefined;
+  #isMarked = (host: string): boolean => this.practice.onHost(host).readFile(layout.clusterMarker) !== undefined;
 
   /** The masters whose API server answers. */
   async #listServing(): Promise<string[]> {

@@ -22,9 +22,12 @@ export async function issuedCertificates(workspace: Workspace): Promise<Readonly
 }
 
 /** Every certificate in the workspace and on the reachable hosts. @throws {ProblemError} `certificates.none` */
-export async function listCertificates({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<CertificateList> {
+export async function listCertificates(
+  { workspace, spec, connectOptions }: ClusterAccess,
+  signal: AbortSignal,
+): Promise<CertificateList> {
   const issued = await issuedCertificates(workspace);
-  return withFleet(spec, reach, signal, async (fleet) => {
+  return withFleet(spec, connectOptions, signal, async (fleet) => {
     const certificates = await collectCertificateInventory(spec, issued, fleet, signal);
     const renewal = await readRenewal(workspace.dir);
     return { certificates, unreachable: fleet.unreachable, ...(renewal && { unfinished: renewal.begun }) };

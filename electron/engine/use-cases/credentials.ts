@@ -34,8 +34,11 @@ export const listTokens = (access: ClusterAccess, signal: AbortSignal): Promise<
 export const deleteToken = (access: ClusterAccess, id: string, signal: AbortSignal): Promise<void> =>
   withMasters(access, signal, (fleet) => tokens.deleteToken(fleet, id, signal));
 
-const withMasters = <T>({ spec, reach }: ClusterAccess, signal: AbortSignal, work: (fleet: Fleet) => Promise<T>): Promise<T> =>
-  withFleet(tokens.mastersOnly(spec), reach, signal, work);
+const withMasters = <T>(
+  { spec, connectOptions }: ClusterAccess,
+  signal: AbortSignal,
+  work: (fleet: Fleet) => Promise<T>,
+): Promise<T> => withFleet(tokens.mastersOnly(spec), connectOptions, signal, work);
 
 /**
  * Creates a kubeconfig for a user. Contacts no host.

@@ -24,11 +24,11 @@ const connectTimeoutMs = 15_000;
  * @throws {ProblemError} `bundle.*`, `secrets.missing`, `check.registry`
  */
 export async function pushBundleImages(
-  { spec, reach, conceal }: ClusterAccess,
+  { spec, connectOptions, addToMask }: ClusterAccess,
   { bundle: path, allowUnsigned, select, onProgress }: PushRequest,
   signal: AbortSignal,
 ): Promise<{ readonly registry: ExternalRegistry; readonly pushed: PushResult } | undefined> {
-  const external = await readRegistryLogin(spec, { secrets: reach.secrets, conceal });
+  const external = await readRegistryLogin(spec, { secrets: connectOptions.secrets, addToMask });
   if (external === undefined) return undefined;
   const { registry, password } = external;
   return withBundle(path, signal, async (bundle) => {

@@ -28,13 +28,13 @@ function runOnHost(
   commands: (layout: HostLayout) => readonly (readonly string[])[],
   signal: AbortSignal,
 ): Promise<(CommandResult & { readonly program: string })[]> {
-  const { workspace, spec, reach, hide } = access;
+  const { workspace, spec, connectOptions, maskSecrets } = access;
   const nodes = spec.nodes.filter(({ name }) => name === host);
   // an unknown node has the same problem code as in a node removal
   if (nodes.length === 0)
     throw new ProblemError(problem('leave.unknown', { node: host, nodes: spec.nodes.map(({ name }) => name) }));
   return withVault(workspace, access, () =>
-    withFleet({ ...spec, nodes }, reach, signal, async (fleet) => {
+    withFleet({ ...spec, nodes }, connectOptions, signal, async (fleet) => {
       throwAll(fleet.unreachable);
       const node = fleet.nodes.get(host);
       const argvs = node ? commands(node.layout) : [];
@@ -45,8 +45,8 @@ function runOnHost(
       return (results ?? []).map(({ status, output, errors }, at) => ({
         program: argvs[at]?.[0] ?? '',
         status,
-        output: hide(output),
-        errors: hide(errors),
+        output: maskSecrets(output),
+        errors: maskSecrets(errors),
       }));
     }),
   );

@@ -7,13 +7,13 @@ import type { Workspace } from './workspaces.ts';
 
 /** Notifies the webhook of certificates that expire soon, if any. @throws {ProblemError} `secrets.missing`, `notify.*` */
 export async function notifyOfExpiry(
-  { spec, reach }: ClusterAccess,
+  { spec, connectOptions }: ClusterAccess,
   certificates: readonly InventoryEntry[],
   { withinDays, language }: { readonly withinDays: number; readonly language: Language },
   signal: AbortSignal,
 ): Promise<void> {
   // read first, so that a missing webhook is reported now and not on the day of the first notification
-  const webhook = await reach.secrets(webhookSecret);
+  const webhook = await connectOptions.secrets(webhookSecret);
   const now = Date.now();
   const expiring = certificates.flatMap(({ host, path, certificate }) =>
     certificate !== undefined && daysLeft(certificate, now) < withinDays ? [{ host, path, notAfter: certificate.notAfter }] : [],

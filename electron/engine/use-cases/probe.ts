@@ -25,11 +25,11 @@ export { readInventory } from '../bundle/inventory-file.ts';
  * @throws {ProblemError} `ssh.*` and `root.*`, for every unreachable host
  */
 export async function probeHosts(
-  { spec, reach }: ClusterAccess,
+  { spec, connectOptions }: ClusterAccess,
   to: string | undefined,
   signal: AbortSignal,
 ): Promise<Inventory> {
-  const fleet = await openFleet(spec, reach, signal);
+  const fleet = await openFleet(spec, connectOptions, signal);
   try {
     const inventory = buildInventory(spec, await survey(spec, fleet, signal));
     if (to !== undefined) await writeDurably(to, formatInventory(inventory), 0o644);

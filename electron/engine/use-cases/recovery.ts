@@ -48,18 +48,21 @@ export async function recoverFromDraft(
   copy: VaultCopy | undefined,
   signal: AbortSignal,
 ): Promise<RecoveryResult> {
-  const { workspace, reach } = access;
+  const { workspace, connectOptions } = access;
   const draft = await currentDraft(workspace);
   const spec = buildConnectionSpec(draft);
   return withLease(access, 'recover', async () => {
     const lostVault = copy && (await readLostVault(copy));
-    const before = async ({ spec: recoveredSpec }: ClusterRecord) => {
+    const beforeSave = async ({ spec: recoveredSpec }: ClusterRecord) => {
       // secrets from an encrypted vault stay encrypted
       if (copy && lostVault?.isEncrypted && (await workspace.vault.state()) === 'plain')
         await workspace.vault.protect(copy.passphrase);
       await workspace.saveDraft({ ...specToDraft(recoveredSpec), bundle: draft.bundle });
     };
-    return recover({ workspace, spec, reach, lost: lostVault?.secrets ?? {}, before, renames: true }, signal);
+    return recover(
+      { workspace, spec, connectOptions, lostSecrets: lostVault?.secrets ?? {}, beforeSave, renameNodes: true },
+      signal,
+    );
   });
 }
 

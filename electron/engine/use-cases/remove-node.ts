@@ -41,7 +41,7 @@ export async function withNewHost(
 /** The nodes that earlier runs were to remove or replace. */
 async function listRemovedNodes(workspace: Workspace): Promise<string[]> {
   const names: string[] = [];
-  for await (const { order: request } of listPastRuns(workspace)) if (request.operation === 'leave') names.push(...request.nodes);
+  for await (const { request } of listPastRuns(workspace)) if (request.operation === 'leave') names.push(...request.nodes);
   return names;
 }
 
@@ -50,12 +50,12 @@ async function listRemovedNodes(workspace: Workspace): Promise<string[]> {
  * now lists under their names. Take the next run only after the previous one has succeeded.
  */
 export async function* replacementRuns(
-  { workspace, spec, reach, allowUnsigned }: Pick<RunOptions, 'workspace' | 'spec' | 'reach' | 'allowUnsigned'>,
+  { workspace, spec, connectOptions, allowUnsigned }: Pick<RunOptions, 'workspace' | 'spec' | 'connectOptions' | 'allowUnsigned'>,
   names: readonly string[],
   bundle: string,
   signal: AbortSignal,
 ): AsyncGenerator<
-  { readonly request: AnyRequest; readonly reach: ConnectionContext['reach']; readonly isLast: boolean },
+  { readonly request: AnyRequest; readonly connectOptions: ConnectionContext['connectOptions']; readonly isLast: boolean },
   undefined
 > {
   const nodes = findPendingRemovals(names, spec, await readRecord(workspace.dir), await listRemovedNodes(workspace));
@@ -64,8 +64,12 @@ export async function* replacementRuns(
     // a bundle that cannot be read is reported while the lost node can still come back
     await readBundleVersion(bundle, signal);
     const successor = { bundle: resolve(bundle), accepted: apply.accepted, allowUnsigned };
-    yield { request: { operation: 'leave', nodes, gone: 'replaced', successor }, reach, isLast: false };
+    yield { request: { operation: 'leave', nodes, gone: 'replaced', successor }, connectOptions, isLast: false };
   }
   // reload the host keys, because the removal has deleted the lost host's key
-  yield { request: apply, isLast: true, reach: { ...reach, hostKeys: await openHostKeys(workspace.knownHosts) } };
+  yield {
+    request: apply,
+    isLast: true,
+    connectOptions: { ...connectOptions, hostKeys: await openHostKeys(workspace.knownHosts) },
+  };
 }

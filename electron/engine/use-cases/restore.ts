@@ -49,7 +49,7 @@ export async function planRollback(
   path: string,
   signal: AbortSignal,
 ): Promise<RollbackPlan> {
-  const { workspace, reach, who, allowUnsigned = false } = options;
+  const { workspace, connectOptions, who, allowUnsigned = false } = options;
   const backups = await listBackups(workspace);
   const from = backups.find(({ name }) => name === restore.backup);
   if (from === undefined)
@@ -68,7 +68,7 @@ export async function planRollback(
     const spec = buildEarlierSpec(from, currentSpec, version);
     const earlier = { spec, yaml: yaml(spec) };
     const accepted: Acceptance[] = [];
-    for await (const { order: request } of listPastRuns(workspace))
+    for await (const { request } of listPastRuns(workspace))
       if (needsBundle(request)) accepted.push(...acceptedFor(bundle.digest, request.accepted));
     // masters that an interrupted reset has already cleaned report no version
     const latest = await latestRequest(workspace);
@@ -80,7 +80,7 @@ export async function planRollback(
 
     const allowed = [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])];
     return await withVault(workspace, options, () =>
-      withFleet(currentSpec, reach, signal, async (fleet): Promise<RollbackPlan> => {
+      withFleet(currentSpec, connectOptions, signal, async (fleet): Promise<RollbackPlan> => {
         const runningVersions = await readVersions(record, fleet, signal);
         if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };

@@ -12,7 +12,7 @@ import type { RunOperation } from '../../../shared/operations/requests.ts';
 export async function saveRunReport(workspace: Workspace, operation: RunOperation, run: string): Promise<string | undefined> {
   const state = await readRunState(workspace, run, AbortSignal.timeout(60_000));
   const report = runReports[operation];
-  if (!report?.covers(state)) return undefined;
+  if (!report?.hasResults(state)) return undefined;
   const directory = join(workspace.exports, `${operation}-${run}`);
   await makeDirectory(directory);
   const now = new Date();

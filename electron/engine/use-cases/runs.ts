@@ -13,9 +13,9 @@ import { withPurpose } from './run-purpose.ts';
 export { listSkippableSteps } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
 
-export interface StartOptions extends Omit<RunOptions, keyof ConnectionContext | 'run' | 'persistence'> {
+export interface StartOptions extends Omit<RunOptions, keyof ConnectionContext | 'run' | 'reconnectPolicy'> {
   /** Provides the means to connect. Called within the run, so that its failure is the run's. */
-  readonly reaching: () => Promise<ConnectionContext>;
+  readonly openConnection: () => Promise<ConnectionContext>;
   /** The language of the webhook's message. */
   readonly language: Language | undefined;
   /** Whether a run that is refused gets a journal with the reason, for a caller that does not wait for its end. */
@@ -68,7 +68,7 @@ async function execute(
   try {
     const reconnectPolicy = workspace.cluster.practice === true ? practiceReconnectPolicy : undefined;
     return await executeOperation(
-      { ...options, ...(await options.reaching()), run, persistence: reconnectPolicy },
+      { ...options, ...(await options.openConnection()), run, reconnectPolicy },
       { ...listener, event },
       signal,
     );

@@ -11,11 +11,11 @@ import type { ClusterAccess } from './session.ts';
  * the spec has since gained or lost some. Changes nothing on them.
  */
 export async function scanNodes(
-  { workspace, spec: current, reach }: ClusterAccess,
+  { workspace, spec: current, connectOptions }: ClusterAccess,
   signal: AbortSignal,
 ): Promise<{ readonly scan: Scan; readonly unreachable: readonly Problem[] }> {
   const spec = await loadSpecWithAccess(workspace, current);
-  return withFleet(spec, reach, signal, async (fleet) => {
+  return withFleet(spec, connectOptions, signal, async (fleet) => {
     const scan = await scanCluster(spec, fleet, signal);
     if (scan.items.length > 0) await saveScan(workspace.dir, scan);
     return { scan, unreachable: fleet.unreachable };

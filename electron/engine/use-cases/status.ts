@@ -13,8 +13,11 @@ import type { ClusterAccess } from './session.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The state of a cluster, from the reachable hosts. Changes nothing on them. @throws {ProblemError} `cluster.identity-unknown` */
-export async function clusterStatus({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<ClusterStatus> {
-  const status = await withFleet(withEndpointHosts(spec), reach, signal, (fleet) =>
+export async function clusterStatus(
+  { workspace, spec, connectOptions }: ClusterAccess,
+  signal: AbortSignal,
+): Promise<ClusterStatus> {
+  const status = await withFleet(withEndpointHosts(spec), connectOptions, signal, (fleet) =>
     queryClusterStatus(workspace, spec, fleet, signal),
   );
   await saveLastCheck(workspace, status);
@@ -44,12 +47,16 @@ export function healthForDocument(
   let connection: ConnectionContext | undefined;
   const status = async (abort: AbortSignal): Promise<ClusterStatus> => {
     connection = await openConnectionContext(workspace, operator, abort);
-    return withFleet(withEndpointHosts(spec), connection.reach, abort, (fleet) =>
+    return withFleet(withEndpointHosts(spec), connection.connectOptions, abort, (fleet) =>
       queryClusterStatus(workspace, spec, fleet, abort),
     );
   };
-  const hide = (text: string): string => connection?.hide(text) ?? text;
-  return checkCurrentHealth(workspace, { status, hide, seconds: healthCheckTimeoutSeconds(spec, access.timeoutFactor) }, signal);
+  const maskSecrets = (text: string): string => connection?.maskSecrets(text) ?? text;
+  return checkCurrentHealth(
+    workspace,
+    { status, mask: maskSecrets, timeoutSeconds: healthCheckTimeoutSeconds(spec, access.timeoutFactor) },
+    signal,
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 export interface SupportTarget {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec | undefined;
-  readonly reach: ConnectOptions;
+  readonly connectOptions: ConnectOptions;
 }
 
 /** The spec in a text; undefined if the text cannot be read. @throws {ProblemError} `spec.*` */
@@ -24,18 +24,18 @@ export async function openSupportTarget(options: SessionOptions, signal: AbortSi
   const workspace = await openWorkspaceAt(location);
   const spec =
     location.file === undefined ? await optionalSpec(workspace.readSpec()) : (await openClusterAt(location, false)).spec;
-  const { reach } = await openConnectionContext(workspace, await prepareOperator(workspace, options, signal), signal);
-  return { workspace, spec, reach };
+  const { connectOptions } = await openConnectionContext(workspace, await prepareOperator(workspace, options, signal), signal);
+  return { workspace, spec, connectOptions };
 }
 
 /** Writes a support bundle from the workspace and the reachable hosts. @throws {ProblemError} `vault.locked`, `export.unwritable` */
 export function createSupportBundle(
-  { workspace, spec, reach }: SupportTarget,
+  { workspace, spec, connectOptions }: SupportTarget,
   request: SupportRequest,
   signal: AbortSignal,
 ): Promise<SupportBundle> {
   if (spec === undefined) return writeSupportBundle(workspace, undefined, undefined, request, signal);
-  return withFleet(withEndpointHosts(spec), reach, signal, (fleet) =>
+  return withFleet(withEndpointHosts(spec), connectOptions, signal, (fleet) =>
     writeSupportBundle(workspace, spec, fleet, request, signal),
   );
 }

@@ -11,7 +11,7 @@ export async function readClusterCondition(workspace: Workspace): Promise<Cluste
   if (await readResetRecord(workspace)) return { kind: 'deleted' };
   const shutdown = await latestShutdown(workspace);
   if (shutdown) return { kind: 'shut-down', at: shutdown.at };
-  for await (const { run, order: request, outcome } of listPastRuns(workspace)) {
+  for await (const { run, request, outcome } of listPastRuns(workspace)) {
     const { installsBundle, resultingCondition: conditionAfter } = operationOf(request);
     if (outcome === 'success' && installsBundle) return undefined;
     if (conditionAfter === undefined) continue;
@@ -25,7 +25,7 @@ export async function readClusterCondition(workspace: Workspace): Promise<Cluste
 
 /** The latest shutdown, unless the cluster was observed running after it. */
 async function latestShutdown(workspace: Workspace): Promise<{ readonly run: string; readonly at: number } | undefined> {
-  for await (const { run, order: request, outcome, at } of listPastRuns(workspace)) {
+  for await (const { run, request, outcome, at } of listPastRuns(workspace)) {
     if (outcome !== 'success' || operationOf(request).readOnly) continue;
     return operationOf(request).shutsDown && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
   }

@@ -28,8 +28,8 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
   const replace = (index: number, system: SystemForm | undefined) =>
     change({ systems: form.systems.flatMap((one, i) => (i === index ? (system ?? []) : one)) });
   const systemLabel = (id: string) => {
-    const { name = id, proven: isTested = false } = systems[id] ?? {};
-    return isTested ? name : `${name} (${messages.unproven})`;
+    const { name = id, isTested = false } = systems[id] ?? {};
+    return isTested ? name : `${name} (${messages.untested})`;
   };
   const unused = systemIds.filter((name) => !form.systems.some(({ system }) => system === name));
   return (

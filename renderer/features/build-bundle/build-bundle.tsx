@@ -109,8 +109,8 @@ function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readon
     formStore.setState(({ form: before = form }) => ({ form: { ...before, ...patch } }));
   const parsed = formToRequest(form);
   const start = useAction(async (engine, signal) => {
-    if (!('order' in parsed)) return;
-    await engine['making.start'](parsed.order, signal);
+    if (!('request' in parsed)) return;
+    await engine['making.start'](parsed.request, signal);
     formStore.setState({}, true);
     onStarted();
   });
@@ -123,14 +123,14 @@ function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readon
       title={messages.title}
       lead={messages.lead}
       actionHint={
-        'lacks' in parsed
-          ? messages.why[parsed.lacks]
+        'missing' in parsed
+          ? messages.missingInput[parsed.missing]
           : messages.estimate(formatByteSize(size, language), minutes, estimate.mbits)
       }
       actions={
         <>
           <Back />
-          <Button disabled={'lacks' in parsed} loading={start.busy} onClick={() => start.run()}>
+          <Button disabled={'missing' in parsed} loading={start.busy} onClick={() => start.run()}>
             {canResume ? messages.resume : messages.make}
           </Button>
         </>

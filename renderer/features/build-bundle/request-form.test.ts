@@ -25,7 +25,7 @@ const filled: RequestForm = {
 test('the form is converted into a request, with one list entry for each line', () => {
   const result = formToRequest(filled);
   expect(result).toMatchObject({
-    order: {
+    request: {
       out: '/media/site.barque',
       mirrors: ['registry.k8s.io=mirror.example.com/k8s', 'ghcr.io=http://127.0.0.1:5000'],
       packages: ['chrony', 'rocky9/conntrack-tools'],
@@ -38,18 +38,18 @@ test('a bundle build request round-trips through the form', () => {
   const dvd = { ...debian, repositories: '/media/debian-12-DVD-1.iso', isoSums: '/media/SHA256SUMS' };
   for (const systems of [[debian], [dvd]]) {
     const result = formToRequest({ ...filled, systems });
-    if (!('order' in result)) throw new Error(result.lacks);
-    expect(formToRequest(requestToForm(result.order))).toEqual(result);
+    if (!('request' in result)) throw new Error(result.missing);
+    expect(formToRequest(requestToForm(result.request))).toEqual(result);
   }
 });
 
 test('OS packages need signing keys if they come from the network, but not from an ISO image', () => {
   const dvd = { ...emptySystem('debian12'), repositories: '/media/a.iso\n/media/b.iso', isoSums: '/media/SHA256SUMS' };
   expect(formToRequest({ ...filled, systems: [dvd] })).toMatchObject({
-    order: { systems: [{ repositories: ['/media/a.iso', '/media/b.iso'], isoSums: ['/media/SHA256SUMS'] }] },
+    request: { systems: [{ repositories: ['/media/a.iso', '/media/b.iso'], isoSums: ['/media/SHA256SUMS'] }] },
   });
   const both = { ...dvd, repositories: '/media/a.iso\ndeb https://deb.example.com/debian bookworm main' };
-  expect(formToRequest({ ...filled, systems: [both] })).toEqual({ lacks: 'systems' });
+  expect(formToRequest({ ...filled, systems: [both] })).toEqual({ missing: 'systems' });
 });
 
 test.each([
@@ -57,9 +57,9 @@ test.each([
   ['no architecture', { archs: [] }, 'archs'],
   ['packages without a system', { systems: [] }, 'systems'],
   ['packages without the keys of their repositories', { systems: [{ ...debian, keys: '' }] }, 'systems'],
-  ['an invalid package name', { packages: 'a b' }, 'order'],
+  ['an invalid package name', { packages: 'a b' }, 'invalid'],
 ] as const)('with %s, the form reports what is missing', (_, change: Partial<RequestForm>, missing) => {
-  expect(formToRequest({ ...filled, ...change })).toEqual({ lacks: missing });
+  expect(formToRequest({ ...filled, ...change })).toEqual({ missing });
 });
 
 test('the inventory of a site fills in the form; its systems are used only if it requests packages', () => {
@@ -75,7 +75,7 @@ test('the inventory of a site fills in the form; its systems are used only if it
     systems: [{ system: 'rocky9', repositories: '', keys: '' }],
   });
   const form = { ...filled, ...inventoryToForm({ ...siteInventory, packages: ['chrony', 'rocky9/socat'] }) };
-  expect(formToRequest(form)).toEqual({ lacks: 'systems' });
+  expect(formToRequest(form)).toEqual({ missing: 'systems' });
 });
 
 test('the newest version is selected by default', () => {

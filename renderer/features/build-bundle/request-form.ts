@@ -72,7 +72,7 @@ export const emptyForm: RequestForm = {
 };
 
 /** Why the form is not complete yet. */
-export type MissingInput = 'out' | 'archs' | 'manifest' | 'systems' | 'order';
+export type MissingInput = 'out' | 'archs' | 'manifest' | 'systems' | 'invalid';
 
 /** The entries of a list, one on each line. */
 export const splitLines = (text: string): string[] =>
@@ -95,15 +95,15 @@ export const validateFormFields = ({ kubernetes, proxy, mirrors }: Pick<RequestF
 });
 
 /** Converts the form into a build request, or reports what is missing. */
-export function formToRequest(form: RequestForm): { readonly order: BundleRequest } | { readonly lacks: MissingInput } {
+export function formToRequest(form: RequestForm): { readonly request: BundleRequest } | { readonly missing: MissingInput } {
   const { out, key, split, systems, packages, mirrors, proxy, images, charts, files, archs, kubernetes, network, registry } =
     form;
-  if (archs.length === 0) return { lacks: 'archs' };
-  if (out.trim() === '') return { lacks: 'out' };
-  if (network === 'manifest' && splitLines(files).length === 0) return { lacks: 'manifest' };
+  if (archs.length === 0) return { missing: 'archs' };
+  if (out.trim() === '') return { missing: 'out' };
+  if (network === 'manifest' && splitLines(files).length === 0) return { missing: 'manifest' };
   const packageNames = splitLines(packages.replaceAll(',', '\n'));
-  if (packageNames.length > 0 && (systems.length === 0 || systems.some(isMissingKeys))) return { lacks: 'systems' };
-  if (validateFormFields(form).mirror !== undefined) return { lacks: 'order' };
+  if (packageNames.length > 0 && (systems.length === 0 || systems.some(isMissingKeys))) return { missing: 'systems' };
+  if (validateFormFields(form).mirror !== undefined) return { missing: 'invalid' };
   const size = splitSizes[split];
   const { data } = bundleRequest.safeParse({
     kubernetes: kubernetes.trim(),
@@ -129,7 +129,7 @@ export function formToRequest(form: RequestForm): { readonly order: BundleReques
     ...(size !== undefined && { split: size }),
     ...(key.trim() !== '' && { key: key.trim() }),
   });
-  return data ? { order: data } : { lacks: 'order' };
+  return data ? { request: data } : { missing: 'invalid' };
 }
 
 /** The fields that a site's inventory fills in. OS packages are included only if the inventory requests some. */

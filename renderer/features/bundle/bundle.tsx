@@ -91,7 +91,7 @@ function Verification({ verified, onRetry }: { readonly verified: BundleVerifica
   const messages = useMessages(wizardMessages);
   const language = useLanguage();
   switch (verified.state) {
-    case 'sound':
+    case 'valid':
       return (
         <div className="banner ok" role="status">
           <strong>{messages.verified}</strong>
@@ -99,7 +99,7 @@ function Verification({ verified, onRetry }: { readonly verified: BundleVerifica
       );
     case 'failed':
       return <ProblemList problems={verified.problems} retry={onRetry} />;
-    case 'going-on': {
+    case 'verifying': {
       const text = messages.verifying(formatByteSize(verified.done, language), formatByteSize(verified.total, language));
       return (
         <div className="banner run verification">

@@ -70,7 +70,7 @@ export function Checks() {
   const unreachableCount = uncheckedHosts.filter((name) => hosts.get(name)?.state === 'failed').length;
   const unprobedCount = uncheckedHosts.length - unreachableCount;
   const fixes = useMemo(() => {
-    const facts = [...hosts].flatMap(([name, host]) => (host.state === 'known' ? [[name, host.facts] as const] : []));
+    const facts = [...hosts].flatMap(([name, host]) => (host.state === 'probed' ? [[name, host.facts] as const] : []));
     return suggestFixes(findings, draft, new Map(facts));
   }, [findings, draft, hosts]);
   const canContinue = spec !== undefined && bundle.state === 'open' && missingHosts.length === 0 && blockers.length === 0;

@@ -68,7 +68,7 @@ export function ConnectionMatrix({
         </TablePanel>
       </div>
       {matrix.details.length > 0 && (
-        <TablePanel title={messages.details} headers={messages.heads} rows={matrix.details}>
+        <TablePanel title={messages.details} headers={messages.headers} rows={matrix.details}>
           {([from, to, what, result], index) => (
             <tr key={index}>
               <td className="mono whole">{from}</td>

@@ -23,7 +23,7 @@ export function DraftErrors({ problems: allProblems }: { readonly problems: read
     return name === '' ? address : name;
   };
   const messageFor = (problem: Problem) => (isMissing(problem) ? messages.missing : describeProblem(problem, language));
-  const lines = groupByKey(problems, ({ problem, places }) => [messageFor(problem), places.map(({ field }) => field)]);
+  const lines = groupByKey(problems, ({ problem, locations }) => [messageFor(problem), locations.map(({ field }) => field)]);
   const { visibleRows, filter, showMore } = useLongList(lines);
   return (
     <Panel title={messages.draftErrors(problems.length)} headerExtra={filter} flush>
@@ -54,7 +54,7 @@ export function DraftErrors({ problems: allProblems }: { readonly problems: read
 /** The distinct fields of a table row. */
 const distinctFields = (line: readonly FieldProblem[]): readonly FieldLocation[] =>
   groupByKey(
-    line.flatMap(({ places }) => places),
+    line.flatMap(({ locations }) => locations),
     ({ field, node }) => [field, node],
   ).map(([location]) => location);
 

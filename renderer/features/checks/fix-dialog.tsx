@@ -84,7 +84,7 @@ type Messages = typeof checksMessages.en;
 /** The settings that will change. The list is never truncated, because they are confirmed together. */
 function DraftFixTable({ fixes }: { readonly fixes: readonly DraftFix[] }) {
   const messages = useMessages(checksMessages);
-  const { visibleRows, filter, showMore } = useLongList(fixes, { first: fixes.length });
+  const { visibleRows, filter, showMore } = useLongList(fixes, { limit: fixes.length });
   const formatValue = ({ what }: DraftFix, value: string) => (value === '' ? messages.none : valueLabel(messages, what, value));
   return (
     <>

@@ -14,5 +14,5 @@ test('a pod CIDR that contains the node addresses is reported once, on the CIDR 
   });
   const problems = 'problems' in result ? result.problems : [];
   expect(problems).toHaveLength(4);
-  expect(mergeByCause(problems).map(({ places }) => places.map(({ field }) => field))).toEqual([['network.podSubnet']]);
+  expect(mergeByCause(problems).map(({ locations }) => locations.map(({ field }) => field))).toEqual([['network.podSubnet']]);
 });

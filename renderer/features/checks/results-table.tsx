@@ -38,17 +38,19 @@ export function CheckResultsTable({
       headers={[byHost ? messages.host : messages.check, messages.result, '']}
       rows={rows}
       urgency={({ result }) => resultUrgency(result)}
-      first={listedChecks.length}
-      getSearchText={({ name, result, about }) => [checkName(name), messages.results[result], ...about.map(checkName)].join(' ')}
+      limit={listedChecks.length}
+      getSearchText={({ name, result, subjects }) =>
+        [checkName(name), messages.results[result], ...subjects.map(checkName)].join(' ')
+      }
     >
-      {({ name, result, about }) => (
+      {({ name, result, subjects }) => (
         <tr key={name}>
           <td className={byHost ? 'mono whole' : 'whole'}>{byHost ? name : checkName(name)}</td>
           <td className="whole">
             <span className={tones[result]}>{messages.results[result]}</span>
           </td>
           <td className={byHost ? 'rest' : 'rest mono'}>
-            {about.map((subject) => (byHost ? checkName(subject) : subject)).join(byHost ? ' · ' : ' ')}
+            {subjects.map((subject) => (byHost ? checkName(subject) : subject)).join(byHost ? ' · ' : ' ')}
           </td>
         </tr>
       )}

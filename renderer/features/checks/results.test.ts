@@ -12,12 +12,12 @@ const findings = [
 test('a check reports its most severe result and the affected hosts; other checks and hosts pass', () => {
   const { checks, hosts } = summariseChecks(findings, [], { checks: ['bundle', 'time'], hosts: ['m1', 'w1', 'w2'] });
   expect(checks).toEqual([
-    { name: 'bundle', result: 'passed', about: [] },
-    { name: 'time', result: 'blocker', about: ['w1', 'w2'] },
+    { name: 'bundle', result: 'passed', subjects: [] },
+    { name: 'time', result: 'blocker', subjects: ['w1', 'w2'] },
   ]);
   expect(hosts).toEqual([
-    { name: 'm1', result: 'passed', about: [] },
-    { name: 'w1', result: 'warning', about: ['time'] },
-    { name: 'w2', result: 'blocker', about: ['time'] },
+    { name: 'm1', result: 'passed', subjects: [] },
+    { name: 'w1', result: 'warning', subjects: ['time'] },
+    { name: 'w2', result: 'blocker', subjects: ['time'] },
   ]);
 });

@@ -11,7 +11,7 @@ export interface CheckSummary {
   readonly name: string;
   readonly result: 'passed' | EffectiveSeverity;
   /** The hosts on which a check found something, or the checks that found something on a host. */
-  readonly about: readonly string[];
+  readonly subjects: readonly string[];
 }
 
 const bySeverity: readonly CheckSummary['result'][] = ['blocker', 'warning', 'accepted'];
@@ -34,7 +34,7 @@ export function summariseChecks(
     return {
       name,
       result: bySeverity.find((severity) => severities.some((one) => one === severity)) ?? 'passed',
-      about: [...new Set(matching.flatMap((one) => getSubject(one) ?? []))],
+      subjects: [...new Set(matching.flatMap((one) => getSubject(one) ?? []))],
     };
   };
   return {

@@ -24,7 +24,7 @@ export function CertificateExpirySummary({ certificates }: { readonly certificat
   const language = useLanguage();
   const [now] = useState(() => Date.now());
   const [showAll, setShowAll] = useState(false);
-  if (showAll) return <CertificatesTable certificates={certificates} first={certificates.length} />;
+  if (showAll) return <CertificatesTable certificates={certificates} limit={certificates.length} />;
   const purposeLabel = (name: string) => {
     const purpose = findCertificatePurpose(name);
     return purpose === undefined ? name : purposeLabels[purpose];
@@ -51,18 +51,18 @@ export function CertificateExpirySummary({ certificates }: { readonly certificat
         <tbody>
           {groupByExpiry(certificates)
             .slice(0, maxDates)
-            .map(({ end, ending }) => {
-              const daysLeft = daysUntil(end, now);
+            .map(({ expiresAt, certificates }) => {
+              const daysLeft = daysUntil(expiresAt, now);
               return (
-                <tr key={end}>
-                  <td className="number">{formatDay(end, language)}</td>
+                <tr key={expiresAt}>
+                  <td className="number">{formatDay(expiresAt, language)}</td>
                   <td>
                     <span className={`chip ${daysLeft < 0 ? 'bad' : daysLeft < expiryWarningDays ? 'warn' : ''}`}>
                       {messages.days(daysLeft)}
                     </span>
                   </td>
-                  <td className="right number">{ending.length}</td>
-                  <td>{[...new Set(ending.map(({ name }) => purposeLabel(name)))].join(' · ')}</td>
+                  <td className="right number">{certificates.length}</td>
+                  <td>{[...new Set(certificates.map(({ name }) => purposeLabel(name)))].join(' · ')}</td>
                 </tr>
               );
             })}

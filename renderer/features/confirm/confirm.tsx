@@ -187,7 +187,7 @@ function PlanPreview() {
           <ProblemList problems={preview.problems} retry={replan} />
         ))}
       <CleanRemovedHostsButton problems={isRefused ? preview.problems : []} />
-      {specText !== '' && currentPlan === undefined && !isRefused && <Loading label={`${messages.doing[activity]}…`} />}
+      {specText !== '' && currentPlan === undefined && !isRefused && <Loading label={`${messages.activities[activity]}…`} />}
       {currentPlan !== undefined && currentPlan.steps.every(({ satisfied }) => satisfied) && (
         <EmptyState title={messages.nothingToDo} />
       )}

@@ -48,8 +48,8 @@ function Remedy({
       {text}
     </Button>
   );
-  const button = (text: string, flow: Parameters<typeof OperationButton>[0]['flow']) => (
-    <OperationButton variant={variant} flow={flow}>
+  const button = (text: string, buildRequest: Parameters<typeof OperationButton>[0]['buildRequest']) => (
+    <OperationButton variant={variant} buildRequest={buildRequest}>
       {text}
     </OperationButton>
   );

@@ -41,7 +41,7 @@ export function Backups() {
           <OperationButton
             variant="filled"
             disabled={status !== undefined && !isAllowedInState(status.state.kind, 'back-up')}
-            flow={(name) => ({ operation: 'back-up', name })}
+            buildRequest={(name) => ({ operation: 'back-up', name })}
           >
             {operationButtonLabel('back-up', language)}
           </OperationButton>
@@ -73,7 +73,7 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
       headerExtra={
         <span className="buttons">
           {latest && (
-            <OperationButton flow={(name) => ({ operation: 'back-up', name, fetch: true })}>
+            <OperationButton buildRequest={(name) => ({ operation: 'back-up', name, fetch: true })}>
               {statusLabels.fetchBackup}
             </OperationButton>
           )}
@@ -151,7 +151,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
               {mayRestore && !isOlderMinor(kubernetes) && (
                 <OperationButton
                   label={`${restoreLabel} ${formatTimestamp(at)}`}
-                  flow={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
+                  buildRequest={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
                 >
                   {restoreLabel}
                 </OperationButton>
@@ -160,7 +160,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
                 <OperationButton
                   variant="outline"
                   label={`${messages.rollBack.offer} ${formatTimestamp(at)}`}
-                  flow={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
+                  buildRequest={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
                 >
                   {messages.rollBack.offer}
                 </OperationButton>

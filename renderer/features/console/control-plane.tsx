@@ -31,7 +31,9 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
       title={messages.controlPlane}
       headerExtra={
         isAllowedInState(state.kind, 'defrag') && (
-          <OperationButton flow={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>{defragLabel}</OperationButton>
+          <OperationButton buildRequest={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>
+            {defragLabel}
+          </OperationButton>
         )
       }
       intro={
@@ -43,7 +45,7 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
                 <br />
                 <span className="mono">{endpointHost.host}</span>{' '}
                 <StatusLabel tone={toneFor(endpointHost.pool.length === apiServers.length, endpointHost.state)}>
-                  {declarationOfHost(endpointHost.host).words.status(endpointHost)[language]}
+                  {declarationOfHost(endpointHost.host).labels.status(endpointHost)[language]}
                 </StatusLabel>
               </span>
             ))}

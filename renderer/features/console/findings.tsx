@@ -50,8 +50,8 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
   const [{ severity, problem }] = group;
   const { what, found, expected, remedies } = explainForUi(problem, language);
   const [recognised] = useCauses(problem);
-  // a cause's `todo` has its remedies; 'window' below selects their wording for the UI instead of the CLI
-  const cause = recognised?.cause.messages[language](...recognised.named);
+  // 'window' selects the remedies' wording for the UI instead of the CLI
+  const cause = recognised?.cause.messages[language](...recognised.captures);
   // etcd's problems state the consequence in `found`
   const [observed, consequence] = problem.code.startsWith('etcd.') ? ['', found] : [found, expected];
   return (
@@ -72,7 +72,7 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
         <Prose text={consequence} />
       </td>
       <td>
-        {[...new Set([...remedies, ...selectMessages('window', cause?.todo ?? [])])].map((remedy) => (
+        {[...new Set([...remedies, ...selectMessages('window', cause?.remedies ?? [])])].map((remedy) => (
           <div key={remedy}>
             <Prose text={remedy} />
           </div>
@@ -85,7 +85,7 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
 function Hosts({ names }: { readonly names: readonly string[] }) {
   const dir = useCluster(({ summary }) => summary.dir);
   const status = useLiveStatus().snapshot?.status;
-  const { visibleRows, filter, showMore } = useLongList(names, { first: 3 });
+  const { visibleRows, filter, showMore } = useLongList(names, { limit: 3 });
   // a host that only serves the endpoint is not a node, so it has no details page
   const hasPage = (host: string): boolean =>
     status === undefined || endpointHostStatuses(status).every((one) => one.host !== host);

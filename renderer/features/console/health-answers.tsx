@@ -37,7 +37,8 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
           <ul>
             {remainingMasters.map(({ host, survives: answer, lacks: missingParts }) => (
               <li key={host}>
-                <span className="mono">{host}</span> {messages.without[answer](formatMissingComponents(missingParts, language))}
+                <span className="mono">{host}</span>{' '}
+                {messages.masterLoss[answer](formatMissingComponents(missingParts, language))}
               </li>
             ))}
           </ul>

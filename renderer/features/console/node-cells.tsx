@@ -9,13 +9,13 @@ import { severityTones } from './tones.ts';
 
 type Usage = HostStatus['usage'];
 
-export function NodeStateLabel({ row: { state, isCordoned, faults } }: { readonly row: NodeRow }) {
+export function NodeStateLabel({ row: { state, isCordoned, findings } }: { readonly row: NodeRow }) {
   const messages = useMessages(consoleMessages).nodes;
   return (
     <>
       <StatusLabel tone={nodeTones[state]}>{messages.states[state]}</StatusLabel>{' '}
       {isCordoned && <StatusLabel tone="warn">{messages.cordoned}</StatusLabel>}{' '}
-      {faults && <StatusLabel tone={severityTones[faults.severity]}>{messages.findings(faults.count)}</StatusLabel>}
+      {findings && <StatusLabel tone={severityTones[findings.severity]}>{messages.findings(findings.count)}</StatusLabel>}
     </>
   );
 }

@@ -12,7 +12,7 @@ export interface NodeRow extends HostStatus {
   /** Whether the host is gone or was reinstalled, so that the node can only be replaced or removed. */
   readonly isLost: boolean;
   /** The highest severity and the number of the node's findings, excluding advice. */
-  readonly faults: { readonly severity: HealthFinding['severity']; readonly count: number } | undefined;
+  readonly findings: { readonly severity: HealthFinding['severity']; readonly count: number } | undefined;
 }
 
 export function buildNodeRows(status: ClusterStatus): NodeRow[] {
@@ -43,7 +43,7 @@ export function buildNodeRows(status: ClusterStatus): NodeRow[] {
       version: nodeObject?.version,
       isCordoned: nodeObject?.cordoned === true,
       isLost: lostHostNames.has(host.name),
-      faults: worst && { severity: worst.severity, count: hostFindings.length },
+      findings: worst && { severity: worst.severity, count: hostFindings.length },
     };
   });
 }

@@ -50,21 +50,21 @@ function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: {
   return (
     <span className="buttons">
       {isLost ? (
-        <OperationButton flow={() => ({ operation: 'replace', node: name })}>{replace}</OperationButton>
+        <OperationButton buildRequest={() => ({ operation: 'replace', node: name })}>{replace}</OperationButton>
       ) : (
         <>
           {([isCordoned ? 'uncordon' : 'cordon', 'drain'] as const).map((action) => (
-            <OperationButton key={action} flow={() => ({ operation: 'node-maintenance', action, nodes })}>
+            <OperationButton key={action} buildRequest={() => ({ operation: 'node-maintenance', action, nodes })}>
               {messages[action]}
             </OperationButton>
           ))}
-          <OperationButton flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes })}>
+          <OperationButton buildRequest={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes })}>
             {operationButtonLabel('reboot', language)}
           </OperationButton>
         </>
       )}
       {/* 'leave' removes the node; with `gone`, its unreachable host is not cleaned, as the dialog explains */}
-      <OperationButton variant="outline" flow={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
+      <OperationButton variant="outline" buildRequest={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
         {operationButtonLabel('leave', language)}
       </OperationButton>
     </span>

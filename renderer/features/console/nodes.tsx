@@ -28,10 +28,13 @@ export function NodeStatus() {
       title={title}
       headerExtra={
         <span className="buttons">
-          <OperationButton disabled={isDown} flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}>
+          <OperationButton
+            disabled={isDown}
+            buildRequest={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}
+          >
             {messages.nodes.rebootAll}
           </OperationButton>
-          <OperationButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
+          <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
             {messages.add.offer}
           </OperationButton>
         </span>
@@ -70,8 +73,8 @@ function Table({ status }: { readonly status: ClusterStatus }) {
           getSearchText={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
             [name, hostname, address, nodeAddress, ...roles, messages.states[state]].join(' ')
           }
-          urgency={({ state, isCordoned, faults }) =>
-            ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned) + (faults ? 2 : 0)
+          urgency={({ state, isCordoned, findings }) =>
+            ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned) + (findings ? 2 : 0)
           }
         >
           {(row) => <Row key={row.name} dir={dir} row={row} />}

@@ -4,15 +4,15 @@ import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import type { Flow } from '../../store/cluster.ts';
 import { useOpenDialog } from '../../store/use-cluster.tsx';
 
-/** A button that opens an operation's dialog. `flow` receives the current time, formatted like a backup's name. */
+/** A button that opens an operation's dialog. `buildRequest` receives the current time, formatted like a backup's name. */
 export function OperationButton({
-  flow,
+  buildRequest,
   variant = 'default',
   label,
   disabled = false,
   children,
 }: {
-  readonly flow: (now: string) => Flow;
+  readonly buildRequest: (now: string) => Flow;
   /** `outline` marks a destructive action. */
   readonly variant?: 'default' | 'filled' | 'outline';
   readonly label?: string;
@@ -27,7 +27,7 @@ export function OperationButton({
       {...(variant === 'outline' && { color: 'red' })}
       aria-label={label}
       disabled={disabled || !openDialog}
-      onClick={() => openDialog?.(flow(formatBackupName(new Date())))}
+      onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}
     >
       {children}
     </Button>

@@ -73,16 +73,19 @@ export function Overview() {
         <span className="buttons">
           {isDeployed && (
             <>
-              <OperationButton disabled={status !== undefined && !mayRepair(status)} flow={() => ({ operation: 'repair' })}>
+              <OperationButton
+                disabled={status !== undefined && !mayRepair(status)}
+                buildRequest={() => ({ operation: 'repair' })}
+              >
                 {consoleLabels.repair}
               </OperationButton>
               <OperationButton
                 disabled={status !== undefined && !isAllowedInState(status.state.kind, 'back-up')}
-                flow={(name) => ({ operation: 'back-up', name })}
+                buildRequest={(name) => ({ operation: 'back-up', name })}
               >
                 {operationButtonLabel('back-up', language)}
               </OperationButton>
-              <OperationButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
+              <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
                 {consoleLabels.add.offer}
               </OperationButton>
             </>
@@ -163,13 +166,13 @@ function StatusPanels({ status }: { readonly status: ClusterStatus }) {
             ({ button, allowedIn }) =>
               button &&
               (button.shownIn ?? allowedIn).includes(kind) && (
-                <OperationButton key={button.request.operation} flow={() => button.request}>
+                <OperationButton key={button.request.operation} buildRequest={() => button.request}>
                   {operationButtonLabel(button.request.operation, language)}
                 </OperationButton>
               ),
           )}
           {isAllowedInState(kind, 'reset') && (
-            <OperationButton variant="outline" flow={() => ({ operation: 'reset', cluster: name })}>
+            <OperationButton variant="outline" buildRequest={() => ({ operation: 'reset', cluster: name })}>
               {operationButtonLabel('reset', language)}
             </OperationButton>
           )}

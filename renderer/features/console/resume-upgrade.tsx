@@ -11,7 +11,7 @@ export function ResumeUpgrade({ variant }: { readonly variant: 'filled' | 'defau
   return (
     <OperationButton
       variant={variant}
-      flow={() => ({ operation: 'upgrade', bundle: condition.bundle, services: condition.services, accepted: [] })}
+      buildRequest={() => ({ operation: 'upgrade', bundle: condition.bundle, services: condition.services, accepted: [] })}
     >
       {messages.resumeUpgrade}
     </OperationButton>

@@ -63,9 +63,9 @@ function ObservedState({
   const language = useLanguage();
   // 'standing' means running; 'begun' and 'founded' are an unfinished deployment, before and after `kubeadm init` started
   const displayState = deriveDisplayState(status);
-  const [explanation, nextAction] = messages.says[displayState];
+  const [explanation, nextAction] = messages.stateExplanations[displayState];
   const { health } = status;
-  const { word: label, tone } = statusHeadline(status, language);
+  const { label, tone } = statusHeadline(status, language);
   const now = useNow(true);
   const running = useCluster(({ summary }) => summary.stage === 'running');
   const dir = useCluster(({ summary }) => summary.dir);

@@ -31,7 +31,7 @@ test('every state has a name, an explanation and a suggested action, in both lan
   expect(kinds).toHaveLength(8);
   for (const language of ['en', 'zh'] as const) {
     for (const kind of [...kinds, 'founded', 'unhealthy']) expect(clusterStateLabels[language][kind]).toBeTruthy();
-    for (const texts of Object.values(statusPageMessages[language].says))
+    for (const texts of Object.values(statusPageMessages[language].stateExplanations))
       expect(texts.every((text) => text.length > 3)).toBe(true);
   }
 });
@@ -39,10 +39,10 @@ test('every state has a name, an explanation and a suggested action, in both lan
 test('only the verdict healthy is green', () => {
   const verdicts = ['healthy', 'at-risk', 'unknown', 'failing'] as const;
   expect(verdicts.map((verdict) => statusHeadline({ ...healthyStatus, health: { ...health, verdict } }, 'en'))).toEqual([
-    { word: 'healthy', tone: 'ok' },
-    { word: 'at risk', tone: 'warn' },
-    { word: 'unknown', tone: 'warn' },
-    { word: 'unhealthy', tone: 'bad' },
+    { label: 'healthy', tone: 'ok' },
+    { label: 'at risk', tone: 'warn' },
+    { label: 'unknown', tone: 'warn' },
+    { label: 'unhealthy', tone: 'bad' },
   ]);
   expect(statusHeadline({ ...healthyStatus, health: undefined }, 'en').tone).toBe('warn');
 });
@@ -50,11 +50,11 @@ test('only the verdict healthy is green', () => {
 test('an unresponsive cluster is shown as unavailable only if the health check saw it fail', () => {
   const unresponsive = inState({ kind: 'silent', said: [] });
   expect(statusHeadline({ ...unresponsive, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({
-    word: 'unavailable',
+    label: 'unavailable',
     tone: 'bad',
   });
   expect(statusHeadline({ ...unresponsive, health: { ...health, verdict: 'unknown' } }, 'en')).toEqual({
-    word: 'unknown',
+    label: 'unknown',
     tone: 'warn',
   });
 });
@@ -66,7 +66,7 @@ const withFinding = (severity: HealthFinding['severity'], findingProblem: Health
 
 test('a Ready node with a full disk is flagged in the table and in the topology diagram', () => {
   const status = withFinding('critical', problem('health.disk-low', { path: '/', free: 0, size: 80e9 }));
-  expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', faults: { severity: 'critical', count: 1 } }]);
+  expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', findings: { severity: 'critical', count: 1 } }]);
   expect(topologyFromStatus(status, '').nodes).toMatchObject([{ state: 'bad' }]);
 });
 
@@ -74,7 +74,7 @@ test.each(['login', 'host-key'] as const)('a Ready node does not count as lost w
   const hosts = [{ name: 'm1', address: '10.0.0.11', reached: false, belongs: 'unknown' as const }];
   const state: ClusterState = { kind: 'degraded', away: [{ host: 'm1', how: 'unreached' }] };
   const status = { ...withFinding('unknown', problem('health.login-refused', { reason })), hosts, state };
-  expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, faults: { severity: 'unknown' } }]);
+  expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, findings: { severity: 'unknown' } }]);
 });
 
 test('an unfinished deployment is shown differently depending on whether it may have left data', () => {

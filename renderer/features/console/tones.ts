@@ -46,13 +46,13 @@ export function isCoveredByVerdict(status: ClusterStatus): boolean {
 }
 
 /** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green. */
-export function statusHeadline(status: ClusterStatus, language: Language): { readonly word: string; readonly tone: Tone } {
+export function statusHeadline(status: ClusterStatus, language: Language): { readonly label: string; readonly tone: Tone } {
   const displayState = deriveDisplayState(status);
   const { verdict } = status.health ?? {};
   if (verdict && isCoveredByVerdict(status))
-    return { word: healthLabels[language].verdicts[verdict], tone: verdictTones[verdict] };
+    return { label: healthLabels[language].verdicts[verdict], tone: verdictTones[verdict] };
   const tone = verdict === 'failing' && displayState !== 'shut-down' ? 'bad' : tones[displayState];
-  return { word: clusterStateLabels[language][displayState] ?? displayState, tone };
+  return { label: clusterStateLabels[language][displayState] ?? displayState, tone };
 }
 
 /** Whether the components should be responding: not before the deployment has finished, nor after a shutdown. */

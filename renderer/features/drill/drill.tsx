@@ -88,7 +88,7 @@ function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly di
           <OperationButton
             variant="filled"
             disabled={disabled || !areValidServiceNames(services) || (faults.length === 0 && hostFault === 'none')}
-            flow={(requestedAt) => ({
+            buildRequest={(requestedAt) => ({
               operation: 'drill',
               ordered: requestedAt,
               faults,

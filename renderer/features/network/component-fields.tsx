@@ -27,10 +27,10 @@ export function ComponentFields({
 }) {
   const language = useLanguage();
   const immutableProps = useImmutableFieldProps();
-  const fields = fieldsOf(component).flatMap((field): [Field, NonNullable<Field['words']>][] =>
-    field.words !== undefined && (field.words.advanced ?? false) === advanced ? [[field, field.words]] : [],
+  const fields = fieldsOf(component).flatMap((field): [Field, NonNullable<Field['labels']>][] =>
+    field.labels !== undefined && (field.labels.advanced ?? false) === advanced ? [[field, field.labels]] : [],
   );
-  return fields.map(([{ key, type, usual: defaultValue, choices }, { label, hint, choices: choiceLabels }]) =>
+  return fields.map(([{ key, type, defaultValue, choices }, { label, hint, choices: choiceLabels }]) =>
     type === 'choice' ? (
       <Select
         key={key}

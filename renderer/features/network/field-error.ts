@@ -88,15 +88,15 @@ function unquote(found: string): string | undefined {
 }
 
 function describeMistake(mistake: InputMistake, isPath: boolean, messages: Messages): string {
-  switch (mistake.is) {
-    case 'too-much':
+  switch (mistake.kind) {
+    case 'extra-part':
       return messages.leaveOut(mistake.part);
     case 'no-prefix':
       return messages.noPrefix;
     case 'host-bits':
-      return messages.hostBits(mistake.meant);
+      return messages.hostBits(mistake.suggestion);
     case 'reversed':
-      return messages.reversed(mistake.meant);
+      return messages.reversed(mistake.suggestion);
     case 'whole-disk':
       return messages.wholeDisk;
     case 'characters':
@@ -106,6 +106,6 @@ function describeMistake(mistake: InputMistake, isPath: boolean, messages: Messa
     case 'capitals':
     case 'relative':
     case 'dots':
-      return messages[mistake.is];
+      return messages[mistake.kind];
   }
 }

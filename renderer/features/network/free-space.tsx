@@ -16,7 +16,7 @@ export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly ho
   const rows = draft.nodes
     .flatMap((node) => {
       const host = hosts.get(node.name);
-      if (host?.state !== 'known') return [];
+      if (host?.state !== 'probed') return [];
       const [nodeRoot, clusterRoot] = [normalizePathInput(node.storageRoot), normalizePathInput(draft.storage.root)];
       const clusterDirectory =
         normalizePathInput(draft.storage.containerd) ||

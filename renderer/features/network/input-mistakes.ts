@@ -3,9 +3,9 @@ import type { Format } from '../../../shared/model/format.ts';
 
 /** Common mistakes in a typed value that can be explained better than by its expected format. */
 export type InputMistake =
-  | { readonly is: 'too-much'; readonly part: string }
-  | { readonly is: 'ipv6' | 'no-prefix' | 'numbers' | 'capitals' | 'characters' | 'relative' | 'whole-disk' | 'dots' }
-  | { readonly is: 'host-bits' | 'reversed'; readonly meant: string };
+  | { readonly kind: 'extra-part'; readonly part: string }
+  | { readonly kind: 'ipv6' | 'no-prefix' | 'numbers' | 'capitals' | 'characters' | 'relative' | 'whole-disk' | 'dots' }
+  | { readonly kind: 'host-bits' | 'reversed'; readonly suggestion: string };
 
 /** Finds a common mistake in a value; undefined if there is none, so that the expected format is shown instead. */
 export function diagnoseInput(format: Format, value: string): InputMistake | undefined {
@@ -22,7 +22,7 @@ export function diagnoseInput(format: Format, value: string): InputMistake | und
     case 'portRange': {
       const [, from, to] = /^(\d+)-(\d+)$/.exec(value) ?? [];
       const isReversed = from !== undefined && to !== undefined && Number(from) > Number(to) && Number(from) <= 65_535;
-      return isReversed ? { is: 'reversed', meant: `${to}-${from}` } : undefined;
+      return isReversed ? { kind: 'reversed', suggestion: `${to}-${from}` } : undefined;
     }
     default:
       return undefined;
@@ -33,29 +33,29 @@ const isIpv6 = (value: string): boolean => ipaddr.IPv6.isValid(value.replace(/^\
 
 function diagnoseHost(value: string): InputMistake | undefined {
   const [part] = /^[a-z]+:\/\//i.exec(value) ?? /\/.*$/.exec(value) ?? [];
-  if (part !== undefined) return { is: 'too-much', part };
-  if (isIpv6(value)) return { is: 'ipv6' };
+  if (part !== undefined) return { kind: 'extra-part', part };
+  if (isIpv6(value)) return { kind: 'ipv6' };
   const [port] = /:\d*$/.exec(value) ?? [];
-  if (port !== undefined) return { is: 'too-much', part: port };
-  return /^[\d.]+$/.test(value) ? { is: 'numbers' } : undefined;
+  if (port !== undefined) return { kind: 'extra-part', part: port };
+  return /^[\d.]+$/.test(value) ? { kind: 'numbers' } : undefined;
 }
 
 function diagnoseCidr(value: string): InputMistake | undefined {
-  if (isIpv6(value)) return { is: 'ipv6' };
-  if (ipaddr.IPv4.isValidFourPartDecimal(value)) return { is: 'no-prefix' };
+  if (isIpv6(value)) return { kind: 'ipv6' };
+  if (ipaddr.IPv4.isValidFourPartDecimal(value)) return { kind: 'no-prefix' };
   if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(value)) return undefined;
   const [, prefix = ''] = value.split('/');
-  return { is: 'host-bits', meant: `${ipaddr.IPv4.networkAddressFromCIDR(value).toString()}/${prefix}` };
+  return { kind: 'host-bits', suggestion: `${ipaddr.IPv4.networkAddressFromCIDR(value).toString()}/${prefix}` };
 }
 
 function diagnosePath(value: string): InputMistake | undefined {
-  if (/^\/+$/.test(value)) return { is: 'whole-disk' };
-  if (!value.startsWith('/')) return { is: 'relative' };
-  if (/(^|\/)\.\.?(\/|$)/.test(value)) return { is: 'dots' };
+  if (/^\/+$/.test(value)) return { kind: 'whole-disk' };
+  if (!value.startsWith('/')) return { kind: 'relative' };
+  if (/(^|\/)\.\.?(\/|$)/.test(value)) return { kind: 'dots' };
   return diagnoseCharacters(value, /^[A-Za-z0-9._@%+=,/-]*$/);
 }
 
 function diagnoseCharacters(value: string, allowed: RegExp): InputMistake | undefined {
   if (allowed.test(value)) return undefined;
-  return { is: allowed.test(value.toLowerCase()) ? 'capitals' : 'characters' };
+  return { kind: allowed.test(value.toLowerCase()) ? 'capitals' : 'characters' };
 }

@@ -109,8 +109,8 @@ export function Network() {
           />
           {endpointChoice.extraHosts && (
             <DraftText
-              label={endpointChoice.extraHosts.words.field.label[language]}
-              hint={endpointChoice.extraHosts.words.field.hint[language]}
+              label={endpointChoice.extraHosts.labels.field.label[language]}
+              hint={endpointChoice.extraHosts.labels.field.hint[language]}
               value={endpoint[endpointHostsKey] ?? ''}
               errors={errors}
               fieldPath={`endpoint.${endpointHostsKey}`}
@@ -204,7 +204,9 @@ function useOverlaps(cidrs: Draft['network'], hosts: Hosts) {
       serviceSubnet: validCidr(serviceSubnet, defaultNetworks.serviceSubnet, '240.0.0.0/32'),
     };
     // `facts.cards` are the host's NICs
-    return [...hosts].flatMap(([name, host]) => (host.state === 'known' ? networkOverlaps(network, name, host.facts.cards) : []));
+    return [...hosts].flatMap(([name, host]) =>
+      host.state === 'probed' ? networkOverlaps(network, name, host.facts.cards) : [],
+    );
   }, [podSubnet, serviceSubnet, hosts]);
 }
 
@@ -235,6 +237,6 @@ const isFirstForItsNetwork = ({ params }: Problem, i: number, all: readonly Prob
 
 function ClockSkew({ hosts }: { readonly hosts: Hosts }) {
   const messages = useMessages(networkMessages);
-  const skews = [...hosts.values()].flatMap((host) => (host.state === 'known' ? [Math.abs(host.facts.skewMs)] : []));
+  const skews = [...hosts.values()].flatMap((host) => (host.state === 'probed' ? [Math.abs(host.facts.skewMs)] : []));
   return <p className="quiet">{skews.length === 0 ? messages.clocksPending : messages.skew(Math.max(...skews))}</p>;
 }

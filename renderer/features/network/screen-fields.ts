@@ -19,9 +19,9 @@ const advancedFields = new Set([
   ...['parent', 'more'],
   ...fieldsIn().map(({ draftField }) => draftField),
   ...networkChoices.flatMap((choice) =>
-    fieldsOf(choice).flatMap(({ key, words }) => (words?.advanced ? [`network.${key}`] : [])),
+    fieldsOf(choice).flatMap(({ key, labels }) => (labels?.advanced ? [`network.${key}`] : [])),
   ),
   ...endpointChoices.flatMap((choice) =>
-    fieldsOf(choice).flatMap(({ key, words }) => (words?.advanced ? [`endpoint.${key}`] : [])),
+    fieldsOf(choice).flatMap(({ key, labels }) => (labels?.advanced ? [`endpoint.${key}`] : [])),
   ),
 ]);

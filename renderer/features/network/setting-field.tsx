@@ -13,7 +13,7 @@ export const isCheckbox = ({ type, checked }: FormField): boolean => type === 'b
 /** The control of a setting, generated from its schema entry. */
 export function SettingField({
   field,
-  defaultValue = field.usual,
+  defaultValue = field.defaultValue,
   draft,
   edit,
   errors,

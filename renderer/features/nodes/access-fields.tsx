@@ -129,7 +129,7 @@ function Hop({
     value: hop[key],
     error: firstErrorText(shared.errors.get(`${shared.pathPrefix}.${key}`), language),
   });
-  const secrets = shared.secrets.filter(({ place }) => place.field === `${shared.pathPrefix}.auth`);
+  const secrets = shared.secrets.filter(({ location }) => location.field === `${shared.pathPrefix}.auth`);
   return (
     <>
       <TextInput

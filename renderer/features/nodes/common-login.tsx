@@ -21,7 +21,7 @@ export function CommonLogin({
   const bastion = useDraft((draft) => draft.bastion);
   const requiredSecrets = useRequiredSecrets();
   const secretsFor = (field: string) =>
-    requiredSecrets.filter(({ place }) => place.node === undefined && place.field.startsWith(`${field}.`));
+    requiredSecrets.filter(({ location }) => location.node === undefined && location.field.startsWith(`${field}.`));
   return (
     <Panel
       title={messages.login}

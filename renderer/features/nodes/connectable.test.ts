@@ -10,7 +10,7 @@ const nodes = [
   row('n2', { name: 'm2', address: '10.0.0.2' }),
   row('n3', { name: 'm3' }),
 ];
-const password = { name: 'ssh.password', use: 'password' as const, place: { field: 'access.auth' } };
+const password = { name: 'ssh.password', use: 'password' as const, location: { field: 'access.auth' } };
 const missing = [problem('import.no-nodes', { rows: 0 })];
 const errorsAt = (...places: string[]): FieldProblems => new Map(places.map((place) => [place, missing]));
 
@@ -28,6 +28,6 @@ test('skips nodes that were already tried or have an invalid address, and all no
 });
 
 test('a missing secret of one node affects only that node', () => {
-  const nodePassword = { ...password, name: 'node.n2.password', place: { field: 'access.auth', node: 'n2' } };
+  const nodePassword = { ...password, name: 'node.n2.password', location: { field: 'access.auth', node: 'n2' } };
   expect(findConnectableNodes(nodes, new Map(), errorsAt(), [nodePassword], new Set())).toEqual(['m1']);
 });

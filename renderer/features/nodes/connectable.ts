@@ -17,7 +17,7 @@ export function findConnectableNodes(
   requiredSecrets: readonly NeededSecret[],
   storedSecrets: ReadonlySet<string>,
 ): string[] {
-  const missing = requiredSecrets.filter(({ name }) => !storedSecrets.has(name)).map(({ place }) => place);
+  const missing = requiredSecrets.filter(({ name }) => !storedSecrets.has(name)).map(({ location }) => location);
   const isCommonLoginInvalid = ['access', 'bastion'].some((part) =>
     [...errors.keys()].some((path) => path === part || path.startsWith(`${part}.`)),
   );

@@ -11,8 +11,8 @@ export type FieldProblems = ReadonlyMap<string, readonly Problem[]>;
 /** Assigns problems to their fields. */
 export const groupProblemsByField = (problems: readonly FieldProblem[]): FieldProblems => {
   const grouped = new Map<string, Problem[]>();
-  for (const { problem, places } of problems)
-    for (const { field, node } of places) {
+  for (const { problem, locations } of problems)
+    for (const { field, node } of locations) {
       const key = node === undefined ? field : `${node}/${field}`;
       const existing = grouped.get(key);
       if (existing) existing.push(problem);

@@ -67,7 +67,7 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
   const columnName = columnAt(column);
   const expanded =
     columnName === 'name' || columnName === 'address' ? expandRange(text, limits.nodes - all.length + 1) : { all: [text] };
-  if ('wrong' in expanded || expanded.all.length < 2) all[row] = withText(node, columnName, text);
+  if ('error' in expanded || expanded.all.length < 2) all[row] = withText(node, columnName, text);
   else {
     // the rows for a range of addresses get names from the row's own range, or new ones
     const names = columnName === 'address' ? expandRange(node.name, limits.nodes) : { all: [] };

@@ -9,7 +9,7 @@ import { nodesMessages } from '../../locales/nodes.ts';
 import type { HostState } from '../../store/hosts.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
-const tones = { connecting: 'run', asking: 'warn', connected: 'run', known: 'ok', failed: 'bad' } as const;
+const tones = { connecting: 'run', prompting: 'warn', connected: 'run', probed: 'ok', failed: 'bad' } as const;
 
 /** The NIC with the node's address, or else the one of the default route. */
 const findNic = ({ cards: nics, defaultRoute }: HostFacts, address: string) =>
@@ -35,7 +35,7 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
       {host.state === 'failed' && (
         <TruncatedText text={host.problems.map((problem) => explainForUi(problem, language).what)[0] ?? ''} />
       )}
-      {host.state === 'known' && (
+      {host.state === 'probed' && (
         <TruncatedText
           text={messages.facts(
             shortName(host.facts.os.name),
@@ -63,7 +63,7 @@ const shortName = (os: string): string => os.replace(' GNU/Linux', '').replace(/
 export function HostDetails({ host, retry }: { readonly host: HostState | undefined; readonly retry: () => void }) {
   const messages = useMessages(nodesMessages);
   if (host === undefined) return <p className="quiet">{messages.neverTried}</p>;
-  if (host.state === 'known') return <Facts facts={host.facts} />;
+  if (host.state === 'probed') return <Facts facts={host.facts} />;
   if (host.state !== 'failed') return <p role="status">{messages.states[host.state]}…</p>;
   return (
     <>

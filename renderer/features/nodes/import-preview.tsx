@@ -93,7 +93,7 @@ function ImportProblems({ problems }: { readonly problems: readonly Problem[] })
 function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
   const messages = useMessages(nodesMessages);
   const columns = gridColumns.filter((column, i) => i < 3 || nodes.some((node) => node[column] !== ''));
-  const { visibleRows, filter, showMore } = useLongList(nodes, { first: maxRows });
+  const { visibleRows, filter, showMore } = useLongList(nodes, { limit: maxRows });
   return (
     <div className="found" tabIndex={0} role="region" aria-label={messages.table}>
       {filter}

@@ -48,14 +48,14 @@ export function Nodes() {
       // Failed hosts may be reachable with the new secret; a survey in progress may have started without it.
       const { hosts: latest, surveying: isSurveying, forgetHosts } = store.getState();
       if (isSurveying) survey(unprobedNodeNames(nodes, latest));
-      else forgetHosts([...latest].flatMap(([name, { state }]) => (state === 'known' ? [] : [name])));
+      else forgetHosts([...latest].flatMap(([name, { state }]) => (state === 'probed' ? [] : [name])));
     },
   };
   const requiredSecrets = useRequiredSecrets();
   const { nodes } = edits;
   useSelectLinkedNode(nodes, setCursor);
   const missingSecrets = requiredSecrets.filter(({ name }) => !storedSecrets.names.has(name)).length;
-  const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'known').length;
+  const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'probed').length;
   const errorCount = [...errors.keys()].filter((fieldPath) => fieldPath.includes('/')).length;
   const survey = (only?: readonly string[]) => {
     const { flush, survey: startSurvey } = store.getState();
@@ -116,4 +116,4 @@ export function Nodes() {
 }
 
 const unprobedNodeNames = (nodes: readonly NodeDraft[], hosts: ReadonlyMap<string, { readonly state: string }>): string[] =>
-  nodes.map(({ name }) => name).filter((name) => hosts.get(name)?.state !== 'known');
+  nodes.map(({ name }) => name).filter((name) => hosts.get(name)?.state !== 'probed');

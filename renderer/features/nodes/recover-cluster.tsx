@@ -21,7 +21,7 @@ export function RecoverCluster() {
   const isOffered = useCluster(
     ({ summary, hosts }) =>
       !hasDeploymentStarted(summary) &&
-      [...hosts.values()].some((host) => host.state === 'known' && host.facts.cluster !== undefined),
+      [...hosts.values()].some((host) => host.state === 'probed' && host.facts.cluster !== undefined),
   );
   if (!isOffered && !opened) return null;
   return (

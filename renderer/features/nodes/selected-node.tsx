@@ -86,7 +86,7 @@ export function SelectedNodePanel({
         <AccessFields
           access={node.access}
           change={change}
-          secrets={requiredSecrets.filter(({ place }) => place.node === node.key)}
+          secrets={requiredSecrets.filter(({ location }) => location.node === node.key)}
           storedSecrets={{ ...storedSecrets, refresh: handleSecretSaved }}
           errors={errors}
           pathPrefix={`${node.key}/access`}

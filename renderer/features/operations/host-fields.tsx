@@ -18,10 +18,10 @@ export type RowErrors = ReadonlyMap<string, string>;
 export function validateRows(draft: Draft, keys: readonly string[], language: Language): RowErrors {
   const result = cachedSpec(draft);
   return new Map(
-    ('problems' in result ? result.problems : []).flatMap(({ problem, places }) => {
+    ('problems' in result ? result.problems : []).flatMap(({ problem, locations }) => {
       const { what, expected } = explainForUi(problem, language);
       const text = problem.code === 'spec.value' ? expected : what;
-      return places.filter(({ node = '' }) => keys.includes(node)).map(({ field }) => [field, text] as const);
+      return locations.filter(({ node = '' }) => keys.includes(node)).map(({ field }) => [field, text] as const);
     }),
   );
 }

@@ -39,7 +39,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const [request, setRequest] = useState(initialRequest);
   const [attempt, setAttempt] = useState(0);
   // the engine's current activity; it starts by connecting to the hosts ('reach')
-  const [activity, setActivity] = useState<keyof typeof messages.doing>('reach');
+  const [activity, setActivity] = useState<keyof typeof messages.activities>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const [confirmation, setConfirmation] = useState('');
   const preview = useStream(
@@ -99,7 +99,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
             {messages.skipBackup}
           </Button>
         )}
-        {plan === undefined && preview.state !== 'failed' && <Loading label={`${messages.doing[activity]}…`} />}
+        {plan === undefined && preview.state !== 'failed' && <Loading label={`${messages.activities[activity]}…`} />}
         {plan !== undefined && plan.notes.length > 0 && (
           <ul>
             {plan.notes.map((note) => (

@@ -28,9 +28,7 @@ export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>)
   const draftSpec = useSpec();
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
   // the registry has a certificate to renew only if the masters run it
-  const renewableGroups = leafGroups.filter(
-    (group) => group !== 'registry' || resolveRegistry(spec?.registry).serves !== undefined,
-  );
+  const renewableGroups = leafGroups.filter((group) => group !== 'registry' || resolveRegistry(spec?.registry).tls !== undefined);
   const steps = spec && outlineRenewal(spec, selectedGroups, node);
   const renew = useAction(async (engine, signal) => {
     const groups = selectedGroups.length < leafGroups.length ? { groups: [...selectedGroups] } : {};

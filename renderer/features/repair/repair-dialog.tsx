@@ -28,7 +28,7 @@ const isFinding = ({ code }: Problem): boolean => /^(health|drift|etcd)\./.test(
 /** Shows what a repair would do, with the manual edits that it keeps or discards, and starts it. */
 export function RepairDialog({ close }: { readonly close: () => void }) {
   const messages = useMessages(repairDialogMessages);
-  const activityLabels = useMessages(operationDialogMessages).doing;
+  const activityLabels = useMessages(operationDialogMessages).activities;
   const common = useMessages(commonMessages);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
@@ -125,7 +125,7 @@ function FindingList({ title, problems }: { readonly title: string; readonly pro
   const messages = useMessages(repairDialogMessages);
   const language = useLanguage();
   const groups = groupByKey(problems, (one) => [one.code, one.params, isEdit(one) && one.evidence]);
-  const { visibleRows, filter, showMore } = useLongList(groups, { first: 5 });
+  const { visibleRows, filter, showMore } = useLongList(groups, { limit: 5 });
   if (groups.length === 0) return null;
   return (
     <>

@@ -147,7 +147,7 @@ export const Matrix = memo(function Matrix({
           </span>
           {phases.map((phase) => (
             <span key={phase} role="columnheader" title={phaseLabels[phase][language]} aria-label={phaseLabels[phase][language]}>
-              {phaseLabels[phase].heads[language].map((head, i) => (
+              {phaseLabels[phase].headings[language].map((head, i) => (
                 <i key={i}>{head}</i>
               ))}
             </span>

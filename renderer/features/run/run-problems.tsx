@@ -47,7 +47,7 @@ export function RunProblems({
     ([first]) => first,
   );
   const groups = groupByKey(perHost, (one) => ({ ...one, host: undefined }));
-  const { visibleRows, filter, showMore } = useLongList(groups, { first: initialCards });
+  const { visibleRows, filter, showMore } = useLongList(groups, { limit: initialCards });
   return (
     <section className="problems run-problems" aria-label={messages.problems} role="alert">
       {filter}

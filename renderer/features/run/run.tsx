@@ -54,12 +54,12 @@ const maxHostsForStackedLayout = 12;
  */
 export function Run({ dir, run }: { readonly dir: string; readonly run: string }) {
   const messages = useMessages(runPageMessages);
-  const activityLabels = useMessages(wizardMessages).doing;
+  const activityLabels = useMessages(wizardMessages).activities;
   const language = useLanguage();
   const store = useClusterStore();
   const stage = useCluster((state) => state.summary.stage);
   const isLatest = useCluster((state) => state.summary.run?.id === run);
-  const { store: runStore, paused, doing: activity, stream } = useRun(dir, run);
+  const { store: runStore, paused, activity, stream } = useRun(dir, run);
   const status = useStore(runStore, (state) => state.status);
   const problems = useStore(runStore, (state) => state.problems);
   const total = useStore(runStore, (state) => state.steps.length);

@@ -16,7 +16,7 @@ export interface FollowedRun {
   readonly store: RunStore;
   readonly paused: boolean;
   /** What the engine does before the first step. */
-  readonly doing: Extract<RunFollowEvent, { type: 'doing' }>['what'] | undefined;
+  readonly activity: Extract<RunFollowEvent, { type: 'doing' }>['what'] | undefined;
   readonly stream: StreamState;
 }
 
@@ -35,7 +35,7 @@ export function useRun(dir: string, run: string): FollowedRun {
     return { store: runStore, queue: new EventQueue(runStore) };
   });
   const [paused, setPaused] = useState(false);
-  const [activity, setActivity] = useState<FollowedRun['doing']>(undefined);
+  const [activity, setActivity] = useState<FollowedRun['activity']>(undefined);
   useEffect(() => () => queue.stop(), [queue]);
   const stream = useStream(
     `${dir} ${run}`,
@@ -57,7 +57,7 @@ export function useRun(dir: string, run: string): FollowedRun {
       }
     },
   );
-  return { store, paused, doing: activity, stream };
+  return { store, paused, activity, stream };
 }
 
 /** Returns the run's state, throttled to a few updates a second so that text stays readable. */

@@ -36,12 +36,12 @@ export function HostTable({
 }) {
   const messages = useMessages(surveyPageMessages);
   const { visibleRows, filter, showMore } = useLongList(nodes, {
-    first: nodes.length,
+    limit: nodes.length,
     getSearchText: ({ name, address }) => toSearchText([name, address, hosts.get(name)]),
   });
   const headers = [
     ...[messages.host, messages.system, messages.kernel, messages.resources, messages.disks, messages.nics, messages.clock],
-    messages.occupants,
+    messages.otherSoftware,
   ];
   return (
     <Panel title={messages.hosts} headerExtra={filter} flush>
@@ -78,7 +78,7 @@ function Row({ node, host, uid }: { readonly node: NodeDraft; readonly host: Hos
           <span className="mono">{node.address}</span> {roles[node.roles]}
         </small>
       </th>
-      {host?.state === 'known' ? <Cells facts={host.facts} uid={uid} /> : <Missing host={host} />}
+      {host?.state === 'probed' ? <Cells facts={host.facts} uid={uid} /> : <Missing host={host} />}
     </tr>
   );
 }
@@ -108,7 +108,7 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
   const common = useMessages(commonMessages);
   const messages = useMessages(surveyPageMessages);
   const language = useLanguage();
-  const { occupant: conflictLabel } = surveyMessages[language];
+  const { describeConflict: conflictLabel } = surveyMessages[language];
   // software and settings on the host that may conflict with a cluster
   const conflicts = findPotentialConflicts(facts, uid);
   const { skewMs } = facts;

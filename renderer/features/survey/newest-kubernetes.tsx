@@ -12,7 +12,7 @@ const maxReasons = 4;
 export function NewestKubernetes({ newest: { version, next } }: { readonly newest: NewestSupported }) {
   const messages = useMessages(surveyPageMessages);
   const { limit } = surveyMessages[useLanguage()];
-  const limits = next?.limits ?? [];
+  const limits = next?.blockers ?? [];
   return (
     <Panel title={messages.kubernetes}>
       <div className="stack">
@@ -24,7 +24,7 @@ export function NewestKubernetes({ newest: { version, next } }: { readonly newes
             {version === undefined ? messages.noVersionLead(next.minor) : messages.notNewer(next.minor)}
             <ul className="reasons">
               {limits.slice(0, maxReasons).map((one) => (
-                <li key={`${one.host} ${one.of}`}>{limit(one)}</li>
+                <li key={`${one.host} ${one.requirement}`}>{limit(one)}</li>
               ))}
               {limits.length > maxReasons && <li>{messages.more(limits.length - maxReasons)}</li>}
             </ul>

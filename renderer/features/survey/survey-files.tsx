@@ -62,4 +62,4 @@ export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; rea
 }
 
 const toProbeResult = (host: HostState): ProbeResult =>
-  host.state === 'known' ? { facts: host.facts } : host.state === 'failed' ? { problems: host.problems } : {};
+  host.state === 'probed' ? { facts: host.facts } : host.state === 'failed' ? { problems: host.problems } : {};

@@ -39,7 +39,7 @@ export function Survey() {
   const { nodes } = draft;
   const facts = useMemo(() => {
     const factsByHost = new Map<string, HostFacts>();
-    for (const [name, host] of hosts) if (host.state === 'known') factsByHost.set(name, host.facts);
+    for (const [name, host] of hosts) if (host.state === 'probed') factsByHost.set(name, host.facts);
     return factsByHost;
   }, [hosts]);
   const survey = useMemo(() => buildSurvey(draft, facts, uid), [draft, facts, uid]);

@@ -9,7 +9,7 @@ export interface Entry {
   readonly id: string;
   readonly title: string;
   /** Where it comes from: Barque itself, or the output of another program. */
-  readonly source: 'barque' | 'others';
+  readonly source: 'barque' | 'third-party';
   /** For a problem: example values of what was found and expected. */
   readonly example?: { readonly found: string; readonly expected: string };
   readonly remedies: readonly string[];
@@ -28,13 +28,13 @@ export const listEntries = (language: Language): readonly Entry[] => [
     return { id: code, title, source: 'barque', example: { found, expected }, remedies, commands: [] };
   }),
   ...knownCauses.map(({ id, messages, commands }): Entry => {
-    // `todo` has the remedies; 'window' selects their wording for the UI instead of the CLI
-    const { what: title, todo } = messages[language](placeholder, placeholder, placeholder);
+    // 'window' selects the remedies' wording for the UI instead of the CLI
+    const { what: title, remedies } = messages[language](placeholder, placeholder, placeholder);
     return {
       id,
       title,
-      source: 'others',
-      remedies: selectMessages('window', todo),
+      source: 'third-party',
+      remedies: selectMessages('window', remedies),
       commands: commands?.(placeholder, placeholder, placeholder) ?? [],
     };
   }),

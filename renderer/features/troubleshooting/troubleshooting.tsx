@@ -49,7 +49,7 @@ export function Troubleshooting() {
           </div>
         </Panel>
       )}
-      <Entries title={messages.causes} entries={matchesFrom('others')} />
+      <Entries title={messages.causes} entries={matchesFrom('third-party')} />
       <Entries title={messages.known} entries={matchesFrom('barque')} />
       {recognised.length + matches.length === 0 && (
         <p className="quiet" role="status">

@@ -83,7 +83,7 @@ function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
           <OperationButton
             variant={variant}
             disabled={bundle.trim() === '' || !areValidServiceNames(services)}
-            flow={() => ({ operation: 'upgrade', bundle: bundle.trim(), accepted: [], services })}
+            buildRequest={() => ({ operation: 'upgrade', bundle: bundle.trim(), accepted: [], services })}
           >
             {operationButtonLabel('upgrade', language)}
           </OperationButton>

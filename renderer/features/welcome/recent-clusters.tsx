@@ -98,7 +98,7 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
   const messages = useMessages(welcomeMessages);
   const language = useLanguage();
   const [forget, problems] = useForget(onChanged);
-  const { visibleRows, filter, showMore } = useLongList(list, { first: list.length });
+  const { visibleRows, filter, showMore } = useLongList(list, { limit: list.length });
   return (
     <>
       {filter && <div className="note">{filter}</div>}

@@ -12,7 +12,7 @@ export interface UploadVolume {
   /** Without a chain: each blob to each host that is missing it. */
   readonly direct: number;
   /** With a chain: each blob once. */
-  readonly once: number;
+  readonly chained: number;
 }
 
 /**
@@ -21,10 +21,10 @@ export interface UploadVolume {
  * @param send uploads this many bytes from the operator's machine, and returns the seconds taken
  */
 export async function isChainWorthwhile(
-  { direct, once }: UploadVolume,
+  { direct, chained }: UploadVolume,
   send: (bytes: number) => Promise<number>,
 ): Promise<boolean> {
-  const savesEnoughAt = (rate: number) => (direct - once) / rate >= MIN_SAVED_SECONDS;
+  const savesEnoughAt = (rate: number) => (direct - chained) / rate >= MIN_SAVED_SECONDS;
   if (!savesEnoughAt(SLOW_UPLINK_RATE)) return false;
   for (const bytes of SAMPLE_SIZES) {
     const seconds = await send(bytes);

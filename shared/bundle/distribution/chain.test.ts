@@ -21,29 +21,31 @@ const hostBlobs = fc
         }),
       ),
   );
-const held = fc.tuple(...hosts.map(() => hostBlobs)).map((each) => new Map(hosts.map((host, i) => [host, each[i] ?? new Map()])));
+const storedBlobs = fc
+  .tuple(...hosts.map(() => hostBlobs))
+  .map((each) => new Map(hosts.map((host, i) => [host, each[i] ?? new Map()])));
 const anyTopology: fc.Arbitrary<ChainTopology> = fc.record({
   senders: fc.subarray(hosts).map((some) => new Set(some)),
   receivers: fc.subarray(hosts).map((some) => new Set(some)),
   blocked: fc.array(fc.tuple(fc.constantFrom(...hosts), fc.constantFrom(...hosts)), { maxLength: 6 }),
 });
-const anyShipment: fc.Arbitrary<BlobDistribution> = fc.record({ wants, held, sizes: fc.constant(sizes) });
+const anyShipment: fc.Arbitrary<BlobDistribution> = fc.record({ wants, storedBlobs, sizes: fc.constant(sizes) });
 const fullMesh: ChainTopology = { senders: new Set(hosts), receivers: new Set(hosts), blocked: [] };
 
-const missingDigests = ({ wants: all, held: heldByHost }: BlobDistribution, host: string): string[] =>
+const missingDigests = ({ wants: all, storedBlobs: heldByHost }: BlobDistribution, host: string): string[] =>
   (all.get(host) ?? []).filter((digest) => !heldByHost.get(host)?.get(digest)?.complete);
 
 /** Simulates a chain and returns each host's blobs afterwards. Fails if a host waits for data that no host sends. */
 function simulateChain(shipment: BlobDistribution, { links }: Chain): Map<string, Map<string, BlobProgress>> {
-  const after = new Map(hosts.map((host) => [host, new Map(shipment.held.get(host))]));
+  const after = new Map(hosts.map((host) => [host, new Map(shipment.storedBlobs.get(host))]));
   for (const [i, { host, items }] of links.entries()) {
-    const sent = links[i - 1]?.items.filter(({ onward }) => onward).map(({ digest, from }) => `${digest} ${from}`);
+    const sent = links[i - 1]?.items.filter(({ shouldForward }) => shouldForward).map(({ digest, from }) => `${digest} ${from}`);
     const received = items.filter(({ source }) => source === 'wire').map(({ digest, from }) => `${digest} ${from}`);
     if (sent) expect(received).toEqual(sent);
-    for (const { digest, from, size, source, take } of items) {
+    for (const { digest, from, size, source, shouldStore } of items) {
       const present = after.get(host)?.get(digest);
       if (source === 'store') expect(present?.complete).toBe(true);
-      if (!take) continue;
+      if (!shouldStore) continue;
       expect(from).toBeLessThanOrEqual(present?.bytes ?? 0);
       after.get(host)?.set(digest, { bytes: size, complete: true });
     }
@@ -70,7 +72,7 @@ test('if every host can forward, one relay chain is enough, and the operator’s
         return;
       }
       const after = simulateChain(shipment, chain);
-      for (const host of hosts) expect(missingDigests({ ...shipment, held: after }, host)).toEqual([]);
+      for (const host of hosts) expect(missingDigests({ ...shipment, storedBlobs: after }, host)).toEqual([]);
       const uniqueBytes = [...new Set(hosts.flatMap((host) => missingDigests(shipment, host)))].reduce(
         (sum, digest) => sum + (sizes.get(digest) ?? 0),
         0,
@@ -94,7 +96,7 @@ test('links only hosts that can send and receive, and never a pair that failed b
   );
 });
 
-const nothingHeld = { held: new Map(), sizes };
+const nothingHeld = { storedBlobs: new Map(), sizes };
 const hostOrder = (chain: Chain | undefined) => chain?.links.map(({ host }) => host);
 
 test('the first master comes first, and its first blobs are sent first', () => {
@@ -109,7 +111,7 @@ test('the first master comes first, and its first blobs are sent first', () => {
     fullMesh,
   );
   expect(hostOrder(chain)).toEqual(['m1', 'w1']);
-  expect(chain?.links[0]?.items.map(({ digest, take, onward }) => [digest, take, onward])).toEqual([
+  expect(chain?.links[0]?.items.map(({ digest, shouldStore, shouldForward }) => [digest, shouldStore, shouldForward])).toEqual([
     ['blob3', true, false],
     ['blob0', true, true],
     ['blob2', false, true],
@@ -129,7 +131,7 @@ test('if a host in the middle of a relay chain fails, its predecessors send its 
         ['m3', digests],
         ['w1', ['blob3']],
       ]),
-      held: new Map([
+      storedBlobs: new Map([
         ['m1', all],
         ['m3', half],
         ['w1', half],
@@ -142,7 +144,7 @@ test('if a host in the middle of a relay chain fails, its predecessors send its 
   expect(chain?.links[0]?.items.find(({ digest }) => digest === 'blob3')).toMatchObject({
     from: 150,
     source: 'store',
-    take: false,
+    shouldStore: false,
   });
 });
 

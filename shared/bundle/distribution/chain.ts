@@ -11,7 +11,7 @@ export interface BlobDistribution {
   /** Sizes in bytes. */
   readonly sizes: ReadonlyMap<string, number>;
   /** By host and digest. */
-  readonly held: ReadonlyMap<string, ReadonlyMap<string, BlobProgress>>;
+  readonly storedBlobs: ReadonlyMap<string, ReadonlyMap<string, BlobProgress>>;
 }
 
 /** The hosts that can take part in a chain, and the pairs that cannot connect. */
@@ -33,9 +33,9 @@ export interface ChainTransfer {
   /** `wire`: from the previous host (the operator's machine for the first one). `store`: from the host's own blob store. */
   readonly source: 'wire' | 'store';
   /** Whether the host stores the blob or only forwards it. */
-  readonly take: boolean;
+  readonly shouldStore: boolean;
   /** Whether the host forwards the blob to the next host. */
-  readonly onward: boolean;
+  readonly shouldForward: boolean;
 }
 
 /** A sequence of hosts, each of which forwards data while receiving it. */
@@ -69,8 +69,8 @@ export function buildChain(distribution: BlobDistribution, topology: ChainTopolo
         from,
         size,
         source: i === source ? 'store' : 'wire',
-        take: needsBlob[i] ?? false,
-        onward: i < end,
+        shouldStore: needsBlob[i] ?? false,
+        shouldForward: i < end,
       });
   }
   return { links: order.map((host, i) => ({ host, items: items[i] ?? [] })) };
@@ -80,10 +80,10 @@ export function buildChain(distribution: BlobDistribution, topology: ChainTopolo
 export const operatorBytes = ({ links: [head] }: Chain): number =>
   (head?.items ?? []).reduce((sum, { source, size, from }) => sum + (source === 'wire' ? size - from : 0), 0);
 
-const isComplete = ({ held }: BlobDistribution, host: string, digest: string): boolean =>
-  held.get(host)?.get(digest)?.complete ?? false;
-const receivedBytes = ({ held }: BlobDistribution, host: string, digest: string, size: number): number =>
-  Math.min(held.get(host)?.get(digest)?.bytes ?? 0, size);
+const isComplete = ({ storedBlobs }: BlobDistribution, host: string, digest: string): boolean =>
+  storedBlobs.get(host)?.get(digest)?.complete ?? false;
+const receivedBytes = ({ storedBlobs }: BlobDistribution, host: string, digest: string, size: number): number =>
+  Math.min(storedBlobs.get(host)?.get(digest)?.bytes ?? 0, size);
 
 /**
  * Orders the hosts of a chain: those with the most data first, since they can serve the others, then by priority. Hosts that

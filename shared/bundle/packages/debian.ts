@@ -31,13 +31,16 @@ export function parseReleaseFiles(release: string): ReadonlyMap<string, { readon
 }
 
 /** Parses a Release file's Date and Valid-Until, in ms since the epoch; undefined for a missing field. */
-export function parseReleaseTimes(release: string): { readonly made: number | undefined; readonly until: number | undefined } {
+export function parseReleaseTimes(release: string): {
+  readonly createdAt: number | undefined;
+  readonly validUntil: number | undefined;
+} {
   const [fields] = parseParagraphs(release);
   const time = (name: string) => {
     const parsed = Date.parse(fields?.get(name) ?? '');
     return Number.isNaN(parsed) ? undefined : parsed;
   };
-  return { made: time('date'), until: time('valid-until') };
+  return { createdAt: time('date'), validUntil: time('valid-until') };
 }
 
 /**

@@ -34,14 +34,14 @@ const repomd = z.object({
 export function parseRepomd(
   xml: string,
 ):
-  | { readonly path: string; readonly digest: string; readonly size: number | undefined; readonly made: number | undefined }
+  | { readonly path: string; readonly digest: string; readonly size: number | undefined; readonly createdAt: number | undefined }
   | undefined {
   const { data } = repomd.safeParse(createParser(['data']).parse(xml));
   const primary = data?.repomd.data.find((one) => one['@type'] === 'primary');
   const sha256 = digest.safeParse(`sha256:${primary?.checksum['#text'] ?? ''}`).data;
   const path = primary?.location['@href'] ?? '';
   return sha256 !== undefined && isSafeRelativePath(path)
-    ? { path, digest: sha256, size: primary?.size, made: primary?.timestamp && primary.timestamp * 1000 }
+    ? { path, digest: sha256, size: primary?.size, createdAt: primary?.timestamp && primary.timestamp * 1000 }
     : undefined;
 }
 

@@ -45,5 +45,5 @@ test('only Kylin V10 overrides the cgroup driver, since a change would restart t
 });
 
 test('marks only the systems that the lab runs as tested', () => {
-  expect(Object.keys(systems).filter((id) => systems[id]?.proven)).toEqual(['debian12', 'debian13']);
+  expect(Object.keys(systems).filter((id) => systems[id]?.isTested)).toEqual(['debian12', 'debian13']);
 });

@@ -5,7 +5,7 @@ export interface System {
   /** The display name, with the version. */
   readonly name: string;
   /** Whether the lab has deployed clusters on this system. */
-  readonly proven?: true;
+  readonly isTested?: true;
   /** Where its packages come from, for bundles with OS packages. */
   readonly repositories: readonly RepositorySource[];
   /** The package with the kernel modules that a default installation is missing. The kernel version is appended to its name. */

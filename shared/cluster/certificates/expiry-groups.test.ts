@@ -3,7 +3,7 @@ import { groupByExpiry } from './expiry-groups.ts';
 
 const certificate = (name: string, notAfter: string) => ({ name, notAfter });
 const groupNames = (...args: Parameters<typeof groupByExpiry<ReturnType<typeof certificate>>>) =>
-  groupByExpiry(...args).map(({ end, ending }) => [end, ending.map(({ name }) => name)]);
+  groupByExpiry(...args).map(({ expiresAt, certificates }) => [expiresAt, certificates.map(({ name }) => name)]);
 
 test('groups certificates by the day (UTC) on which they expire, the soonest first', () => {
   const all = [

@@ -1,8 +1,8 @@
 /** The certificates that expire on one day. */
 export interface ExpiryGroup<Certificate> {
   /** When the first of them expires, ISO 8601. */
-  readonly end: string;
-  readonly ending: readonly Certificate[];
+  readonly expiresAt: string;
+  readonly certificates: readonly Certificate[];
 }
 
 /** Groups certificates by the day (UTC) on which they expire, the soonest first. Within a day they keep their order. */
@@ -14,7 +14,7 @@ export function groupByExpiry<Certificate extends { readonly notAfter: string }>
   const days = new Map<string, ExpiryGroup<Certificate>>();
   for (const expiresAt of expiries) {
     const day = new Date(expiresAt).toISOString().slice(0, 10);
-    if (!days.has(day)) days.set(day, { end: expiresAt, ending: certificates.filter((one) => expiryDay(one) === day) });
+    if (!days.has(day)) days.set(day, { expiresAt, certificates: certificates.filter((one) => expiryDay(one) === day) });
   }
   return [...days.values()];
 }

@@ -7,15 +7,15 @@ export interface LayoutFile {
   readonly host: string;
   /** Absolute, on the master. */
   readonly path: string;
-  readonly of: { readonly certificate: string } | { readonly secret: string };
+  readonly source: { readonly certificate: string } | { readonly secret: string };
 }
 
 type Extensions = readonly [certificate: string, key: string];
 const kubeadmExtensions: Extensions = ['.crt', '.key'];
 
 const pairFiles = (host: string, path: string, names: PairNames, [crt, key]: Extensions = kubeadmExtensions): LayoutFile[] => [
-  { host, path: `${path}${crt}`, of: { certificate: names.certificate } },
-  { host, path: `${path}${key}`, of: { secret: names.key } },
+  { host, path: `${path}${crt}`, source: { certificate: names.certificate } },
+  { host, path: `${path}${key}`, source: { secret: names.key } },
 ];
 
 const mastersOf = ({ nodes }: LeafCluster) => nodes.filter((node) => node.master);
@@ -40,7 +40,7 @@ function leafFiles({ on: location, names }: Leaf): LayoutFile[] {
   if (location.storage.as === 'kubeconfig')
     return names.kubeconfig === undefined
       ? []
-      : [{ host: location.host, path: location.storage.path, of: { secret: names.kubeconfig } }];
+      : [{ host: location.host, path: location.storage.path, source: { secret: names.kubeconfig } }];
   const pki = layout.kubernetesPki;
   if (names === pkiNames.etcdClient) return pairFiles(location.host, `${pki}/apiserver-etcd-client`, names);
   // the members of an external etcd may have their certificates elsewhere

@@ -216,8 +216,8 @@ function kubeconfigs({ spec }: LeafCluster, node: NamedNode): Leaf[] {
 
 /** The registry on a master serves under the master's names and the endpoint's. */
 function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, master }: NamedNode): KeyPairLeaf[] {
-  const { serves } = resolveRegistry(spec.registry);
-  if (serves === undefined || !master) return [];
+  const { tls } = resolveRegistry(spec.registry);
+  if (tls === undefined || !master) return [];
   const { endpoint } = spec;
   const sans = splitSans([hostname, nodeAddress, 'localhost', '127.0.0.1', endpoint.address, ...endpointNames(endpoint)]);
   return [
@@ -226,7 +226,7 @@ function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, ma
       names: pkiNames.registry(name),
       signer: 'kubernetes',
       identity: { commonName: 'registry', organizations: [], sans, purposes: ['server'] },
-      on: { host: name, storage: { as: 'pair', certificate: serves.certificate, key: serves.key } },
+      on: { host: name, storage: { as: 'pair', certificate: tls.certificate, key: tls.key } },
     },
   ];
 }

@@ -22,16 +22,19 @@ describe('choosing the leaf certificates that a deployment issues', () => {
     const all = reissuePolicies('external', ['m2', 'm3', 'w1'], 'preparing');
     expect(namesMatching(all, /^(apiserver|front-proxy)/)).toHaveLength(9);
     expect(namesMatching(all, /^kubelet/)).toEqual(['kubelet.m2', 'kubelet.m3']);
-    expect(all).toMatchObject({ admin: 'in-time', 'apiserver.m1': 'in-time', 'kubelet.m2': 'in-time' });
+    expect(all).toMatchObject({ admin: 'before-expiry', 'apiserver.m1': 'before-expiry', 'kubelet.m2': 'before-expiry' });
   });
 
   test('after kubeadm init, does not reissue a master’s certificates unless the master is joining', () => {
     expect(reissuePolicies('external', [], 'founding')).toMatchObject({
       'apiserver.m1': 'never',
       'apiserver.m2': 'never',
-      admin: 'in-time',
+      admin: 'before-expiry',
     });
-    expect(reissuePolicies('external', ['m2'], 'founding')).toMatchObject({ 'apiserver.m1': 'never', 'apiserver.m2': 'in-time' });
+    expect(reissuePolicies('external', ['m2'], 'founding')).toMatchObject({
+      'apiserver.m1': 'never',
+      'apiserver.m2': 'before-expiry',
+    });
     expect(namesMatching(reissuePolicies('external', [], 'founding'), /^kubelet/)).toEqual([]);
   });
 
@@ -49,10 +52,10 @@ describe('choosing the leaf certificates that a deployment issues', () => {
   test('reissues external etcd certificates only after expiry, and treats stacked etcd certificates like the master’s others', () => {
     const external = reissuePolicies('external', ['m2'], 'preparing');
     expect(namesMatching(external, /^etcd\./)).toHaveLength(7);
-    expect(namesMatching(external, /^etcd\./).every((name) => external[name] === 'when-ended')).toBe(true);
+    expect(namesMatching(external, /^etcd\./).every((name) => external[name] === 'after-expiry')).toBe(true);
     expect(namesMatching(reissuePolicies('external', ['w2'], 'standing'), /^etcd\.m/)).toEqual([]);
     const stacked = reissuePolicies('stacked', ['m2'], 'founding');
-    expect(stacked).toMatchObject({ 'etcd.m1.server': 'never', 'etcd.m2.server': 'in-time' });
+    expect(stacked).toMatchObject({ 'etcd.m1.server': 'never', 'etcd.m2.server': 'before-expiry' });
     expect(namesMatching(stacked, /^etcd\.client/)).toEqual([]);
   });
 });

@@ -8,11 +8,11 @@ import {
 } from './leaves.ts';
 
 /**
- * A leaf certificate that a deployment needs, and when an existing one is reissued: before it expires (`in-time`), only after it
- * has expired (`when-ended`), or never.
+ * A leaf certificate that a deployment needs, and when an existing one is reissued: before it expires (`before-expiry`), only after it
+ * has expired (`after-expiry`), or never.
  */
 export type WantedLeaf = Pick<Leaf, 'names' | 'signer' | 'identity' | 'on'> & {
-  readonly reissue: 'in-time' | 'when-ended' | 'never';
+  readonly reissue: 'before-expiry' | 'after-expiry' | 'never';
 };
 
 /** The deployment stage: before `kubeadm init` (`preparing`), after it has started (`founding`), or finished (`standing`). */
@@ -34,21 +34,22 @@ export function selectLeavesToIssue(
   const customValidity = new Set(listCustomValidityLeaves(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
   const chooseReissuePolicy = ({ group, names, on: location }: Leaf): WantedLeaf['reissue'] | undefined => {
-    if (location === undefined || newGroups.includes(group)) return 'in-time';
+    if (location === undefined || newGroups.includes(group)) return 'before-expiry';
     // once installed, it is renewed on its node, and the workspace stores a copy
-    if (installedOnce.has(names.certificate)) return stage === 'preparing' || joining.has(location.host) ? 'in-time' : 'never';
+    if (installedOnce.has(names.certificate))
+      return stage === 'preparing' || joining.has(location.host) ? 'before-expiry' : 'never';
     if (customValidity.has(names.certificate)) {
-      if (stage === 'preparing' || joining.has(location.host)) return 'in-time';
+      if (stage === 'preparing' || joining.has(location.host)) return 'before-expiry';
       return stage === 'founding' ? 'never' : undefined;
     }
     // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
-    if (group === 'etcd') return isDeployed && !joining.has(location.host) ? undefined : 'when-ended';
+    if (group === 'etcd') return isDeployed && !joining.has(location.host) ? undefined : 'after-expiry';
     // installed before the kubelet first starts
     if (group === 'kubelet' && location.storage.as === 'pair' && cluster.spec.hardening !== undefined)
-      return !isDeployed || joining.has(location.host) ? 'in-time' : undefined;
+      return !isDeployed || joining.has(location.host) ? 'before-expiry' : undefined;
     // the kubelet of a joining master starts the API server that it talks to, so it cannot request a certificate from it
     const kubeletClient = group === 'kubelet' && location.storage.as === 'bundle';
-    return kubeletClient && masters.has(location.host) && joining.has(location.host) ? 'in-time' : undefined;
+    return kubeletClient && masters.has(location.host) && joining.has(location.host) ? 'before-expiry' : undefined;
   };
   const wanted = new Map<string, WantedLeaf>();
   for (const leaf of listLeafCertificates(cluster)) {

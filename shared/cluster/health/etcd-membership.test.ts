@@ -42,7 +42,7 @@ const unstarted = { learner: true, started: false };
 const nextAction = (name: string, wanted: Wanted, options: Readonly<Record<string, MemberOptions>>): string => {
   const change = planMemberChange(desired(name, wanted), buildMembership(options));
   if (change.kind === 'nothing') return 'nothing';
-  return change.kind === 'change' ? change.words.join(' ') : `wait ${change.unmet.join(', ')}`;
+  return change.kind === 'change' ? change.args.join(' ') : `wait ${change.unmet.join(', ')}`;
 };
 
 describe('reconciling etcd membership', () => {
@@ -87,10 +87,10 @@ describe('reconciling etcd membership', () => {
       fc.property(etcd, fc.constantFrom('m1', 'm2', 'm3', 'm4', 'm5'), wanted, (byName, name, to) => {
         const before = buildMembership(byName);
         const change = planMemberChange(desired(name, to), before);
-        if (change.kind !== 'change' || change.words[1] === 'promote') return;
-        const voters = before.members.filter((member) => !member.learner && member.id !== change.words[2]);
+        if (change.kind !== 'change' || change.args[1] === 'promote') return;
+        const voters = before.members.filter((member) => !member.learner && member.id !== change.args[2]);
         const responsive = voters.filter(({ id }) => before.states.some((state) => state.id === id));
-        const removed = before.members.find(({ id }) => id === change.words[2]);
+        const removed = before.members.find(({ id }) => id === change.args[2]);
         if (removed?.learner !== true && voters.length > 0) expect(responsive.length).toBeGreaterThan(voters.length / 2);
       }),
     );

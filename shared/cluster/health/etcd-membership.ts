@@ -61,7 +61,7 @@ export function obstaclesToNewMember({ members, states }: Pick<Membership, 'memb
 /** The next action for a member: none, an etcdctl command, or waiting for what blocks it. */
 export type NextChange =
   | { readonly kind: 'nothing' }
-  | { readonly kind: 'change'; readonly words: readonly string[] }
+  | { readonly kind: 'change'; readonly args: readonly string[] }
   | { readonly kind: 'wait'; readonly unmet: readonly string[] };
 
 const nothing: NextChange = { kind: 'nothing' };
@@ -76,7 +76,7 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
   const add = (): NextChange => {
     const obstacles = obstaclesToNewMember(membership, member.address);
     const args = ['member', 'add', member.name, `--peer-urls=${etcdPeerUrl(member.address)}`, '--learner'];
-    return obstacles.length > 0 ? wait(...obstacles) : { kind: 'change', words: args };
+    return obstacles.length > 0 ? wait(...obstacles) : { kind: 'change', args };
   };
   switch (wanted) {
     case 'listed':
@@ -88,7 +88,7 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
       if (found === undefined) return wait(unmet('etcd-unlisted', member.name));
       return found.name === ''
         ? wait(unmet('etcd-unstarted', member.name))
-        : { kind: 'change', words: ['member', 'promote', found.id] };
+        : { kind: 'change', args: ['member', 'promote', found.id] };
     case 'absent':
       return found === undefined ? nothing : planRemoval(found, membership);
   }
@@ -100,7 +100,7 @@ function planRemoval(target: EtcdMember, { members, states, queriedId }: Members
   const remainingVoters = members.filter(({ id, learner }) => id !== target.id && !learner);
   const responsive = remainingVoters.filter(({ id }) => states.some((state) => state.id === id));
   return target.learner || responsive.length > remainingVoters.length / 2
-    ? { kind: 'change', words: ['member', 'remove', target.id] }
+    ? { kind: 'change', args: ['member', 'remove', target.id] }
     : wait(unmet('etcd-majority', `${responsive.length}/${remainingVoters.length}`));
 }
 

@@ -48,7 +48,7 @@ test.each(['10.0.0.9', '10.0.0.9:data', ':/data', 'a b:/data', '10.0.0.9:/a:/b',
 );
 
 test('the gateway add-on is refused without the Gateway API CRDs', () => {
-  expect(addOnFor({ kind: 'gateway' }).faults(baseBundle)).toContainEqual(
+  expect(addOnFor({ kind: 'gateway' }).findProblems(baseBundle)).toContainEqual(
     expect.objectContaining({ code: 'bundle.manifest-lacking' }),
   );
 });
@@ -89,7 +89,7 @@ describe('local-path', () => {
   });
 
   test.each(['', '{', yaml(object('Pod', 'helper'))])('refuses a manifest whose helper is %j', (text) => {
-    expect(addOnFor({ kind: 'local-path' }).faults(bundle(text))).toMatchObject([
+    expect(addOnFor({ kind: 'local-path' }).findProblems(bundle(text))).toMatchObject([
       { code: 'bundle.manifest-unfit', params: { lacks: 'ConfigMap local-path-config, helperPod.yaml' } },
     ]);
   });
@@ -126,7 +126,7 @@ test('a manifest whose images are pulled keeps their digests', () => {
   }));
   const pod = object('Pod', 'p', { spec: { containers } });
   const [settings, bundle] = [{ kind: 'manifest', file: 'own.yaml', pull: true }, bundleWith('own.yaml', pod)];
-  expect([addOnFor(settings).faults(bundle), addOnFor(settings).images(bundle), appliedObjects(settings, bundle)]).toEqual([
+  expect([addOnFor(settings).findProblems(bundle), addOnFor(settings).images(bundle), appliedObjects(settings, bundle)]).toEqual([
     [],
     [],
     [pod],

@@ -10,10 +10,10 @@ import type { Requirements } from '../requirements.ts';
 
 /** An application's images, resources and requirements, computed from its settings. */
 export interface ApplicationPart {
-  /** The images that every node gets for it, by name. @throws {ProblemError} if `faults` is not empty */
+  /** The images that every node gets for it, by name. @throws {ProblemError} if `findProblems` is not empty */
   readonly images: (bundle: BundleManifest) => readonly string[];
   /** The reasons why it cannot be installed from this bundle. */
-  readonly faults: (bundle: BundleManifest) => readonly Problem[];
+  readonly findProblems: (bundle: BundleManifest) => readonly Problem[];
   /** The resources on a master that apply it and wait until it runs. */
   readonly resources: (context: Pick<ComponentContext, 'bundle'>) => readonly Resource[];
   /** The ports that it uses on every node. */

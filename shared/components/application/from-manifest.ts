@@ -1,7 +1,7 @@
 import { layout } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { yaml } from '../../model/text/yaml.ts';
-import { type BundledManifest, manifestFaults, renderManifest, listManifestPods } from '../bundled-manifest.ts';
+import { type BundledManifest, checkManifest, renderManifest, listManifestPods } from '../bundled-manifest.ts';
 import type { ComponentContext } from '../component.ts';
 import type { ApplicationPart } from './application.ts';
 
@@ -28,7 +28,7 @@ export const waitForPods = (namespace: string, workloads: readonly string[]): Re
 /** An application whose manifest is in the bundle: applies it, and waits for its pods. */
 export const fromManifest = (source: BundledManifest<Pick<ComponentContext, 'bundle'>>): ApplicationPart => ({
   images: (bundle) => listManifestPods(bundle, source).images,
-  faults: (bundle) => manifestFaults({ bundle }, source),
+  findProblems: (bundle) => checkManifest({ bundle }, source),
   resources: ({ bundle }) => {
     const { workloads } = listManifestPods(bundle, source);
     return [

@@ -57,9 +57,9 @@ export interface EndpointPart {
    */
   readonly peers?: (context: Pick<ComponentContext, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
   /** The resources with a master's list of load balancer backends; absent if it only uses its own API server. */
-  readonly serving?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
+  readonly backendResources?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
   /** The health check that makes a master release the VIP for a while, and the resources that make it eligible again. */
-  readonly vipRelease?: { readonly proof: HealthCheck; readonly back: readonly Resource[] };
+  readonly vipRelease?: { readonly healthCheck: HealthCheck; readonly undo: readonly Resource[] };
 }
 
 /**

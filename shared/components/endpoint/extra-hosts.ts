@@ -46,7 +46,7 @@ export interface ExtraHosts {
     /** A host does not forward to these masters. */
     readonly missingBackends: (host: string, missing: readonly string[]) => Problem;
   };
-  readonly words: {
+  readonly labels: {
     /** The heading for all hosts. */
     readonly plural: LocalizedText;
     /** The label of one host in a topology diagram. */

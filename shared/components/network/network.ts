@@ -26,7 +26,7 @@ export interface NetworkPart {
    */
   readonly routed?: 'always' | 'in-network';
   /** The NIC behind which a node has its pods; a trailing `+` is a wildcard. Needed with `routed`. */
-  readonly podCard?: string;
+  readonly podInterface?: string;
   /** Whether pod traffic between nodes uses IPIP (IP protocol 4). */
   readonly ipip?: boolean;
   /** Its file in /etc/cni/net.d. containerd takes the first one there. */
@@ -36,7 +36,7 @@ export interface NetworkPart {
   /** The DaemonSet that runs it, in its first namespace or in kube-system; absent if that is not known. */
   readonly daemonSet?: string;
   /** Its containers in kube-system that watch the API. After a restore they are restarted; those in its own namespaces all are. */
-  readonly watching?: readonly string[];
+  readonly apiWatchers?: readonly string[];
   readonly steps: StepPlanner;
   /** The manifest that it needs from the bundle; absent if Barque generates it. Its images are in the bundle too. */
   readonly manifest?: BundledManifest;
@@ -45,7 +45,7 @@ export interface NetworkPart {
    */
   readonly traces: readonly ClearedResource[];
   /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */
-  readonly range?: readonly ClearedResource[];
+  readonly podCidrState?: readonly ClearedResource[];
 }
 
 /** Defines a pod network. */
@@ -67,7 +67,7 @@ export const portSetting = setting(anyPort.optional(), {
     en: 'the UDP port of VXLAN; by default 8472, with Calico 4789. VMware NSX may drop 8472',
     zh: 'VXLAN 的 UDP 端口；默认为 8472，Calico 为 4789。VMware NSX 可能丢弃 8472 端口的数据包',
   },
-  later: 'deploy',
+  mutability: 'deploy',
 });
 
 export const portField = (defaultPort: number): FieldLabels => ({

@@ -4,7 +4,7 @@ import type { ComponentNode } from '../component.ts';
 
 // Sources: systemd.link(5), udev(7); Flannel's Documentation/troubleshooting.md; k3s-io/k3s#5013 (vmxnet3), flannel-io/flannel#2388 (NSX).
 
-type Host = Pick<ComponentNode, 'card'> & { readonly facts: Pick<HostFacts, 'cards' | 'present'> };
+type Host = Pick<ComponentNode, 'nic'> & { readonly facts: Pick<HostFacts, 'cards' | 'present'> };
 
 /** The prefixes of MAC addresses that VMware assigns, also to NICs that imitate Intel's. */
 const vmwareMac = /^00:(50:56|0c:29|05:69):/i;
@@ -13,8 +13,8 @@ export const isOnVmware = ({ facts: { cards: nics } }: Host): boolean =>
   nics.some(({ driver, mac }) => driver === 'vmxnet3' || vmwareMac.test(mac));
 
 /** Whether the node's traffic leaves by vmxnet3. A bond, a VLAN or a bridge has no driver, so any NIC may be below it. */
-export function usesVmxnet3({ card, facts: { cards: nics } }: Host): boolean {
-  const driver = nics.find(({ name }) => name === card?.name)?.driver;
+export function usesVmxnet3({ nic, facts: { cards: nics } }: Host): boolean {
+  const driver = nics.find(({ name }) => name === nic?.name)?.driver;
   return driver === undefined ? nics.some((one) => one.driver === 'vmxnet3') : driver === 'vmxnet3';
 }
 

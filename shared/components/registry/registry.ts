@@ -13,7 +13,7 @@ export interface Mirror {
   /** The URLs of its servers, which are tried in order: `https://10.0.0.11:5000`. */
   readonly servers: readonly string[];
   /** The path prefix for images of another registry: with `k8s`, registry.k8s.io/pause is at k8s/pause. */
-  readonly below: (registry: string) => string;
+  readonly pathPrefix: (registry: string) => string;
   /** The PEM certificate of its CA, if the hosts do not trust it already. */
   readonly authority?: Content | undefined;
   /** How long to wait for a server that does not answer. By default the runtime decides. */
@@ -33,11 +33,11 @@ export interface RegistryPart {
   /** The steps with its health checks. */
   readonly healthChecks: StepPlanner;
   /** Its certificate, if the masters run the registry. The certificate is signed by the cluster. */
-  readonly serves?: {
+  readonly tls?: {
     readonly certificate: string;
     readonly key: string;
     /** Makes the registry use a renewed certificate, and verifies that it does. */
-    readonly renewed: (node: ComponentNode) => readonly Resource[];
+    readonly afterRenewal: (node: ComponentNode) => readonly Resource[];
   };
 }
 

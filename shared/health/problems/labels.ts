@@ -26,7 +26,7 @@ export const healthLabels = {
 export function findingText(problem: Problem, language: Language): { cause: string; consequence: string; cure: string[] } {
   const { what, found, expected, remedies } = explain(problem, language);
   const [known] = findProblemCauses(problem);
-  const causes = [what, found, ...(known ? [known.cause.messages[language](...known.named).what] : [])];
+  const causes = [what, found, ...(known ? [known.cause.messages[language](...known.captures).what] : [])];
   // etcd's problems state their consequence in `found`
   const consequence = problem.code.startsWith('etcd.') ? found : expected;
   return {

@@ -53,7 +53,7 @@ export const applyOperation = engineOperation(request, {
     },
   },
   display: { result: { next: 'hand-over' }, variantResults: { replace: { next: 'overview' } }, unnamedRuns: 'default' },
-  done: (_, { exports, hasSkips }) =>
+  successMessage: (_, { exports, hasSkips }) =>
     hasSkips
       ? {
           en: `The cluster is deployed, but steps were skipped. Kubeconfig, certificates and configuration are in ${exports}`,

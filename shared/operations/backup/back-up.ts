@@ -48,7 +48,7 @@ export const backUp: Planner<BackUpRequest> = {
         ...(fetch ? fetchWarnings(cluster, findScheduled(cluster, answerTo)) : []),
         ...(existing?.tested === false ? [problem('backup.untested', { name })] : []),
       ],
-      after: (record) => record,
+      recordOnSuccess: (record) => record,
     };
   },
 };

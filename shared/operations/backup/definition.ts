@@ -15,14 +15,14 @@ export const backUpOperation = clusterOperation(backUpRequest, {
   display: { result: { next: 'backups' } },
   dialog: {
     en: {
-      offer: 'Back up…',
+      buttonLabel: 'Back up…',
       title: () => 'Back up the cluster',
-      lead: () => 'Saves a snapshot of etcd on this machine, encrypted. The cluster keeps running.',
+      description: () => 'Saves a snapshot of etcd on this machine, encrypted. The cluster keeps running.',
     },
     zh: {
-      offer: '备份…',
+      buttonLabel: '备份…',
       title: () => '备份集群',
-      lead: () => '生成 etcd 快照并加密保存在本机。期间集群照常运行。',
+      description: () => '生成 etcd 快照并加密保存在本机。期间集群照常运行。',
     },
   },
 });

@@ -16,15 +16,15 @@ export const defragOperation = clusterOperation(defragRequest, {
   },
   dialog: {
     en: {
-      offer: 'Defragment…',
+      buttonLabel: 'Defragment…',
       title: () => 'Defragment etcd',
-      lead: () =>
+      description: () =>
         'Discards earlier revisions and reclaims their space, one member at a time. Then the alarm NOSPACE is disarmed, and the cluster is tested. No object is deleted.',
     },
     zh: {
-      offer: '整理碎片…',
+      buttonLabel: '整理碎片…',
       title: () => '整理 etcd 碎片',
-      lead: () => '丢弃历史版本，并逐个成员回收其占用的空间。随后解除 NOSPACE 告警并验证集群。不会删除任何对象。',
+      description: () => '丢弃历史版本，并逐个成员回收其占用的空间。随后解除 NOSPACE 告警并验证集群。不会删除任何对象。',
     },
   },
 });

@@ -55,7 +55,7 @@ export const defrag: Planner<DefragRequest> = {
       refused,
       warnings: members.length < 3 ? [problem('etcd.defrag-blocks', { members: members.length })] : [],
       steps: refused.length > 0 ? [] : buildSteps(cluster, members, requestedAt),
-      after: (record) => record,
+      recordOnSuccess: (record) => record,
     };
   },
 };
@@ -81,7 +81,7 @@ const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads
 
 function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
   const pki = etcdClientPki(cluster.spec, cluster.first.layout);
-  const seconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
+  const timeoutSeconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
   const nodesInOrder = members.toSorted((a, b) => sortRank(a) - sortRank(b)).map(({ node }) => node);
   const defragResources = ({ layout }: SiteNode): Resource[] => [
@@ -98,7 +98,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
         'defrag',
       ],
       done: isDoneQuery(requestedAt),
-      timeoutSeconds: seconds,
+      timeoutSeconds,
       undo: 'none-needed',
     },
   ];
@@ -106,7 +106,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
     phase: 'etcd',
     kind: kinds.compact,
     node: cluster.first,
-    resources: [healthCheck({ name: 'etcd-compacted', pki }, seconds)],
+    resources: [healthCheck({ name: 'etcd-compacted', pki }, timeoutSeconds)],
   };
   const update = { kind: kinds.defragment, returnStep: kinds.returnEtcdToService, needs: stepIds([compaction]) };
   const memberSteps = etcdRollingUpdate(cluster, nodesInOrder, update, (node) =>

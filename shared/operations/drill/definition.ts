@@ -23,16 +23,16 @@ export const drillOperation = clusterOperation(drillRequest, {
   },
   dialog: {
     en: {
-      offer: 'Start the drill…',
+      buttonLabel: 'Start the drill…',
       title: () => 'Failover drill',
-      lead: () =>
+      description: () =>
         'Injects one fault at a time into the running cluster, and measures each outage. Cancelling heals the fault at once.',
     },
     zh: {
-      offer: '开始测试…',
+      buttonLabel: '开始测试…',
       title: () => '故障切换测试',
-      lead: () => '向运行中的集群逐个注入故障，并测量每次中断。取消后故障立即恢复。',
+      description: () => '向运行中的集群逐个注入故障，并测量每次中断。取消后故障立即恢复。',
     },
   },
-  done: () => ({ en: 'The drill passed.', zh: '测试通过。' }),
+  successMessage: () => ({ en: 'The drill passed.', zh: '测试通过。' }),
 });

@@ -101,7 +101,11 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       ...one,
       needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, target = node }) => stepId(kind, target)),
     }));
-    const cleanup = { after: stepId(kinds.startProbes, first), unless: stepId(kinds.deleteProbes, first), timeoutSeconds: 60 };
+    const cleanup = {
+      ifStarted: stepId(kinds.startProbes, first),
+      unlessSucceeded: stepId(kinds.deleteProbes, first),
+      timeoutSeconds: 60,
+    };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
     const losesHost = request.reboot !== undefined || request.unplug !== undefined;
     return {
@@ -124,7 +128,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       setup,
       notes: () => buildNotes(setup, faults, worker),
       backup: losesHost ? 'if-possible' : 'none',
-      after: (record) => record,
+      recordOnSuccess: (record) => record,
     };
   },
 };
@@ -146,7 +150,7 @@ function buildSetup(
   probes: DrillSetup['probes'],
 ): DrillSetup {
   const budget = spec.drill ?? drillBudget.parse({});
-  const { vip, virtualService, serving } = resolveEndpoint(spec.endpoint);
+  const { vip, virtualService, backendResources } = resolveEndpoint(spec.endpoint);
   const toDrillNode = ({ name, hostname, nodeAddress, master }: SiteNode): DrillNode => ({ name, hostname, nodeAddress, master });
   return {
     budget,
@@ -154,7 +158,7 @@ function buildSetup(
     nodes: nodes.map(toDrillNode),
     senders: senders.map(({ name }) => name),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
-    isBalanced: vip === undefined || serving !== undefined,
+    isBalanced: vip === undefined || backendResources !== undefined,
     vip: vip ?? virtualService?.address,
     endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(toDrillNode),
     etcd: { pki: etcdClientPki(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },

@@ -4,10 +4,10 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
 /** Lists the faults that can be injected into a cluster with this spec. */
 export function supportedFaults({ endpoint, nodes }: ClusterSpec): TimedFault[] {
-  const { vip, virtualService, serving } = resolveEndpoint(endpoint);
+  const { vip, virtualService, backendResources } = resolveEndpoint(endpoint);
   const applies: Partial<Record<TimedFault, boolean>> = {
     keepalived: vip !== undefined || virtualService !== undefined,
-    'backend-network': serving !== undefined,
+    'backend-network': backendResources !== undefined,
     'worker-network': nodes.some(({ roles }) => !roles.includes('master')),
   };
   return timedFaults.filter((fault) => applies[fault] ?? true);

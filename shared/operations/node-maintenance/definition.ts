@@ -52,19 +52,19 @@ export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   dialog: {
     fields: [losePodsField],
     en: {
-      offer: 'Node maintenance',
+      buttonLabel: 'Node maintenance',
       confirm: ({ action }) => en[action][0],
       title: ({ action, nodes }) => `${en[action][0]} ${nodes.join(', ')}`,
-      lead: ({ action }) => en[action][1],
+      description: ({ action }) => en[action][1],
     },
     zh: {
-      offer: '节点维护',
+      buttonLabel: '节点维护',
       confirm: ({ action }) => zh[action][0],
       title: ({ action, nodes }) => `${zh[action][0]}：${nodes.join('、')}`,
-      lead: ({ action }) => zh[action][1],
+      description: ({ action }) => zh[action][1],
     },
   },
-  done: ({ action, nodes }) =>
+  successMessage: ({ action, nodes }) =>
     action === 'uncordon'
       ? undefined
       : {

@@ -48,7 +48,7 @@ export const maintenance: Planner<MaintenanceRequest> = {
       refused: [...unknownNodes(cluster, request.nodes), ...refused],
       warnings: [...(request.action === 'drain' ? notReadyNodeProblems(cluster, nodes) : []), ...warnings],
       steps: buildSteps(cluster, nodes, request),
-      after: (record) => record,
+      recordOnSuccess: (record) => record,
     };
   },
 };

@@ -43,6 +43,8 @@ export const removeRenewalTimer = ({ spec, previousSpecs }: Site): Resource[] =>
     ? [
         { kind: 'no-service', unit: timer },
         { kind: 'no-service', unit: service },
-        ...[etcdAuthorityKey, script, kubeadmConfig, autoRenewal.begun].map((path) => ({ kind: 'absent', path }) as const),
+        ...[etcdAuthorityKey, script, kubeadmConfig, autoRenewal.inProgressMarker].map(
+          (path) => ({ kind: 'absent', path }) as const,
+        ),
       ]
     : [];

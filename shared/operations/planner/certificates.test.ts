@@ -37,7 +37,7 @@ describe('the certificates installed on a master for kubeadm', () => {
   });
 
   test('are not overwritten after bootstrap, except for the CAs, which are still reconciled', () => {
-    const preserved = planFiles({ known: { scope: { kind: 'create', founded: true, serving: new Set() } } })
+    const preserved = planFiles({ known: { scope: { kind: 'create', initStarted: true, healthyMasters: new Set() } } })
       .filter((file) => file.unlessPresent)
       .map((file) => file.path);
     expect(preserved.sort()).toEqual(inPkiDirectory(...pairs('apiserver', 'apiserver-kubelet-client', 'front-proxy-client')));

@@ -23,7 +23,7 @@ export const certificatePair = (directory: string, name: string, names: PairName
  * Whether the cluster is bootstrapped. From then on an apply does not change leaf certificates, because they are renewed one
  * master at a time. Before that they are reconciled with the spec.
  */
-export const isBootstrapped = ({ scope }: Pick<Site, 'scope'>): boolean => scope.kind !== 'create' || scope.founded;
+export const isBootstrapped = ({ scope }: Pick<Site, 'scope'>): boolean => scope.kind !== 'create' || scope.initStarted;
 
 /**
  * Whether a node's existing leaf certificates are preserved. Those left by a failed join are replaced: the node's names may have

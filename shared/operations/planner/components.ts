@@ -40,7 +40,14 @@ export function endpoint(site: Site): StepDraft[] {
     if (!peers) return draft;
     const canReload = revisionFile === undefined || node.facts.present.includes(revisionFile);
     const restartResources = runningEndpointResources(site, node, resources);
-    return { ...draft, names: { whom: 'masters', resources: canReload ? peers(context, node) : restartResources, first: true } };
+    return {
+      ...draft,
+      membership: {
+        dependsOn: 'masters',
+        resources: canReload ? peers(context, node) : restartResources,
+        existingNodesFirst: true,
+      },
+    };
   });
 }
 

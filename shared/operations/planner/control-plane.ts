@@ -154,7 +154,7 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
  */
 function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft {
   const external = site.spec.etcd.topology === 'external';
-  const isSequential = !external || site.scope.kind === 'follow';
+  const isSequential = !external || site.scope.kind === 'reconcile';
   const predecessor = isSequential && previous !== site.first ? stepId(core.join, previous) : stepId(core.init, site.first);
   return {
     phase: 'control-plane',

@@ -83,9 +83,9 @@ export function checkDrain(
     const pods = answer(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);
     const eviction = isHostLost ? undefined : analyzeEviction(pods, budgets.output);
-    const { bare: barePods = [], scratch: emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
+    const { barePods = [], emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
-    const evicted = eviction?.leaving.map(({ name }) => name) ?? [];
+    const evicted = eviction?.evictablePods.map(({ name }) => name) ?? [];
     const images = imagesOnlyOn(hostname, nodeImages, pods, { evicted, localClaims: claims });
     return [
       ...(barePods.length > 0 && !losePods ? [problem('leave.bare-pods', { pods: barePods }, { host })] : []),
@@ -183,7 +183,7 @@ export function sequentialDrains(
         kind: kinds.drain,
         needs: previous ? [stepId(kinds.awaitSharedWorkloads, previous)] : needs,
       },
-      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
+      // the host is up (`isFalseValue`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       resources: [{ kind: 'drained', node: target.hostname, isOff: false, notesWorkloads: hasNext, ...drain }],
     };
     const waitStep: StepDraft = {

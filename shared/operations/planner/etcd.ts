@@ -188,7 +188,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
       ...pki,
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
       // the following join removes it again
-      ...((site.scope.kind === 'create' && !site.scope.founded) || (isJoiningMember && !hasData(node))
+      ...((site.scope.kind === 'create' && !site.scope.initStarted) || (isJoiningMember && !hasData(node))
         ? [{ kind: 'file', path: barqueFiles.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
         : []),
       etcdSettings(site, node),

@@ -65,10 +65,10 @@ describe('a plan', () => {
   });
 
   test('opens the firewalls of existing nodes for a joining node before it continues', () => {
-    const scope = { kind: 'follow', joining: new Set(['w1']), started: new Set<string>() } as const;
+    const scope = { kind: 'reconcile', joining: new Set(['w1']), startedMembers: new Set<string>() } as const;
     const known = {
       record: buildTestRecord(spec, 'standing'),
-      scope: { ...scope, settings: new Set<never>(), brokenMasters: new Set<never>(), left: new Set<string>() },
+      scope: { ...scope, settings: new Set<never>(), brokenMasters: new Set<never>(), skippedSteps: new Set<string>() },
     };
     const plan = planSite(assembleSite(spec, clusterUid, facts, buildTestBundle(spec), known));
     expect(plan.steps.find(({ id }) => id === 'firewall/w1')?.needs).toEqual(['prepare/w1', 'firewall/m1', 'firewall/m2']);

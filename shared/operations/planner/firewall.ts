@@ -40,7 +40,7 @@ export function nodeFirewallRules(
       .concat(flow.protocol === 'vrrp' ? aggregateCidrs(removedAddresses) : [])
       .map((from): Rule => (flow.port === undefined ? `${flow.protocol} - ${from}` : `${flow.protocol} ${flow.port} ${from}`)),
   );
-  const { podCard: podInterface } = resolveNetwork(spec.network.plugin);
-  const routed: Rule[] = podInterface !== undefined && node.card ? [`routed ${node.card.name} ${podInterface}`] : [];
+  const { podInterface } = resolveNetwork(spec.network.plugin);
+  const routed: Rule[] = podInterface !== undefined && node.nic ? [`routed ${node.nic.name} ${podInterface}`] : [];
   return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`, ...routed])];
 }

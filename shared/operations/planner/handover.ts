@@ -48,7 +48,7 @@ export function handoverSteps(site: Site): StepDraft[] {
           ? [{ kind: 'file', path: layout.completed, mode: 0o600, content: `${cluster}\n` } as const]
           : []),
       ],
-      ...(node.master && { names: { whom: 'nodes', resources: [applied] } as const }),
+      ...(node.master && { membership: { dependsOn: 'nodes', resources: [applied] } as const }),
     };
     if (delayedAddOns.length === 0) return [cleanupStep];
     return [

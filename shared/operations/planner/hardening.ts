@@ -20,7 +20,7 @@ export const encryptsSecrets = (spec: ClusterSpec): boolean => encryptionConfigP
 
 /** Whether an existing cluster changes its hardening level, or reverts a partly applied one. */
 export const changesHardening = ({ scope }: Pick<Site, 'scope'>): boolean =>
-  scope.kind === 'follow' && scope.settings.has('hardening');
+  scope.kind === 'reconcile' && scope.settings.has('hardening');
 
 /** Whether a hardening change turns Secret encryption on or off. A user-provided encryption configuration is left unchanged. */
 export function switchesEncryption(site: HardeningSite): boolean {

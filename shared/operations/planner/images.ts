@@ -8,7 +8,7 @@ import type { StepDraft } from './step.ts';
 /** Phase 6: imports the images that each node needs and pins them, so that nothing is ever pulled. */
 export function images(site: Site): StepDraft[] {
   const { spec, bundle, nodes } = site;
-  const workloadImages = podImages(spec, bundle, site.running);
+  const workloadImages = podImages(spec, bundle, site.daemonSetImages);
   return nodes.map((node) => ({
     phase: 'images',
     kind: core.images,

@@ -41,7 +41,7 @@ export function kubeletHost(node: SiteNode): KubeletHost {
 
 /** The node-specific kubelet files: its configuration patch, and a resolv.conf for pods if the host has no usable one. */
 export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] {
-  const { path, own: content } = podResolvConf(node);
+  const { path, content } = podResolvConf(node);
   return [
     { kind: 'file', path: kubeletPatchFile, mode: 0o644, content: kubeletPatch(spec, node, kubeletHost(node)) },
     ...(content === undefined ? [] : [{ kind: 'file', path, mode: 0o644, content } as const]),

@@ -40,7 +40,7 @@ export function planMonitoring(
   ];
   const from = [...workers, ...masters].map(({ name }) => name);
   return {
-    monitoring: { probes, periodMs: 500, timeoutMs: 3000, from: [...new Set(from)], disturbing: [] },
+    monitoring: { probes, periodMs: 500, timeoutMs: 3000, from: [...new Set(from)], disruptiveSteps: [] },
     // a resumed run may find no API server
     refused:
       status === 0 ? services.filter((name) => !found.has(name)).map((name) => problem('monitor.no-service', { name })) : [],

@@ -148,7 +148,7 @@ export const statePaths: readonly OwnedPaths[] = [
     ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'repair', 'discarded', baseName(layout.baseline)],
     ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
   ],
-  [layout.state, 'before', baseName(layout.mark)],
+  [layout.state, 'before', baseName(layout.clusterMarker)],
 ];
 
 /** The directories that are inventoried before a node first uses them. */

@@ -23,7 +23,7 @@ export function packages(site: Site): StepDraft[] {
 export function runtime(site: Site, node: SiteNode): StepDraft {
   const { runtime, registry } = site.spec;
   const context = componentContext(site);
-  const { mirror: buildMirror, serves: clusterRegistry } = resolveRegistry(registry);
+  const { mirror: buildMirror, tls: clusterRegistry } = resolveRegistry(registry);
   const mirror = buildMirror?.(context, node);
   const { resources, servers } = resolveRuntime(runtime);
   return {
@@ -33,7 +33,7 @@ export function runtime(site: Site, node: SiteNode): StepDraft {
     resources: resources(context, node, mirror),
     ...(mirror &&
       (clusterRegistry || mirror.login !== undefined) && {
-        names: { whom: clusterRegistry ? 'masters' : 'always', resources: servers(context, mirror) },
+        membership: { dependsOn: clusterRegistry ? 'masters' : 'always', resources: servers(context, mirror) },
       }),
   };
 }

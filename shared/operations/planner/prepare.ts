@@ -31,9 +31,9 @@ export function prepare(site: Site): StepDraft[] {
   const lines = hostLines(site.spec, [...site.nodes, ...site.unreachable]);
   const ids = newMachineIds(site);
   return site.nodes.flatMap((node) => {
-    const names = { whom: 'nodes', resources: hostNames(node, lines) } as const;
+    const membership = { dependsOn: 'nodes', resources: hostNames(node, lines) } as const;
     const all: PrepareStep[] = [
-      { kind: core.prepare, resources: hostResources(site, node, lines, ids.get(node.name)), names },
+      { kind: core.prepare, resources: hostResources(site, node, lines, ids.get(node.name)), membership },
       ...optionalSteps(site, node),
     ];
     return all.map((part, index): StepDraft => {
@@ -43,7 +43,7 @@ export function prepare(site: Site): StepDraft[] {
   });
 }
 
-type PrepareStep = Pick<StepDraft, 'kind' | 'resources' | 'names'>;
+type PrepareStep = Pick<StepDraft, 'kind' | 'resources' | 'membership'>;
 
 /** The optional preparation steps of a node, in order. They depend on the spec and on what already runs on the host. */
 function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
@@ -54,7 +54,11 @@ function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
   return [
     { kind: core.selinux, resources: setsPermissive ? [{ kind: 'selinux' } as const] : [] },
     // a joining node continues only after all other firewalls allow it
-    { kind: core.firewall, resources: rules, names: { whom: 'nodes', resources: rules, first: true } } as const,
+    {
+      kind: core.firewall,
+      resources: rules,
+      membership: { dependsOn: 'nodes', resources: rules, existingNodesFirst: true },
+    } as const,
     {
       kind: packages.step,
       resources: [
@@ -68,7 +72,7 @@ function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
 
 /** Applies the spec's time settings, or removes those of a previous spec. */
 function timeSyncStep(site: Site, node: SiteNode): PrepareStep {
-  const { spec, previousSpecs, founder: bootstrapMaster } = site;
+  const { spec, previousSpecs, bootstrapMaster } = site;
   const { step, resources: timeResources } = preparations.time;
   const wanted = timeResources(spec.time, { ...componentContext(site), first: bootstrapMaster }, node);
   const previousSpec = node.identity && previousSpecs.find(({ time }) => time.source !== 'host');
@@ -96,7 +100,7 @@ const hostNames = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
 const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id: string | undefined): Resource[] => [
   { kind: 'inventory', directories: sharedDirectories(site.spec, node) },
   // before any change, so that every changed host shows which cluster it belongs to
-  { kind: 'file', path: layout.mark, mode: 0o600, content: `${site.cluster}\n` },
+  { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
   // saves their original values
   { kind: 'noted', settings: changedSysctls },

@@ -125,7 +125,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   const hasPeers = node.master && others.length > 0;
   const releaseVip =
     hasPeers && releasesVip
-      ? [ready(others), ...(vipRelease ? [{ ...healthCheck(vipRelease.proof, 60), ...skipUnderNospace }] : [])]
+      ? [ready(others), ...(vipRelease ? [{ ...healthCheck(vipRelease.healthCheck, 60), ...skipUnderNospace }] : [])]
       : [];
   // the check `follows` transfers the leadership if this member has it
   const moveLeader = hasPeers ? [healthCheck({ name: 'follows', pki }, 60)] : [];
@@ -134,7 +134,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
       ? [quorum(despiteNospace ? 120 : 60), ...moveLeader, ...etcdChanges, quorum(120)]
       : etcdChanges;
   const returnToService = [
-    ...(node.master ? [...(vipRelease?.back ?? []), ready([node], after ? 360 : 120)] : []),
+    ...(node.master ? [...(vipRelease?.undo ?? []), ready([node], after ? 360 : 120)] : []),
     ...(drain
       ? [
           healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
@@ -148,7 +148,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   const drainResources = drain &&
     needsEviction(nodeUpdate) && [
       cordonCommand(layout, node, cordonLabels.rollingUpdate),
-      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
+      // the host is up (`isFalseValue`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [
@@ -183,7 +183,18 @@ export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupSt
       const resources = [
         uncordonCommand(node.layout, { name: target.name, hostname: resource.node }, cordonLabels.rollingUpdate),
       ];
-      return [{ phase, kind: lifecycle.uncordon, node, target, after: drain, unless: drain, timeoutSeconds: 60, resources }];
+      return [
+        {
+          phase,
+          kind: lifecycle.uncordon,
+          node,
+          target,
+          ifStarted: drain,
+          unlessSucceeded: drain,
+          timeoutSeconds: 60,
+          resources,
+        },
+      ];
     }),
   );
 

@@ -150,13 +150,13 @@ describe('a plan for an existing cluster', () => {
     });
 
     test('does not restart an etcd member that an earlier attempt started', () => {
-      const resumed = planFor(follow({ joining: new Set(['m3']), started: new Set(['m3']) }));
+      const resumed = planFor(follow({ joining: new Set(['m3']), startedMembers: new Set(['m3']) }));
       expect(ids(resumed).filter((id) => id.startsWith('etcd'))).toEqual(['etcd-vote/m3']);
     });
   });
 
   test('includes the steps that the latest run skipped, and no others', () => {
-    expect(ids(planFor(follow({ left: new Set(['helm/m2']) })))).toEqual(['helm/m2']);
+    expect(ids(planFor(follow({ skippedSteps: new Set(['helm/m2']) })))).toEqual(['helm/m2']);
   });
 });
 
@@ -171,7 +171,7 @@ test('adds a new master to the node-local load balancers of all workers in paral
 });
 
 test('a plan that continues creating a cluster does not touch or wait for etcd members that are healthy', () => {
-  const plan = planFor({ kind: 'create', founded: true, serving: new Set(['m1', 'm2']) });
+  const plan = planFor({ kind: 'create', initStarted: true, healthyMasters: new Set(['m1', 'm2']) });
   expect(ids(plan).filter((id) => /^etcd(-program)?\//.test(id))).toEqual(['etcd-program/m3', 'etcd/m3']);
   const known = new Set(plan.steps.map(({ id }) => id));
   expect(plan.steps.flatMap(({ needs }) => needs.filter((need) => !known.has(need)))).toEqual([]);

@@ -23,7 +23,7 @@ import type { StepDraft } from './step.ts';
  */
 export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
   const { scope } = site;
-  // `create` plans a new cluster; `follow` updates an existing one
+  // `create` plans a new cluster; `reconcile` updates an existing one
   const selected =
     scope.kind === 'create' ? drafts.filter((draft) => !isServing(scope, draft)) : stepsForExistingCluster(site, scope, drafts);
   const ids = new Set(selected.map(idOf));
@@ -35,8 +35,8 @@ const targetName = ({ node, target = node }: StepDraft): string => target.name;
 const idOf = ({ kind, node, target = node }: StepDraft): StepId => stepId(kind, target);
 
 /** A healthy etcd member is never changed when a deployment is resumed. */
-const isServing = ({ serving }: Extract<Scope, { kind: 'create' }>, { kind, node }: StepDraft): boolean =>
-  (kind === core.etcd || kind === core.etcdProgram) && serving.has(node.name);
+const isServing = ({ healthyMasters }: Extract<Scope, { kind: 'create' }>, { kind, node }: StepDraft): boolean =>
+  (kind === core.etcd || kind === core.etcdProgram) && healthyMasters.has(node.name);
 
 const registrySteps = registryChoices.flatMap(({ steps }) => steps);
 
@@ -66,11 +66,11 @@ const etcdStartSteps: readonly StepKind[] = [core.etcdProgram, core.etcdAddLearn
 
 function stepsForExistingCluster(
   site: Site,
-  scope: Extract<Scope, { kind: 'follow' }>,
+  scope: Extract<Scope, { kind: 'reconcile' }>,
   drafts: readonly StepDraft[],
 ): StepDraft[] {
   const { unreachable, masters } = site;
-  const { joining, started, settings, left: skipped } = scope;
+  const { joining, startedMembers, settings, skippedSteps: skipped } = scope;
   const hasChanged = { nodes: joining.size > 0, masters: masters.some(({ name }) => joining.has(name)), always: true };
   const kinds = new Set<StepKind>([...settings].flatMap((setting) => stepsBySetting[setting] ?? []));
   // handover removes what is no longer in the spec, and stores the new spec on the masters
@@ -78,13 +78,13 @@ function stepsForExistingCluster(
   // a node that is offline would lose its lines in the list of trusted keys
   if (joining.size > 0 && unreachable.length === 0) kinds.add(core.trust);
   const selected = drafts.flatMap((draft): StepDraft[] => {
-    const { kind, phase, names } = draft;
+    const { kind, phase, membership } = draft;
     const name = targetName(draft);
     if (phase === 'verify') return [];
-    if (joining.has(name)) return started.has(name) && etcdStartSteps.includes(kind) ? [] : [draft];
+    if (joining.has(name)) return startedMembers.has(name) && etcdStartSteps.includes(kind) ? [] : [draft];
     if (kinds.has(kind)) return [draft];
     const wasSkipped = skipped.has(idOf(draft));
-    if (names && (wasSkipped || hasChanged[names.whom])) return [{ ...draft, resources: names.resources }];
+    if (membership && (wasSkipped || hasChanged[membership.dependsOn])) return [{ ...draft, resources: membership.resources }];
     return wasSkipped ? [draft] : [];
   });
   const healthChecks = drafts.filter(
@@ -126,12 +126,12 @@ function joinAfterStoredSettings(steps: readonly StepDraft[], changes: readonly 
  */
 export function deferredForUnreachable(site: Site): StepId[] {
   const { unreachable, nodes, masters, scope, trust } = site;
-  if (scope.kind !== 'follow' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
+  if (scope.kind !== 'reconcile' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
   const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handover, node));
   if (scope.joining.size === 0) return handovers;
   const newMasters = masters.some(({ name }) => scope.joining.has(name));
   const masterListSteps = newMasters
-    ? [...packages(site), ...endpoint(site)].filter(({ names }) => names?.whom === 'masters')
+    ? [...packages(site), ...endpoint(site)].filter(({ membership }) => membership?.dependsOn === 'masters')
     : [];
   const kindsFor = ({ master }: NamedNode) => [
     ...new Set([
@@ -147,11 +147,11 @@ export function deferredForUnreachable(site: Site): StepId[] {
   ];
 }
 
-/** Makes a joining node's step wait for the same step on the existing nodes, if it sets `names.first`. */
+/** Makes a joining node's step wait for the same step on the existing nodes, if it sets `membership.existingNodesFirst`. */
 function awaitExistingNodes(drafts: readonly StepDraft[], joining: ReadonlySet<string>): StepDraft[] {
   const existing = drafts.filter((draft) => !joining.has(targetName(draft)));
   return drafts.map((draft) => {
-    if (draft.names?.first !== true || !joining.has(targetName(draft))) return draft;
+    if (draft.membership?.existingNodesFirst !== true || !joining.has(targetName(draft))) return draft;
     const others = existing.filter(({ kind }) => kind === draft.kind).map(idOf);
     return { ...draft, needs: [...(draft.needs ?? []), ...others] };
   });

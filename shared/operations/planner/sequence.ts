@@ -32,8 +32,8 @@ export function inSequence(stages: readonly Stage[]): { readonly steps: StepDraf
       drafts,
       cleanup: cleanup.map((step): CleanupStep => ({
         ...renamed(step),
-        after: labelled(step.after),
-        ...(step.unless !== undefined && { unless: labelled(step.unless) }),
+        ifStarted: labelled(step.ifStarted),
+        ...(step.unlessSucceeded !== undefined && { unlessSucceeded: labelled(step.unlessSucceeded) }),
       })),
     };
   });

@@ -33,10 +33,10 @@ export function findUnreadyPods(
   isResumed: boolean,
 ): UnreadyPods {
   const answer = answerTo(unreadyPodsQuery(first));
-  const { namespaces, watching = [] } = resolveNetwork(spec.network.plugin);
+  const { namespaces, apiWatchers = [] } = resolveNetwork(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
     namespaces.includes(namespace) ||
-    (namespace === 'kube-system' && ['kube-proxy', 'canal', ...watching].includes(owner?.name ?? ''));
+    (namespace === 'kube-system' && ['kube-proxy', 'canal', ...apiWatchers].includes(owner?.name ?? ''));
   const isControlPlane = ({ name, node }: WorkloadPod): boolean =>
     [...controlPlanePods, 'etcd'].some((pod) => name === `${pod}-${node}`);
   const pods = parseWorkloadPods(answer.output).filter(

@@ -22,10 +22,10 @@ import { healthCheck } from './restart.ts';
  * a user-provided CNI, whose workload names are unknown.
  */
 export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
-  const { namespaces, watching } = resolveNetwork(plugin);
-  return namespaces.length === 0 && watching === undefined
+  const { namespaces, apiWatchers } = resolveNetwork(plugin);
+  return namespaces.length === 0 && apiWatchers === undefined
     ? undefined
-    : ['kube-proxy', 'coredns', ...(watching ? ['canal', ...watching] : [])];
+    : ['kube-proxy', 'coredns', ...(apiWatchers ? ['canal', ...apiWatchers] : [])];
 }
 
 /** Every system pod is Ready, except those on nodes that are offline. */

@@ -20,14 +20,15 @@ export const rebootOperation = clusterOperation(rebootRequest, {
     fields: [losePodsField],
     offersChangeRequest: true,
     en: {
-      offer: 'Reboot…',
+      buttonLabel: 'Reboot…',
       title: ({ nodes = [] }) => `Reboot ${nodes.length > 0 ? nodes.join(', ') : 'all nodes'}`,
-      lead: () => 'One node after the other is drained, rebooted, checked and uncordoned. The first failure stops the run.',
+      description: () =>
+        'One node after the other is drained, rebooted, checked and uncordoned. The first failure stops the run.',
     },
     zh: {
-      offer: '重启…',
+      buttonLabel: '重启…',
       title: ({ nodes = [] }) => `重启${nodes.length > 0 ? ` ${nodes.join('、')}` : '全部节点'}`,
-      lead: () => '逐个节点排空、重启、健康检查并恢复调度。一旦失败即停止。',
+      description: () => '逐个节点排空、重启、健康检查并恢复调度。一旦失败即停止。',
     },
   },
 });

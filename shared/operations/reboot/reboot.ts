@@ -101,8 +101,8 @@ export const reboot: Planner<RebootRequest> = {
       ],
       steps: unready.ignoreInSteps([...nodeSteps, ...markerCleanup, ...healthChecksAfter(cluster, markerCleanup)]),
       cleanup: uncordonAfterFailedDrain(nodeSteps),
-      monitoring: { ...monitoring, disturbing: [kinds.prepareReboot.title] },
-      after: (record) => record,
+      monitoring: { ...monitoring, disruptiveSteps: [kinds.prepareReboot.title] },
+      recordOnSuccess: (record) => record,
     };
   },
 };

@@ -1,17 +1,17 @@
 import type { StepKind } from '../../plan/step-kind.ts';
 
-export const runCommand: StepKind = { title: 'run-command', words: { en: 'run your command', zh: '执行指定的命令' } };
+export const runCommand: StepKind = { title: 'run-command', label: { en: 'run your command', zh: '执行指定的命令' } };
 
 export const prepareReboot: StepKind = {
   title: 'prepare-reboot',
-  words: { en: 'prepare the reboot', zh: '准备重启' },
-  usualMs: 2_000,
+  label: { en: 'prepare the reboot', zh: '准备重启' },
+  typicalMs: 2_000,
 };
 
-export const reboot: StepKind = { title: 'reboot', words: { en: 'reboot the host', zh: '重启主机' }, usualMs: 60_000 };
+export const reboot: StepKind = { title: 'reboot', label: { en: 'reboot the host', zh: '重启主机' }, typicalMs: 60_000 };
 
 export const clearProgress: StepKind = {
   title: 'clear-reboot-progress',
-  words: { en: 'delete the progress marks', zh: '删除进度标记' },
-  usualMs: 100,
+  label: { en: 'delete the progress marks', zh: '删除进度标记' },
+  typicalMs: 100,
 };

@@ -8,7 +8,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   allowedIn: ['standing', 'degraded'],
   // an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
-  done: ({ gone }) =>
+  successMessage: ({ gone }) =>
     gone === 'replaced'
       ? {
           en: 'The lost node has left. The new host joins with the next apply.',
@@ -52,11 +52,11 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
     fields: [losePodsField],
     erasedNodes: ({ nodes }) => nodes,
     en: {
-      offer: 'Remove…',
+      buttonLabel: 'Remove…',
       confirm: ({ gone }) => (gone === 'replaced' ? 'Replace node' : 'Remove node'),
       title: ({ nodes, gone }) =>
         gone === 'replaced' ? `Replace the host of ${nodes.join(', ')}` : `Remove ${nodes.join(', ')} from the cluster`,
-      lead: ({ gone }) =>
+      description: ({ gone }) =>
         gone === 'replaced'
           ? 'The lost node is removed from the cluster. Then the new host is checked, and joins with the same roles, settings and login.'
           : gone === true
@@ -64,10 +64,10 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
             : 'The node is drained and removed, and its host is cleaned.',
     },
     zh: {
-      offer: '移除…',
+      buttonLabel: '移除…',
       confirm: ({ gone }) => (gone === 'replaced' ? '替换节点' : '移除节点'),
       title: ({ nodes, gone }) => (gone === 'replaced' ? `替换 ${nodes.join('、')} 的主机` : `将 ${nodes.join('、')} 移出集群`),
-      lead: ({ gone }) =>
+      description: ({ gone }) =>
         gone === 'replaced'
           ? '先将失效的节点移出集群，随后对新主机进行预检，并以相同的角色、配置和登录方式加入。'
           : gone === true

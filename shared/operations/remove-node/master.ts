@@ -67,7 +67,7 @@ export function removeMasterSteps(
             ...{ ...step, kind: lifecycle.releaseVip, node: host, needs },
             resources: [
               healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => apiServerUrl(site, one)) }, 120),
-              ...(vipRelease ? [healthCheck(vipRelease.proof, 60)] : []),
+              ...(vipRelease ? [healthCheck(vipRelease.healthCheck, 60)] : []),
               // transfers the etcd leadership if this member has it
               healthCheck({ name: 'follows', pki }, 60),
             ],

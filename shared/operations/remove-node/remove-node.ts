@@ -59,7 +59,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       ],
       steps: site === undefined || refused.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
       ...(request.gone === 'replaced' && { replaced: request.nodes }),
-      after: (record) => {
+      recordOnSuccess: (record) => {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(gone && { gone: [...gone] }) };
         // `left` lists the steps that the next apply must still run
         return site
@@ -118,7 +118,7 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
           ...onFirstMaster,
           target,
           kind: lifecycle.drain,
-          // `isOff`: the host is permanently lost
+          // `isFalseValue`: the host is permanently lost
           resources: [{ kind: 'drained', node: target.hostname, timeoutSeconds: drainSeconds, losesPods: true, isOff: true }],
         },
       ])

@@ -45,7 +45,7 @@ export function allAtOnceStep(site: RestartSite, node: SiteNode, leaves: readonl
       ...registryResources(site, node, leaves),
       ...(hasEtcd && isStacked ? etcdReady : []),
       ...apiServerReady(site, node, leaves, maxBackOffSeconds + 120),
-      ...(resolveEndpoint(spec.endpoint).vipRelease?.back ?? []),
+      ...(resolveEndpoint(spec.endpoint).vipRelease?.undo ?? []),
     ],
   };
 }

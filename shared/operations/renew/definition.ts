@@ -25,7 +25,7 @@ export const renewOperation = engineOperation(request, {
     zh: { name: '证书续期', running: '正在续期证书', success: '证书续期完成', failed: '证书续期已停止' },
   },
   display: { result: { next: 'certificates' }, unnamedRuns: ['renew', 'renew-kubelet'] },
-  done: (_, { exports }) => ({
+  successMessage: (_, { exports }) => ({
     en: `The certificates are renewed and in use. If it was selected, the administrator's kubeconfig in ${exports} is new too.`,
     zh: `证书已续期并已启用。如果所选范围包含管理员的 kubeconfig，${exports} 中的文件也已更新。`,
   }),

@@ -59,7 +59,7 @@ export function apiServerResources(site: RestartSite, node: SiteNode, leaves: re
 
 export function registryResources({ spec }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
   const files = nodeCertificates(leaves, node, 'registry').flatMap(leafCertificateFiles);
-  return files.length === 0 ? [] : [...files, ...(resolveRegistry(spec.registry).serves?.renewed(node) ?? [])];
+  return files.length === 0 ? [] : [...files, ...(resolveRegistry(spec.registry).tls?.afterRenewal(node) ?? [])];
 }
 
 /** The kubelet renews its client certificate itself, but late, and never its serving certificate. Both are replaced here. */

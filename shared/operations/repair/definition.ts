@@ -28,5 +28,5 @@ export const repairOperation = engineOperation(repairRequest, {
   resumable: 'never',
   isTransparent: true,
   display: { restoresHealth: true },
-  done: () => ({ en: 'The cluster is healthy.', zh: '集群健康。' }),
+  successMessage: () => ({ en: 'The cluster is healthy.', zh: '集群健康。' }),
 });

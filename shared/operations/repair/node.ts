@@ -32,7 +32,7 @@ export interface RepairTarget extends ExaminedNode {
 /** The unit or static pod that a fix restarts although it may be healthy. */
 function interruptedBy(fix: Fix): string | undefined {
   if (fix.kind === 'manifest-copy') return fix.pod;
-  return fix.kind === 'file' && fix.why !== 'lost' ? fix.file.user : undefined;
+  return fix.kind === 'file' && fix.reason !== 'lost' ? fix.file.consumer : undefined;
 }
 
 /** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
@@ -93,7 +93,7 @@ export function planNodeFixes(
   // a manifest starts its pod at once, so everything that the pod reads comes first
   const isManifest = (path: string): number => Number(path.startsWith(`${layout.staticPods}/`));
   const files = fixes.filter((fix) => fix.kind === 'file').toSorted((a, b) => isManifest(a.file.path) - isManifest(b.file.path));
-  const filesUsedBy = (consumer: string) => files.filter(({ file }) => file.user === consumer);
+  const filesUsedBy = (consumer: string) => files.filter(({ file }) => file.consumer === consumer);
   const hasFix = (kind: 'start' | 'enable', unit: string): boolean => fixes.some((fix) => fix.kind === kind && fix.unit === unit);
   const isDown = (pod: string): boolean =>
     components.get(pod) === 'no' && (observed.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
@@ -107,7 +107,7 @@ export function planNodeFixes(
     const isMember = unit === layout.etcdUnit;
     // a healthy member keeps running with the files that it has read; a failed one is started in a later step
     const restarts = isMember
-      ? components.get('etcd') !== 'no' && changed.some(({ why: reason }) => reason !== 'lost')
+      ? components.get('etcd') !== 'no' && changed.some(({ reason }) => reason !== 'lost')
       : changed.length > 0;
     if (hasFix('start', unit) && !isMember) return [startService(site, unit)];
     if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, markerName);
@@ -115,7 +115,7 @@ export function planNodeFixes(
     return needsEnabling ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
   });
   const pods = tracked.staticPods.flatMap((component) => {
-    const watch = filesUsedBy(component).flatMap(({ file, why: reason }) => (reason === 'lost' ? [] : [file.path]));
+    const watch = filesUsedBy(component).flatMap(({ file, reason }) => (reason === 'lost' ? [] : [file.path]));
     return watch.length > 0 ? [{ component, watch }] : [];
   });
   const restored = files.flatMap(({ file }) => source(target, file) ?? []);
@@ -141,7 +141,7 @@ export function startExternalMember(
   const unit = layout.etcdUnit;
   if (fixes.some((fix) => fix.kind === 'start' && fix.unit === unit))
     return [{ ...startService(site, unit), watch: etcdService(site, node).watch }];
-  const hasNewFiles = fixes.some((fix) => fix.kind === 'file' && fix.file.user === unit);
+  const hasNewFiles = fixes.some((fix) => fix.kind === 'file' && fix.file.consumer === unit);
   return hasNewFiles && components.get('etcd') === 'no' ? restartUnitOnce(context, unit, 'etcd') : [];
 }
 
@@ -163,7 +163,7 @@ function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
     return [
       { kind: 'block', path: '/etc/hosts', block: 'barque', lines: hostLines(site.spec, [...site.nodes, ...site.unreachable]) },
     ];
-  if (fix.kind !== 'file' || fix.why !== 'edited') return [];
+  if (fix.kind !== 'file' || fix.reason !== 'edited') return [];
   const [from, to] = [fix.file.path, editBackupPath(context, fix.file.path)];
   return [
     directory,

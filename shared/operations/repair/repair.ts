@@ -123,7 +123,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   });
 
   const affectsEtcd = (fix: Fix): boolean =>
-    (fix.kind === 'file' ? fix.file.user : fix.kind === 'start' && fix.unit) === etcdUnitOrPod(site.spec, layout);
+    (fix.kind === 'file' ? fix.file.consumer : fix.kind === 'start' && fix.unit) === etcdUnitOrPod(site.spec, layout);
   // `components` says whether each is healthy: `yes` or `no`
   const revivesEtcd = repairs.some(({ target, fixes }) => target.components.get('etcd') === 'no' && fixes.some(affectsEtcd));
   const reconnectSteps = targets

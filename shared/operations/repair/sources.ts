@@ -140,8 +140,10 @@ const kubeadmDefaults = (socket: string): JsonObject => ({
   staticPodPath: layout.staticPods,
 });
 
-function kubeletFlags({ spec, founder }: Site, node: SiteNode, socket: string): string[] {
-  const registration = argumentsAsMaps(spec.merge.kubeadm[node.name === founder.name ? 'init' : 'join'])['nodeRegistration'];
+function kubeletFlags({ spec, bootstrapMaster }: Site, node: SiteNode, socket: string): string[] {
+  const registration = argumentsAsMaps(spec.merge.kubeadm[node.name === bootstrapMaster.name ? 'init' : 'join'])[
+    'nodeRegistration'
+  ];
   const { kubeletExtraArgs: extraArgs } = merge(nodeRegistration(spec, node), isObject(registration) ? registration : {});
   const flags = { ...(minor(spec) < 34 && { 'container-runtime-endpoint': socket }), ...(isObject(extraArgs) && extraArgs) };
   return Object.entries(flags).flatMap(([name, values]) =>

@@ -42,19 +42,19 @@ export const resetOperation = clusterOperation(resetRequest, {
   dialog: {
     erasedNodes: ({ nodes = [] }) => nodes,
     en: {
-      offer: 'Delete this cluster…',
+      buttonLabel: 'Delete this cluster…',
       confirm: ({ nodes }) => (nodes ? 'Clean host' : 'Delete cluster'),
       title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
-      lead: ({ nodes }) =>
+      description: ({ nodes }) =>
         nodes
           ? 'Everything that Barque changed on the host is undone, and the cluster’s data on it is deleted. Then it can join as a new node.'
           : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
     },
     zh: {
-      offer: '卸载集群…',
+      buttonLabel: '卸载集群…',
       confirm: ({ nodes }) => (nodes ? '清理主机' : '卸载集群'),
       title: ({ nodes = [] }) => (nodes.length === 0 ? '卸载集群' : `清理 ${nodes.join('、')}`),
-      lead: ({ nodes }) =>
+      description: ({ nodes }) =>
         nodes
           ? '将删除该主机上的集群数据，并把它恢复到部署之前的状态。之后它可以作为新节点加入。'
           : '将删除集群的全部数据，并把主机恢复到部署之前的状态。会先进行备份。',

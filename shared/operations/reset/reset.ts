@@ -40,7 +40,7 @@ export const reset: Planner<ResetRequest> = {
           ? nodes.filter(isSelected).flatMap((node) => deleteStaleNode(cluster, node))
           : resetEndpointHosts(cluster)),
       ],
-      after: (record) =>
+      recordOnSuccess: (record) =>
         request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
     };
   },

@@ -23,14 +23,14 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     // only another restore could undo it
     isIrreversible: true,
     en: {
-      offer: 'Restore…',
+      buttonLabel: 'Restore…',
       title: ({ backup }, formatTime) => `Restore the backup of ${formatTime(parseBackupTime(backup))}`,
-      lead: () => 'Replaces everything in Kubernetes with its state at that time.',
+      description: () => 'Replaces everything in Kubernetes with its state at that time.',
     },
     zh: {
-      offer: '恢复…',
+      buttonLabel: '恢复…',
       title: ({ backup }, formatTime) => `恢复 ${formatTime(parseBackupTime(backup))} 的备份`,
-      lead: () => 'Kubernetes 中的全部内容将回到当时的状态。',
+      description: () => 'Kubernetes 中的全部内容将回到当时的状态。',
     },
   },
 });

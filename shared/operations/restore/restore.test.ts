@@ -200,12 +200,12 @@ describe('the plan of a restore', () => {
     const other = planWith(restore, withNetwork({ podSubnet: '10.200.0.0/16' }), request, noneRestored);
     expect(other.refused).toEqual([problem('restore.other-settings', { paths: ['network.podSubnet'] })]);
     const changed = withNetwork({ nodePorts: '20000-22767' });
-    const { refused, begun } = planWith(restore, changed, request, noneRestored);
+    const { refused, recordAtStart } = planWith(restore, changed, request, noneRestored);
     expect(refused).toEqual([]);
-    const updatedRecord = begun?.(changed.record);
+    const updatedRecord = recordAtStart?.(changed.record);
     expect(updatedRecord?.attempted).toHaveLength(1);
-    expect(updatedRecord && begun?.(updatedRecord).attempted).toHaveLength(1);
-    expect(planWith(restore, buildCluster(), request, noneRestored).begun?.(changed.record).attempted).toBeUndefined();
+    expect(updatedRecord && recordAtStart?.(updatedRecord).attempted).toHaveLength(1);
+    expect(planWith(restore, buildCluster(), request, noneRestored).recordAtStart?.(changed.record).attempted).toBeUndefined();
   });
 
   test("is refused for a backup of another cluster, without the cluster's name, and without a backup, free space or a master", () => {
@@ -264,8 +264,8 @@ describe('the version check of a restore', () => {
     const spec = buildTestSpec();
     const record = buildTestRecord({ ...spec, kubernetes: { ...spec.kubernetes, version: minor(0) } });
     const cluster = buildCluster({}, { backup: { record } });
-    const { refused, begun } = planWith(restore, cluster, request, noneRestored);
-    expect([refused, begun?.(cluster.record).attempted]).toEqual([[], undefined]);
+    const { refused, recordAtStart } = planWith(restore, cluster, request, noneRestored);
+    expect([refused, recordAtStart?.(cluster.record).attempted]).toEqual([[], undefined]);
   });
 
   test("treats an upgrade's later backups in the old format as newer than their recorded version", () => {

@@ -42,7 +42,7 @@ export const restore: Planner<RestoreRequest> = {
     const cluster = excludeWipedHosts(found);
     const { backups, spec, nodes, record } = cluster;
     const backup = backups.find(({ name }) => name === backupName);
-    const emptyPlan = { warnings: [], steps: [], after: (current: ClusterRecord) => current };
+    const emptyPlan = { warnings: [], steps: [], recordOnSuccess: (current: ClusterRecord) => current };
     if (backup === undefined)
       return {
         ...emptyPlan,
@@ -111,12 +111,12 @@ export const restore: Planner<RestoreRequest> = {
       // the restored pods differ from the current ones, so the health checks wait only for Barque's system pods
       steps: restoreSteps(cluster, restoreContext),
       backup: originalPeers === undefined && hasCurrentData(cluster) ? 'if-etcd-answers' : 'none',
-      begun: (current) => ({
+      recordAtStart: (current) => ({
         ...markSettingsAttempted(backup, current),
         // `ordered` is the time of the request
         restore: { ordered: requestedAt, revision: String(revision) },
       }),
-      after: (current) => current,
+      recordOnSuccess: (current) => current,
     };
   },
 };

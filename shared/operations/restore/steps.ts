@@ -57,11 +57,11 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
   const { digest, size } = backup.snapshot;
   const pki = etcdClientPki(spec, coordinator.layout);
   const network = resolveNetwork(spec.network.plugin);
-  const { range: clearPodRange = [] } = network;
+  const { podCidrState: clearPodRange = [] } = network;
   // while no API server runs, no pod gets an address
   const nodesToClearRange = clearPodRange.length > 0 && pending.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
   const apiWatchers = [
-    ...['coredns', 'kube-proxy', ...(network.watching ?? [])].map((container) => ({ namespace: 'kube-system', container })),
+    ...['coredns', 'kube-proxy', ...(network.apiWatchers ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
   ];
   const pods = isExternal ? controlPlane : (['etcd', ...controlPlane] as const);
@@ -123,7 +123,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
     ]),
     ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
       // masters that were off still have the old data when they come back
-      ...(resolveEndpoint(spec.endpoint).serving?.(masters, node) ?? []),
+      ...(resolveEndpoint(spec.endpoint).backendResources?.(masters, node) ?? []),
       ...startPods(node, controlPlane),
       healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 240),
     ]),

@@ -36,7 +36,7 @@ export interface Monitoring {
   /** The nodes that may send the requests; the first one does. */
   readonly from: readonly string[];
   /** The titles of disruptive steps. When one starts, its host becomes the last choice for sending requests. */
-  readonly disturbing: readonly string[];
+  readonly disruptiveSteps: readonly string[];
 }
 
 /** An interval in which no request succeeded, in ms since the epoch. */

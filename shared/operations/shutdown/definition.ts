@@ -27,15 +27,15 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
       { name: 'powerOff', label: { en: 'Switch the hosts off too, a minute after the end', zh: '停机完成一分钟后关闭主机电源' } },
     ],
     en: {
-      offer: 'Shut down…',
+      buttonLabel: 'Shut down…',
       title: () => 'Shut down the cluster',
-      lead: () =>
+      description: () =>
         'Stops all pods, then the control plane, then etcd. A backup is made first. Nothing moves to other nodes, and everything starts again with the hosts.',
     },
     zh: {
-      offer: '停机…',
+      buttonLabel: '停机…',
       title: () => '集群停机',
-      lead: () => '依次停止所有 Pod、控制平面和 etcd。会先进行备份。Pod 不会迁移到其他节点，主机开机后全部自动恢复。',
+      description: () => '依次停止所有 Pod、控制平面和 etcd。会先进行备份。Pod 不会迁移到其他节点，主机开机后全部自动恢复。',
     },
   },
 });

@@ -27,7 +27,7 @@ export const shutDown: Planner<ShutDownRequest> = {
     ],
     steps: buildSteps(cluster, powerOff),
     backup: 'if-possible',
-    after: (record) => record,
+    recordOnSuccess: (record) => record,
   }),
 };
 

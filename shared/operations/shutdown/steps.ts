@@ -2,8 +2,8 @@ import { notVerified, type StepKind } from '../../plan/step-kind.ts';
 
 export const stopWorkloads: StepKind = {
   title: 'stop-workloads',
-  words: { en: 'stop the workloads', zh: '停止业务 Pod' },
-  without: {
+  label: { en: 'stop the workloads', zh: '停止业务 Pod' },
+  skipWarning: {
     en: 'Pods that still run are killed when the host powers off, maybe before they have saved their data.',
     zh: '仍在运行的 Pod 会随主机关机一起终止，可能来不及保存数据。',
   },
@@ -11,8 +11,8 @@ export const stopWorkloads: StepKind = {
 
 export const stopSystemPods: StepKind = {
   title: 'stop-system-pods',
-  words: { en: 'stop the control plane and the system pods', zh: '停止控制平面和系统 Pod' },
-  without: {
+  label: { en: 'stop the control plane and the system pods', zh: '停止控制平面和系统 Pod' },
+  skipWarning: {
     en: 'System pods keep running until the host is switched off.',
     zh: 'Kubernetes 自身的 Pod 会继续运行，直到主机关机。',
   },
@@ -20,16 +20,16 @@ export const stopSystemPods: StepKind = {
 
 export const checkEtcdConsistency: StepKind = {
   title: 'etcd-level',
-  words: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
-  without: notVerified('all members of etcd have the same data', '所有 etcd 成员数据一致'),
+  label: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  skipWarning: notVerified('all members of etcd have the same data', '所有 etcd 成员数据一致'),
 };
 
 export const stopEtcd: StepKind = {
   title: 'stop-etcd',
-  words: { en: 'stop the member of etcd', zh: '停止 etcd 成员' },
+  label: { en: 'stop the member of etcd', zh: '停止 etcd 成员' },
 };
 
 export const powerOff: StepKind = {
   title: 'power-off',
-  words: { en: 'switch the host off in a minute', zh: '一分钟后关闭主机' },
+  label: { en: 'switch the host off in a minute', zh: '一分钟后关闭主机' },
 };

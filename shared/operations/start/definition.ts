@@ -15,14 +15,14 @@ export const startOperation = clusterOperation(startRequest, {
   },
   dialog: {
     en: {
-      offer: 'Start…',
+      buttonLabel: 'Start…',
       title: () => 'Start the cluster',
-      lead: () => 'Switch the hosts on first. Their services are started, and the whole cluster is tested.',
+      description: () => 'Switch the hosts on first. Their services are started, and the whole cluster is tested.',
     },
     zh: {
-      offer: '启动…',
+      buttonLabel: '启动…',
       title: () => '启动集群',
-      lead: () => '请先为主机开机。随后将启动各主机上的服务，并验证整个集群。',
+      description: () => '请先为主机开机。随后将启动各主机上的服务，并验证整个集群。',
     },
   },
 });

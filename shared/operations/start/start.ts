@@ -33,7 +33,7 @@ export const start: Planner<StartRequest> = {
         ...wipedHostWarnings(found),
       ],
       steps: [...steps, ...healthChecksAfter(cluster, steps)],
-      after: (record) => record,
+      recordOnSuccess: (record) => record,
     };
   },
 };

@@ -2,5 +2,5 @@ import type { StepKind } from '../../plan/step-kind.ts';
 
 export const startNode: StepKind = {
   title: 'start-node',
-  words: { en: 'start Kubernetes on the host', zh: '启动主机上的 Kubernetes' },
+  label: { en: 'start Kubernetes on the host', zh: '启动主机上的 Kubernetes' },
 };

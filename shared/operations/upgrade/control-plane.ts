@@ -145,7 +145,14 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
   const [recorded = site.spec] = site.previousSpecs;
   const previous = `1.${Math.max(minorOf(recorded.kubernetes.version), minorOf(version) - 1)}.0`;
   return {
-    ...{ phase: 'control-plane', kind: kinds.rollBack, node, after: upgradeStepId, unless: upgradeStepId, timeoutSeconds: 480 },
+    ...{
+      phase: 'control-plane',
+      kind: kinds.rollBack,
+      node,
+      ifStarted: upgradeStepId,
+      unlessSucceeded: upgradeStepId,
+      timeoutSeconds: 480,
+    },
     resources: [
       // a cancel leaves a command running
       ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: manifestCommandUnit(pod) })),
@@ -153,7 +160,7 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
       ...hardeningFiles({ ...site, spec: withVersion(site.spec, previous) }),
       ...controlPlanePods.map((pod) => restoreManifest(pod, `v${version}`)),
       ...awaitControlPlane(site, node),
-      ...(resolveEndpoint(site.spec.endpoint).vipRelease?.back ?? []),
+      ...(resolveEndpoint(site.spec.endpoint).vipRelease?.undo ?? []),
     ],
   };
 }

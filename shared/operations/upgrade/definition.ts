@@ -38,20 +38,20 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
     ],
     offersChangeRequest: true,
     en: {
-      offer: 'Plan the upgrade…',
+      buttonLabel: 'Plan the upgrade…',
       confirm: () => 'Upgrade',
       title: () => 'Upgrade the cluster',
-      lead: () =>
+      description: () =>
         'A rolling update to the versions of the bundle: the control plane, etcd, the nodes, then the add-ons. Nothing has been changed yet.',
     },
     zh: {
-      offer: '预览升级…',
+      buttonLabel: '预览升级…',
       confirm: () => '升级',
       title: () => '升级集群',
-      lead: () => '滚动升级到离线包中的版本：依次为控制平面、etcd、各节点和附加组件。目前尚未做任何更改。',
+      description: () => '滚动升级到离线包中的版本：依次为控制平面、etcd、各节点和附加组件。目前尚未做任何更改。',
     },
   },
-  done: () => ({
+  successMessage: () => ({
     en: 'Done. From now on use this bundle. If you keep your own copy of the spec, set kubernetes.version in it.',
     zh: '已完成。此后请使用这个离线包。如果另存有配置文件，请修改其中的 kubernetes.version。',
   }),

@@ -62,7 +62,7 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
     ...(revertible.includes(node) ? [rollback(site, node, version)] : []),
     {
       ...{ phase: 'etcd', kind: kinds.restoreApiServer, node, resources: [restoreApiServerManifest], timeoutSeconds: 30 },
-      ...{ after: stepId(kinds.upgradeEtcd, node), unless: stepId(kinds.startApiServer, node) },
+      ...{ ifStarted: stepId(kinds.upgradeEtcd, node), unlessSucceeded: stepId(kinds.startApiServer, node) },
     },
   ]);
   return { label: version, steps, cleanup };
@@ -80,7 +80,14 @@ const awaitEtcdPod = (node: SiteNode): Resource => ({
 function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
   const upgradeStepId = stepId(kinds.upgradeEtcd, node);
   return {
-    ...{ phase: 'etcd', kind: kinds.rollBackEtcd, node, after: upgradeStepId, unless: upgradeStepId, timeoutSeconds: 240 },
+    ...{
+      phase: 'etcd',
+      kind: kinds.rollBackEtcd,
+      node,
+      ifStarted: upgradeStepId,
+      unlessSucceeded: upgradeStepId,
+      timeoutSeconds: 240,
+    },
     resources: [
       { kind: 'no-command', unit: manifestCommandUnit('etcd') },
       restoreManifest('etcd', etcdImageTag(site, node, version)),

@@ -47,6 +47,6 @@ export function buildUpgradeNotes(
 function criticalPathMs(steps: readonly StepDraft[]): number {
   const ends = new Map<string, number>();
   for (const { kind, node, target = node, needs = [] } of steps)
-    ends.set(stepId(kind, target), (kind.usualMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
+    ends.set(stepId(kind, target), (kind.typicalMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
   return Math.max(0, ...ends.values());
 }

@@ -1,6 +1,6 @@
 import type { StepKind } from '../../plan/step-kind.ts';
 
-const kind = (title: string, en: string, zh: string, usualMs: number): StepKind => ({ title, words: { en, zh }, usualMs });
+const kind = (title: string, en: string, zh: string, typicalMs: number): StepKind => ({ title, label: { en, zh }, typicalMs });
 
 export const stage = kind('stage-upgrade', 'import the new images', '导入新镜像', 30_000);
 export const upgradeControlPlane = kind('upgrade-control-plane', 'upgrade the control plane', '升级控制平面', 23_000);

@@ -68,7 +68,12 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
   ...drainQueries(cluster.first, cluster.nodes),
 ];
 
-const refuse = (refused: readonly Problem[]): Intent => ({ refused, warnings: [], steps: [], after: (record) => record });
+const refuse = (refused: readonly Problem[]): Intent => ({
+  refused,
+  warnings: [],
+  steps: [],
+  recordOnSuccess: (record) => record,
+});
 
 /** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
 export const upgrade: Planner<UpgradeRequest> = {
@@ -168,7 +173,7 @@ export const upgrade: Planner<UpgradeRequest> = {
       monitoring,
       backup: backup ? 'none' : 'required',
       notes: () => buildUpgradeNotes(path, drained.length, steps),
-      after: (record) => ({
+      recordOnSuccess: (record) => ({
         ...record,
         spec: { ...withVersion(record.spec, version), merge: site.spec.merge },
         ...(needsApplyAfterwards && { attempted: [...(record.attempted ?? []), withVersion(record.spec, version)] }),
@@ -186,7 +191,14 @@ function buildTarget(
   if (bundle === undefined) throw new Error('the runner opens the bundle of a request');
   const none = new Set<never>();
   // the scope of an existing cluster in which nothing changes
-  const scope = { kind: 'follow', joining: none, started: none, settings: none, brokenMasters: none, left: none } as const;
+  const scope = {
+    kind: 'reconcile',
+    joining: none,
+    startedMembers: none,
+    settings: none,
+    brokenMasters: none,
+    skippedSteps: none,
+  } as const;
   const settings = upgradeSettings(spec, wanted, oldestMinor(installed, spec.kubernetes.version), minorOf(bundle.kubernetes));
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
 }

@@ -11,5 +11,5 @@ export const verifyOperation = engineOperation(z.object({ operation: z.literal('
     en: { name: 'Verification', running: 'Verifying', success: 'Cluster verified', failed: 'The verification failed' },
     zh: { name: '验证', running: '正在验证', success: '集群验证通过', failed: '验证未通过' },
   },
-  done: (_, { exports }) => passedAllTests(exports),
+  successMessage: (_, { exports }) => passedAllTests(exports),
 });

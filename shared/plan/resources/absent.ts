@@ -9,7 +9,7 @@ export interface AbsentResource {
 
 export const absent: ResourceKind<AbsentResource> = {
   subject: ({ path }) => path,
-  words: { en: 'removal of', zh: '删除' },
+  label: { en: 'removal of', zh: '删除' },
   action: { en: 'removes files and directories', zh: '删除文件和目录' },
   undoHint: {
     en: 'What was removed outside of /var/lib/barque, /opt/barque and /etc/barque is kept below /var/lib/barque/before, with its mode; what was in them is not kept, nor are files with private keys.',

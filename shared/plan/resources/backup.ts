@@ -15,7 +15,7 @@ export interface BackupResource {
 
 export const backup: ResourceKind<BackupResource> = {
   subject: ({ name, label = name }) => label,
-  words: { en: 'backup', zh: '备份' },
+  label: { en: 'backup', zh: '备份' },
   action: { en: 'copies etcd snapshots to the workspace', zh: '将 etcd 快照取回工作区' },
   shell: ({ path }) => comment(`${path}: take it to a safe place, encrypted, and remove it here`),
 };

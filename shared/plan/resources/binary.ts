@@ -17,8 +17,8 @@ export interface BinaryResource {
 
 export const binary: ResourceKind<BinaryResource> = {
   subject: ({ path }) => path,
-  words: { en: 'program', zh: '程序' },
-  line: ({ path, installed }) => `binary ${path} ${installed}`,
+  label: { en: 'program', zh: '程序' },
+  format: ({ path, installed }) => `binary ${path} ${installed}`,
   action: { en: 'installs programs', zh: '安装程序' },
   undoHint: { en: 'Remove the programs.', zh: '删除程序。' },
   shell: ({ path, blob }) => `install_program ${commandLine([path, blobFile(blob.digest), blob.compression])}`,

@@ -41,12 +41,12 @@ const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) =>
 
 export const cleared: ResourceKind<ClearedResource> = {
   subject: ({ what, of: targets }) => [what, ...targets].join(' ').slice(0, 100),
-  words: { en: 'removal of', zh: '清除' },
-  line: ({ what, of: targets }) => `nothing left of ${[what, ...targets].join(' ')}`,
+  label: { en: 'removal of', zh: '清除' },
+  format: ({ what, of: targets }) => `nothing left of ${[what, ...targets].join(' ')}`,
   action: {
     en: 'removes the leftovers of a cluster, and restores the original files and settings',
     zh: '清除集群留下的内容，并恢复原有的文件与设置',
   },
-  chinese: { left: '残留', nothing: '无' },
+  chineseTerms: { left: '残留', nothing: '无' },
   shell: ({ what, of: targets }) => manualCommands[what](targets),
 };

@@ -54,11 +54,11 @@ export interface ResumeCommand {
 
 export const command: ResourceKind<CommandResource> = {
   subject: ({ unit }) => unit,
-  words: { en: 'command', zh: '命令' },
-  line: ({ argv }) => `command ${JSON.stringify(argv)}`,
+  label: { en: 'command', zh: '命令' },
+  format: ({ argv }) => `command ${JSON.stringify(argv)}`,
   action: { en: 'runs commands', zh: '执行命令' },
-  chinese: { done: '已完成', 'left over': '残留' },
-  values: ({ inputs = [] }) => inputs.flatMap(({ content }) => deferredValueNames(content)),
+  chineseTerms: { done: '已完成', 'left over': '残留' },
+  deferredValues: ({ inputs = [] }) => inputs.flatMap(({ content }) => deferredValueNames(content)),
   shell: ({ argv, done, donePrints, inputs = [] }) => {
     const check =
       donePrints === undefined

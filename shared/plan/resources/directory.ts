@@ -10,8 +10,8 @@ export interface DirectoryResource {
 
 export const directory: ResourceKind<DirectoryResource> = {
   subject: ({ path }) => path,
-  words: { en: 'directory', zh: '目录' },
-  line: ({ path, mode }) => `directory ${path} ${mode.toString(8)}`,
+  label: { en: 'directory', zh: '目录' },
+  format: ({ path, mode }) => `directory ${path} ${mode.toString(8)}`,
   action: { en: 'makes directories', zh: '创建目录' },
   undoHint: { en: 'Remove the directories that are new and empty.', zh: '删除新建且为空的目录。' },
   shell: ({ path, mode }) => `mkdir -p ${quoted(path)}\nchmod ${mode.toString(8)} ${quoted(path)}`,

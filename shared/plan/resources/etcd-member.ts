@@ -22,14 +22,14 @@ export interface EtcdMemberResource {
 
 export const etcdMember: ResourceKind<EtcdMemberResource> = {
   subject: ({ member }) => member.name,
-  words: { en: 'etcd member', zh: 'etcd 成员' },
-  line: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
+  label: { en: 'etcd member', zh: 'etcd 成员' },
+  format: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
   action: { en: 'changes etcd membership', zh: '更改 etcd 成员' },
   undoHint: {
     en: 'etcdctl member remove, on another master, for a member that was added; a removed member has to join again.',
     zh: '对新加入的成员，在另一台 master 上执行 etcdctl member remove；已移除的成员需重新加入。',
   },
-  chinese: {
+  chineseTerms: {
     member: '成员',
     absent: '不在列表中',
     listed: '在列表中',

@@ -48,9 +48,9 @@ export interface FaultResource {
 
 export const fault: ResourceKind<FaultResource> = {
   subject: (resource) => resource.fault,
-  words: { en: 'fault', zh: '故障' },
+  label: { en: 'fault', zh: '故障' },
   action: { en: 'injects a fault', zh: '注入故障' },
   isTest: true,
-  chinese: { fault: '故障', 'not injected in this run': '本次运行尚未注入', measured: '已测量' },
+  chineseTerms: { fault: '故障', 'not injected in this run': '本次运行尚未注入', measured: '已测量' },
   shell: (resource) => `say ${quoted(`fault: ${resource.fault}`)}`,
 };

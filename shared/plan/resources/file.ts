@@ -14,15 +14,15 @@ export interface FileResource {
 
 export const file: ResourceKind<FileResource> = {
   subject: ({ path }) => path,
-  words: { en: 'file', zh: '文件' },
-  line: ({ path, mode }) => `file ${path} ${mode.toString(8)}`,
+  label: { en: 'file', zh: '文件' },
+  format: ({ path, mode }) => `file ${path} ${mode.toString(8)}`,
   action: { en: 'writes files', zh: '写入文件' },
   undoHint: {
     en: 'Remove the files that are new; what stood in the place of the others is kept below /var/lib/barque/before, with its mode.',
     zh: '删除新建的文件；被替换的文件连同权限保存在 /var/lib/barque/before 下。',
   },
-  chinese: { 'another secret': '其他机密', 'the secret': '该机密' },
-  values: ({ content }) => deferredValueNames(content),
+  chineseTerms: { 'another secret': '其他机密', 'the secret': '该机密' },
+  deferredValues: ({ content }) => deferredValueNames(content),
   shell: ({ path, mode, content, unlessPresent }) => {
     // a secret is never readable by group or others, whatever mode the plan has
     const put = `${printCommands(content)} | put ${(containsSecret(content) ? mode & 0o700 : mode).toString(8)} ${quoted(path)}`;

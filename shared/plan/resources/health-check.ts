@@ -212,10 +212,10 @@ function manualCommand(healthCheck: HealthCheck): string {
 
 export const healthCheck: ResourceKind<HealthCheckResource> = {
   subject: (resource) => resource.proof.name,
-  words: { en: 'proof', zh: '验证' },
+  label: { en: 'proof', zh: '验证' },
   // the step's title says what is verified
   action: { en: () => 'verifies that it works', zh: () => '验证可用' },
   isTest: true,
-  chinese: { proof: '验证', 'not proven in this run': '本次运行尚未验证', proven: '通过' },
+  chineseTerms: { proof: '验证', 'not proven in this run': '本次运行尚未验证', proven: '通过' },
   shell: (resource) => manualCommand(resource.proof),
 };

@@ -9,9 +9,9 @@ export interface HostnameResource {
 
 export const hostname: ResourceKind<HostnameResource> = {
   subject: (resource) => resource.hostname,
-  words: { en: 'host name', zh: '主机名' },
+  label: { en: 'host name', zh: '主机名' },
   action: { en: 'sets the host name', zh: '设置主机名' },
   undoHint: { en: 'Set the former name with hostnamectl set-hostname.', zh: '用 hostnamectl set-hostname 恢复原主机名。' },
-  chinese: { name: '名称' },
+  chineseTerms: { name: '名称' },
   shell: (resource) => `hostnamectl set-hostname ${quoted(resource.hostname)}`,
 };

@@ -16,14 +16,14 @@ const countImages = (names: readonly string[]): number =>
 
 export const images: ResourceKind<ImagesResource> = {
   subject: (resource) => `(${resource.images.length})`,
-  words: { en: 'images', zh: '镜像' },
-  line: (resource) => `images ${resource.images.map((image) => image.name).join(' ')}`,
+  label: { en: 'images', zh: '镜像' },
+  format: (resource) => `images ${resource.images.map((image) => image.name).join(' ')}`,
   action: {
     en: (names) => `imports ${countImages(names)} image${countImages(names) === 1 ? '' : 's'} into containerd`,
     zh: (names) => `将 ${countImages(names)} 个镜像导入 containerd`,
   },
   undoHint: { en: "The images go with containerd's directory.", zh: '镜像随 containerd 的目录一并删除。' },
-  chinese: { pinned: '已固定', unpinned: '未固定' },
+  chineseTerms: { pinned: '已固定', unpinned: '未固定' },
   shell: (resource) =>
     resource.images
       .map(({ name, digest, blobs }) => `import_image ${commandLine([name, blobFile(digest), ...blobs.map(blobFile)])}`)

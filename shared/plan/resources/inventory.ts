@@ -15,9 +15,9 @@ export interface InventoryResource {
 export const inventoryIndexPath = `${barqueFiles.state}/before/inventoried`;
 
 export const inventory: ResourceKind<InventoryResource> = {
-  words: { en: 'inventory of existing files', zh: '原有文件清单' },
-  line: () => 'inventory of existing files',
+  label: { en: 'inventory of existing files', zh: '原有文件清单' },
+  format: () => 'inventory of existing files',
   action: { en: 'notes which files exist already, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
-  chinese: { inventoried: '已记录' },
+  chineseTerms: { inventoried: '已记录' },
   shell: () => comment('Barque notes here which files exist already, and never deletes them'),
 };

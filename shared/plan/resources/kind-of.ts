@@ -18,4 +18,4 @@ export function nameOf(resource: Resource): string {
 }
 
 /** Formats a resource as one line of a printed plan. */
-export const formatResource = (resource: Resource): string => kindOf(resource).line?.(resource) ?? nameOf(resource);
+export const formatResource = (resource: Resource): string => kindOf(resource).format?.(resource) ?? nameOf(resource);

@@ -43,8 +43,8 @@ export const taintArguments = ({ node, taints, unwanted }: LabelsResource): stri
 
 export const labels: ResourceKind<LabelsResource> = {
   subject: ({ node }) => node,
-  words: { en: 'labels and taints of', zh: '标签与污点' },
-  line: ({ node, labels: wanted, taints, unwanted }) =>
+  label: { en: 'labels and taints of', zh: '标签与污点' },
+  format: ({ node, labels: wanted, taints, unwanted }) =>
     [
       `labels and taints of ${node}`,
       ...Object.entries(wanted).map(([key, value]) => `${key}=${value}`),
@@ -56,7 +56,7 @@ export const labels: ResourceKind<LabelsResource> = {
     en: 'Set the former ones with kubectl label and kubectl taint.',
     zh: '用 kubectl label 和 kubectl taint 恢复原有的标签与污点。',
   },
-  chinese: { node: '节点', 'no answer': '无应答', 'an answer': '应答' },
+  chineseTerms: { node: '节点', 'no answer': '无应答', 'an answer': '应答' },
   // removing an absent taint fails, which is harmless
   shell: (resource) =>
     [labelArguments(resource), taintArguments(resource)]

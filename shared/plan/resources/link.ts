@@ -11,11 +11,11 @@ export interface LinkResource {
 
 export const link: ResourceKind<LinkResource> = {
   subject: ({ path }) => path,
-  words: { en: 'link', zh: '符号链接' },
-  line: ({ path, to }) => `link ${path} -> ${to}`,
+  label: { en: 'link', zh: '符号链接' },
+  format: ({ path, to }) => `link ${path} -> ${to}`,
   action: { en: 'makes links', zh: '创建链接' },
   undoHint: { en: 'Remove the links.', zh: '删除链接。' },
-  chinese: { target: '指向' },
+  chineseTerms: { target: '指向' },
   shell: ({ path, to, unlessPresent }) =>
     `${unlessPresent ? `[ -e ${quoted(path)} ] || ` : ''}ln -sfn ${commandLine([to, path])}`,
 };

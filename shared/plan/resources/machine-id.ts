@@ -17,7 +17,7 @@ export const dbusIdFile = '/var/lib/dbus/machine-id';
 export const reloadMachineIdCommand = ['systemctl', 'try-restart', 'systemd-udevd.service', 'systemd-journald.service'];
 
 export const machineId: ResourceKind<MachineIdResource> = {
-  words: { en: 'machine-id', zh: '机器标识' },
+  label: { en: 'machine-id', zh: '机器标识' },
   action: { en: 'sets a new machine-id, and restarts udev and journald', zh: '设置新的 machine-id，并重启 udev 和 journald' },
   undoHint: {
     en: 'Write the former one to /etc/machine-id, and restart the host.',

@@ -9,7 +9,7 @@ export interface ModuleResource {
 
 export const module: ResourceKind<ModuleResource> = {
   subject: ({ name }) => name,
-  words: { en: 'kernel module', zh: '内核模块' },
+  label: { en: 'kernel module', zh: '内核模块' },
   action: { en: 'loads kernel modules', zh: '加载内核模块' },
   undoHint: {
     en: 'Remove the file that names the modules and restart the host.',

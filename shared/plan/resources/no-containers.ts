@@ -16,10 +16,10 @@ const exceptions = ({ but: exempt }: NoContainersResource): string =>
   exempt.length === 0 ? '' : ` but those of ${exempt.map(({ namespace, container }) => container ?? namespace).join(', ')}`;
 
 export const noContainers: ResourceKind<NoContainersResource> = {
-  words: { en: 'stop of containers', zh: '停止容器' },
-  line: (resource) => `no containers run${exceptions(resource)}`,
+  label: { en: 'stop of containers', zh: '停止容器' },
+  format: (resource) => `no containers run${exceptions(resource)}`,
   action: { en: 'stops containers', zh: '停止容器' },
   undoHint: { en: 'systemctl start kubelet starts them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
-  chinese: { containers: '容器', 'not known': '未知', none: '无' },
+  chineseTerms: { containers: '容器', 'not known': '未知', none: '无' },
   shell: (resource) => comment(`end all containers${exceptions(resource)}`),
 };

@@ -10,8 +10,8 @@ export interface NoServiceResource {
 
 export const noService: ResourceKind<NoServiceResource> = {
   subject: ({ unit }) => unit,
-  words: { en: 'removal of service', zh: '停用服务' },
-  line: ({ unit }) => `service ${unit} stopped and removed`,
+  label: { en: 'removal of service', zh: '停用服务' },
+  format: ({ unit }) => `service ${unit} stopped and removed`,
   action: { en: 'stops services and removes their units', zh: '停止服务并删除其单元文件' },
   undoHint: {
     en: 'Put back into the spec what wanted the service, and apply it.',

@@ -13,10 +13,10 @@ export interface NotedResource {
 export const savedSysctlsPath = `${barqueFiles.state}/before/settings`;
 
 export const noted: ResourceKind<NotedResource> = {
-  words: { en: 'note of kernel settings', zh: '内核参数备注' },
-  line: ({ settings }) => `note of ${settings.length} kernel settings as they are`,
+  label: { en: 'note of kernel settings', zh: '内核参数备注' },
+  format: ({ settings }) => `note of ${settings.length} kernel settings as they are`,
   action: { en: 'notes kernel settings as they are', zh: '记录内核参数的现值' },
-  chinese: { noted: '已记录' },
+  chineseTerms: { noted: '已记录' },
   shell: ({ settings }) =>
     `mkdir -p ${quoted(savedSysctlsPath.replace(/\/[^/]*$/, ''))}\nsysctl --ignore ${commandLine(settings)} >${quoted(savedSysctlsPath)}`,
 };

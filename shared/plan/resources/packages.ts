@@ -15,8 +15,8 @@ export interface PackagesResource {
 
 export const packages: ResourceKind<PackagesResource> = {
   subject: ({ names }) => names.join(', '),
-  words: { en: 'packages', zh: '软件包' },
-  line: ({ names }) => `packages ${names.join(' ')}`,
+  label: { en: 'packages', zh: '软件包' },
+  format: ({ names }) => `packages ${names.join(' ')}`,
   action: {
     en: 'installs OS packages that are not there, from files and without a repository',
     zh: '从文件安装尚未安装的操作系统软件包，不使用软件仓库',
@@ -25,7 +25,7 @@ export const packages: ResourceKind<PackagesResource> = {
     en: 'Remove them with dpkg --purge or rpm -e; what was installed before is listed in /var/lib/barque/before/packages.',
     zh: '用 dpkg --purge 或 rpm -e 删除；安装前已有的软件包列在 /var/lib/barque/before/packages。',
   },
-  chinese: { 'not installed': '未安装', installed: '已安装' },
+  chineseTerms: { 'not installed': '未安装', installed: '已安装' },
   shell: ({ format, files }) =>
     `install_packages ${commandLine([format, ...files.flatMap(({ name, digest }) => [name, blobFile(digest)])])}`,
 };

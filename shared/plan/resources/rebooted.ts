@@ -8,9 +8,9 @@ export interface RebootedResource {
 }
 
 export const rebooted: ResourceKind<RebootedResource> = {
-  words: { en: 'reboot', zh: '重启' },
-  line: () => 'reboot',
+  label: { en: 'reboot', zh: '重启' },
+  format: () => 'reboot',
   action: { en: 'reboots the host', zh: '重启主机' },
-  chinese: { rebooted: '已重启' },
+  chineseTerms: { rebooted: '已重启' },
   shell: () => 'systemctl reboot',
 };

@@ -7,9 +7,9 @@ export interface ResourceKind<R extends { readonly kind: string }> {
   /** The rest of a resource's name: `/etc/hosts` in `file /etc/hosts`. */
   readonly subject?: (resource: R) => string;
   /** The localised form of the name's prefix. */
-  readonly words: LocalizedText;
+  readonly label: LocalizedText;
   /** Formats the resource for a printed plan, if the name alone is not enough. */
-  readonly line?: (resource: R) => string;
+  readonly format?: (resource: R) => string;
   /** Describes a change: `writes files`. The resource names are appended, unless this is a function that includes them. */
   readonly action: Readonly<Record<Language, string | ((names: readonly string[]) => string)>>;
   /** How to undo a change manually; absent if there is nothing to undo. */
@@ -19,9 +19,9 @@ export interface ResourceKind<R extends { readonly kind: string }> {
   /** Whether it only tests something. A test is not a change, and runs again in every run. */
   readonly isTest?: true;
   /** Chinese translations of the terms in its diffs, in addition to those in translate.ts. */
-  readonly chinese?: Readonly<Record<string, string>>;
+  readonly chineseTerms?: Readonly<Record<string, string>>;
   /** The names of the deferred values in its documents. The runbook's script requires them up front. */
-  readonly values?: (resource: R) => readonly string[];
+  readonly deferredValues?: (resource: R) => readonly string[];
   /** The commands that apply it in the runbook's script. They can use the functions in shared/reports/runbook/script-prelude.ts. */
   readonly shell: (resource: R) => string;
 }

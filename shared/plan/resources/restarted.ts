@@ -19,8 +19,8 @@ const names = ({ containers }: RestartedResource): string =>
 
 export const restarted: ResourceKind<RestartedResource> = {
   subject: names,
-  words: { en: 'restart of', zh: '重启' },
+  label: { en: 'restart of', zh: '重启' },
   action: { en: 'restarts containers', zh: '重启容器' },
-  chinese: { older: '更早启动', newer: '更晚启动' },
+  chineseTerms: { older: '更早启动', newer: '更晚启动' },
   shell: (resource) => comment(`${names(resource)}: end these containers, the kubelet starts them again`),
 };

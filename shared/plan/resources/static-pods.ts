@@ -23,11 +23,11 @@ const components = ({ pods }: StaticPodsResource): string[] => pods.map(({ compo
 export const staticPods: ResourceKind<StaticPodsResource> = {
   namePrefix: 'static pods',
   subject: (resource) => components(resource).join(', '),
-  words: { en: 'static pods', zh: '静态 Pod' },
-  line: (resource) => `static pods ${components(resource).join(' ')}`,
+  label: { en: 'static pods', zh: '静态 Pod' },
+  format: (resource) => `static pods ${components(resource).join(' ')}`,
   action: { en: "restarts the control plane's pods", zh: '重启控制平面的 Pod' },
   // the terms of its diff: a pod `runs with older files`, and should run `with these`
-  chinese: {
+  chineseTerms: {
     'not seen running': '未见运行',
     'runs with older files': '使用旧文件运行',
     'with these': '使用这些文件',

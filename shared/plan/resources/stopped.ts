@@ -9,7 +9,7 @@ export interface StoppedResource {
 
 export const stopped: ResourceKind<StoppedResource> = {
   subject: ({ unit }) => unit,
-  words: { en: 'stop of', zh: '停止' },
+  label: { en: 'stop of', zh: '停止' },
   action: { en: 'stops services', zh: '停止服务' },
   undoHint: { en: 'Start the services again with systemctl start.', zh: '用 systemctl start 重新启动服务。' },
   isService: true,

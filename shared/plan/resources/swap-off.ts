@@ -6,14 +6,14 @@ export interface SwapResource {
 }
 
 export const swapOff: ResourceKind<SwapResource> = {
-  words: { en: 'swap', zh: '交换空间' },
-  line: () => 'swap off',
+  label: { en: 'swap', zh: '交换空间' },
+  format: () => 'swap off',
   action: { en: 'turns swap off', zh: '关闭 swap' },
   undoHint: {
     en: 'Put the lines of /etc/fstab back, unmask the swap units in /etc/systemd/system, and run swapon -a.',
     zh: '恢复 /etc/fstab 中的行，取消屏蔽 /etc/systemd/system 中的 swap 单元，并执行 swapon -a。',
   },
-  chinese: {
+  chineseTerms: {
     'swap areas': '交换空间',
     'swap lines in /etc/fstab': '/etc/fstab 中的交换空间行',
     'swap units': '交换空间单元',

@@ -23,14 +23,14 @@ export function assignmentPattern(key: string): string {
 
 export const sysctlConf: ResourceKind<SysctlConfResource> = {
   subject: ({ path }) => path,
-  words: { en: 'kernel parameters in', zh: '内核参数文件' },
-  line: ({ path }) => `no conflicting settings in ${path}`,
+  label: { en: 'kernel parameters in', zh: '内核参数文件' },
+  format: ({ path }) => `no conflicting settings in ${path}`,
   action: { en: 'comments out conflicting kernel settings', zh: '注释掉冲突的内核参数' },
   undoHint: {
     en: `Remove "${disabledLinePrefix}" from the beginning of the lines.`,
     zh: `删除行首的“${disabledLinePrefix}”。`,
   },
-  chinese: { 'conflicting lines': '冲突的行', none: '无' },
+  chineseTerms: { 'conflicting lines': '冲突的行', none: '无' },
   shell: ({ path, settings }) => {
     const edits = settings.flatMap(({ key, value }) => [
       '-e',

@@ -14,14 +14,14 @@ export interface SysctlResource {
 
 export const sysctl: ResourceKind<SysctlResource> = {
   subject: ({ key }) => key,
-  words: { en: 'kernel parameter', zh: '内核参数' },
-  line: ({ key, value, atLeast }) => `sysctl ${key} ${atLeast === true ? '>=' : '='} ${value}`,
+  label: { en: 'kernel parameter', zh: '内核参数' },
+  format: ({ key, value, atLeast }) => `sysctl ${key} ${atLeast === true ? '>=' : '='} ${value}`,
   action: { en: 'sets kernel settings', zh: '设置内核参数' },
   undoHint: {
     en: 'Remove the file that keeps the settings and restart the host.',
     zh: '删除保存参数的文件并重启主机。',
   },
-  chinese: { value: '值', 'no such setting': '无此参数' },
+  chineseTerms: { value: '值', 'no such setting': '无此参数' },
   shell: ({ key, value, atLeast }) =>
     atLeast === true ? `sysctl_at_least ${commandLine([key, value])}` : `sysctl -w ${quoted(`${key}=${value}`)}`,
 };

@@ -54,8 +54,8 @@ test('resource problems, including a full disk, show the translated resource nam
 
 test('a term has the same translation in all resource kinds', () => {
   const translations = new Map<string, string>();
-  for (const { chinese = {} } of Object.values(kinds))
-    for (const [word, text] of Object.entries(chinese)) {
+  for (const { chineseTerms = {} } of Object.values(kinds))
+    for (const [word, text] of Object.entries(chineseTerms)) {
       expect([word, translations.get(word) ?? text]).toEqual([word, text]);
       translations.set(word, text);
     }

@@ -28,7 +28,7 @@ const commonTerms = {
   inactive: '未运行',
 };
 const chinese: ReadonlyMap<string, string> = new Map(
-  [commonTerms, ...Object.values(kinds).map((kind) => kind.chinese ?? {})].flatMap((words) => Object.entries(words)),
+  [commonTerms, ...Object.values(kinds).map((kind) => kind.chineseTerms ?? {})].flatMap((words) => Object.entries(words)),
 );
 const toChinese = (word: string): string =>
   chinese.get(word) ?? word.replace(/^(\d+) lines$/, '$1 行').replace(/^(\d+) lines, (\d+) differ$/, '$1 行，其中 $2 行不同');
@@ -37,10 +37,10 @@ const has = <T extends object>(object: T, key: string): key is keyof T & string 
 
 /** Translates the name of a resource (`file /etc/hosts`); names from other versions of Barque are returned unchanged. */
 export function translateResourceName(name: string, language: Language): string {
-  for (const [kind, { namePrefix = kind, words }] of Object.entries(kinds)) {
+  for (const [kind, { namePrefix = kind, label }] of Object.entries(kinds)) {
     if (name !== namePrefix && !name.startsWith(`${namePrefix} `)) continue;
     const rest = name.slice(namePrefix.length);
-    return `${words[language]}${language === 'zh' ? rest.replace(/^ \((\d+)\)$/, '（$1 个）') : rest}`;
+    return `${label[language]}${language === 'zh' ? rest.replace(/^ \((\d+)\)$/, '（$1 个）') : rest}`;
   }
   return name;
 }

@@ -2,88 +2,88 @@ import { notVerified, type StepKind } from '../step-kind.ts';
 
 export const sendSnapshot: StepKind = {
   title: 'bring-snapshot',
-  words: { en: 'copy the snapshot to the master', zh: '将快照传到 master' },
+  label: { en: 'copy the snapshot to the master', zh: '将快照传到 master' },
 };
 
 export const stopControlPlane: StepKind = {
   title: 'stop-control-plane',
-  words: { en: 'stop the control plane', zh: '停止控制平面' },
+  label: { en: 'stop the control plane', zh: '停止控制平面' },
 };
 
 export const clearPodCidr: StepKind = {
   title: 'forget-pod-range',
-  words: { en: 'clear the node’s current pod CIDR', zh: '清除该节点当前的 Pod 网段' },
+  label: { en: 'clear the node’s current pod CIDR', zh: '清除该节点当前的 Pod 网段' },
 };
 
 export const restoreEtcd: StepKind = {
   title: 'restore-etcd',
-  words: { en: 'restore the etcd member from the snapshot', zh: '从快照恢复 etcd 成员' },
+  label: { en: 'restore the etcd member from the snapshot', zh: '从快照恢复 etcd 成员' },
 };
 
 export const startEtcd: StepKind = {
   title: 'start-etcd',
-  words: { en: 'start the restored etcd member', zh: '启动恢复后的 etcd 成员' },
+  label: { en: 'start the restored etcd member', zh: '启动恢复后的 etcd 成员' },
 };
 
 export const etcdConsistent: StepKind = {
   title: 'etcd-agrees',
-  words: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  label: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
 };
 
 export const startControlPlane: StepKind = {
   title: 'start-control-plane',
-  words: { en: 'start the control plane', zh: '启动控制平面' },
+  label: { en: 'start the control plane', zh: '启动控制平面' },
 };
 
 export const restartKubelet: StepKind = {
   title: 'restart-kubelet',
-  words: { en: 'restart the kubelet', zh: '重启 kubelet' },
+  label: { en: 'restart the kubelet', zh: '重启 kubelet' },
 };
 
 export const restoreNodeLabels: StepKind = {
   title: 'register-again',
-  words: { en: 'set the labels and taints of a node that joined since the backup', zh: '设置备份之后加入的节点的标签与污点' },
+  label: { en: 'set the labels and taints of a node that joined since the backup', zh: '设置备份之后加入的节点的标签与污点' },
 };
 
 export const removeFormerNodes: StepKind = {
   title: 'remove-former-nodes',
-  words: { en: 'remove nodes that the cluster no longer has', zh: '移除集群中已不存在的节点' },
+  label: { en: 'remove nodes that the cluster no longer has', zh: '移除集群中已不存在的节点' },
 };
 
 export const clearSnapshot: StepKind = {
   title: 'clear-snapshot',
-  words: { en: 'remove the snapshot from the master', zh: '从 master 删除快照' },
+  label: { en: 'remove the snapshot from the master', zh: '从 master 删除快照' },
 };
 
 export const scheduledBackup: StepKind = {
   title: 'scheduled-backup',
-  words: { en: 'scheduled backups of etcd', zh: 'etcd 定时备份' },
-  usualMs: 500,
-  without: {
+  label: { en: 'scheduled backups of etcd', zh: 'etcd 定时备份' },
+  typicalMs: 500,
+  skipWarning: {
     en: 'This master takes no scheduled backups. The cluster does not need them; barque backup takes one at any time.',
     zh: '此 master 不会自动备份。集群本身不需要；可随时用 barque backup 备份。',
   },
 };
 
-const noBackupWarning: StepKind['without'] = {
+const noBackupWarning: StepKind['skipWarning'] = {
   en: 'There is no backup of the cluster as it was before. Irreversible changes cannot be rolled back.',
   zh: '没有操作之前的集群备份，不可撤销的更改将无法恢复。',
 };
 
 export const takeSnapshot: StepKind = {
   title: 'take-snapshot',
-  words: { en: 'take a snapshot of etcd', zh: '生成 etcd 快照' },
-  without: noBackupWarning,
+  label: { en: 'take a snapshot of etcd', zh: '生成 etcd 快照' },
+  skipWarning: noBackupWarning,
 };
 
 export const verifySnapshot: StepKind = {
   title: 'prove-snapshot',
-  words: { en: 'test: the snapshot can be restored', zh: '验证：etcd 能从快照启动' },
-  without: notVerified('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
+  label: { en: 'test: the snapshot can be restored', zh: '验证：etcd 能从快照启动' },
+  skipWarning: notVerified('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
 };
 
 export const saveBackup: StepKind = {
   title: 'keep-backup',
-  words: { en: 'copy the snapshot to the workspace', zh: '将快照取回工作区' },
-  without: noBackupWarning,
+  label: { en: 'copy the snapshot to the workspace', zh: '将快照取回工作区' },
+  skipWarning: noBackupWarning,
 };

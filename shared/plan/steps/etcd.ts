@@ -3,27 +3,27 @@ import type { StepKind } from '../step-kind.ts';
 
 export const compact: StepKind = {
   title: 'compact-etcd',
-  words: { en: 'compact etcd: discard earlier revisions', zh: '压缩 etcd：丢弃历史版本' },
+  label: { en: 'compact etcd: discard earlier revisions', zh: '压缩 etcd：丢弃历史版本' },
 };
 
 export const defragment: StepKind = {
   title: 'defragment',
-  words: { en: 'defragment the etcd member', zh: '整理 etcd 成员的碎片' },
+  label: { en: 'defragment the etcd member', zh: '整理 etcd 成员的碎片' },
 };
 
 export const changeQuota: StepKind = {
   title: 'change-quota',
-  words: { en: 'restart the etcd member with the new quota', zh: '以新配额重启 etcd 成员' },
+  label: { en: 'restart the etcd member with the new quota', zh: '以新配额重启 etcd 成员' },
 };
 
-export const returnEtcdToService: StepKind = { title: 'serve-again', words: returnMasterToService.words };
+export const returnEtcdToService: StepKind = { title: 'serve-again', label: returnMasterToService.label };
 
 export const clearProgress: StepKind = {
   title: 'clear-progress',
-  words: { en: 'remove the record of the progress', zh: '清除进度记录' },
+  label: { en: 'remove the record of the progress', zh: '清除进度记录' },
 };
 
 export const disarm: StepKind = {
   title: 'disarm-etcd',
-  words: { en: 'check the size of etcd, and disarm the alarm NOSPACE', zh: '检查 etcd 的大小，解除 NOSPACE 告警' },
+  label: { en: 'check the size of etcd, and disarm the alarm NOSPACE', zh: '检查 etcd 的大小，解除 NOSPACE 告警' },
 };

@@ -1,19 +1,19 @@
 import type { StepKind } from '../step-kind.ts';
 
-export const cordon: StepKind = { title: 'cordon', words: { en: 'cordon the node', zh: '停止调度' }, usualMs: 500 };
-export const uncordon: StepKind = { title: 'uncordon', words: { en: 'uncordon the node', zh: '恢复调度' }, usualMs: 500 };
+export const cordon: StepKind = { title: 'cordon', label: { en: 'cordon the node', zh: '停止调度' }, typicalMs: 500 };
+export const uncordon: StepKind = { title: 'uncordon', label: { en: 'uncordon the node', zh: '恢复调度' }, typicalMs: 500 };
 
 export const returnToService: StepKind = {
   title: 'return-to-service',
-  words: { en: 'check the node and return it to service', zh: '健康检查并恢复服务' },
-  usualMs: 10_000,
+  label: { en: 'check the node and return it to service', zh: '健康检查并恢复服务' },
+  typicalMs: 10_000,
 };
 
 export const drain: StepKind = {
   title: 'drain',
-  words: { en: 'drain the node', zh: '排空节点' },
-  usualMs: 3_300,
-  without: {
+  label: { en: 'drain the node', zh: '排空节点' },
+  typicalMs: 3_300,
+  skipWarning: {
     en: 'The pods that are left on the node are ended with it, without asking their disruption budgets. Those that no controller makes anew are lost.',
     zh: '节点上剩余的 Pod 会随节点一起终止，不再检查 PodDisruptionBudget；没有控制器管理的 Pod 会丢失。',
   },
@@ -21,9 +21,9 @@ export const drain: StepKind = {
 
 export const awaitWorkloads: StepKind = {
   title: 'await-workloads',
-  words: { en: 'wait until the evicted workloads are available', zh: '等待被驱逐的工作负载恢复可用' },
-  usualMs: 2_000,
-  without: {
+  label: { en: 'wait until the evicted workloads are available', zh: '等待被驱逐的工作负载恢复可用' },
+  typicalMs: 2_000,
+  skipWarning: {
     en: 'The run continues while these workloads have fewer Ready pods than before. The next drain may take their remaining replicas.',
     zh: '这些工作负载的就绪 Pod 少于排空前，运行仍会继续；下一次排空可能驱逐它们剩余的副本。',
   },
@@ -32,30 +32,30 @@ export const awaitWorkloads: StepKind = {
 export const awaitSharedWorkloads: StepKind = {
   ...awaitWorkloads,
   title: 'await-shared-workloads',
-  words: { en: 'wait for the evicted workloads that the next nodes also run', zh: '等待后续节点上也有副本的工作负载恢复可用' },
+  label: { en: 'wait for the evicted workloads that the next nodes also run', zh: '等待后续节点上也有副本的工作负载恢复可用' },
 };
 
 export const releaseVip: StepKind = {
   title: 'stand-aside',
-  words: { en: 'move the VIP and the etcd leadership to another master', zh: '将虚拟 IP 和 etcd 的 leader 身份交给其他 master' },
+  label: { en: 'move the VIP and the etcd leadership to another master', zh: '将虚拟 IP 和 etcd 的 leader 身份交给其他 master' },
 };
 
 export const removeEtcdMember: StepKind = {
   title: 'leave-etcd',
-  words: { en: 'remove the etcd member', zh: '从 etcd 中移除成员' },
+  label: { en: 'remove the etcd member', zh: '从 etcd 中移除成员' },
 };
 
 export const clean: StepKind = {
   title: 'clean',
-  words: { en: 'stop Kubernetes and remove its files', zh: '停止主机上的 Kubernetes 并删除其文件' },
-  usualMs: 5_400,
+  label: { en: 'stop Kubernetes and remove its files', zh: '停止主机上的 Kubernetes 并删除其文件' },
+  typicalMs: 5_400,
 };
 
 export const restoreHost: StepKind = {
   title: 'as-before',
-  words: { en: 'restore the host’s original files and settings', zh: '恢复主机原有的文件与设置' },
-  usualMs: 3_600,
-  without: {
+  label: { en: 'restore the host’s original files and settings', zh: '恢复主机原有的文件与设置' },
+  typicalMs: 3_600,
+  skipWarning: {
     en: 'Files, kernel settings and swap that Barque has changed on the host stay as they are, and the saved originals are discarded.',
     zh: 'Barque 在主机上更改过的文件、内核参数和 swap 保持现状，原来的内容不再保留。',
   },
@@ -63,18 +63,18 @@ export const restoreHost: StepKind = {
 
 export const removeBarqueFiles: StepKind = {
   title: 'forget',
-  words: { en: 'remove Barque’s own files', zh: '删除 Barque 自身的文件' },
-  usualMs: 1_100,
+  label: { en: 'remove Barque’s own files', zh: '删除 Barque 自身的文件' },
+  typicalMs: 1_100,
 };
 
 export const removeNode: StepKind = {
   title: 'remove-node',
-  words: { en: 'remove the node from Kubernetes', zh: '从 Kubernetes 中移除节点' },
-  usualMs: 2_300,
+  label: { en: 'remove the node from Kubernetes', zh: '从 Kubernetes 中移除节点' },
+  typicalMs: 2_300,
 };
 
 export const updateNodeLists: StepKind = {
   title: 'follow',
-  words: { en: 'update its lists of nodes', zh: '更新本机的节点列表' },
-  usualMs: 300,
+  label: { en: 'update its lists of nodes', zh: '更新本机的节点列表' },
+  typicalMs: 300,
 };

@@ -2,24 +2,24 @@ import type { StepKind } from '../step-kind.ts';
 
 export const renew: StepKind = {
   title: 'renew',
-  words: { en: 'renew the control plane’s certificates', zh: '控制平面证书续期' },
+  label: { en: 'renew the control plane’s certificates', zh: '控制平面证书续期' },
 };
 
 export const returnMasterToService: StepKind = {
   title: 'take-part',
-  words: { en: 'return the master to service', zh: '恢复转发 API 请求' },
+  label: { en: 'return the master to service', zh: '恢复转发 API 请求' },
 };
 
 export const renewKubelet: StepKind = {
   title: 'renew-kubelet',
-  words: { en: 'renew the kubelet’s certificates', zh: 'kubelet 证书续期' },
+  label: { en: 'renew the kubelet’s certificates', zh: 'kubelet 证书续期' },
 };
 
 export const renewalTimer: StepKind = {
   title: 'renewal-timer',
-  words: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },
-  usualMs: 500,
-  without: {
+  label: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },
+  typicalMs: 500,
+  skipWarning: {
     en: 'This master does not renew its certificates automatically. Renew them before they expire.',
     zh: '此 master 不会自动续期证书，需要有人在到期前续期。',
   },

@@ -46,7 +46,7 @@ export function planAttempts({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes
               senders.includes('anybody') || senders.includes('nodes') || (from.master && senders.includes('masters')),
           )
           .map(({ protocol, port }) => ({ kind: protocol, what: `${port ?? ''}`, to })),
-        ...(from.card ? [{ kind: 'mtu', what: `${from.card.mtu}`, to } as const] : []),
+        ...(from.nic ? [{ kind: 'mtu', what: `${from.nic.mtu}`, to } as const] : []),
         ...(hasUniqueName ? [{ kind: 'name', what: to.hostname, to } as const] : []),
       ]);
 }

@@ -20,7 +20,7 @@ import { parseIpvsServices } from '../../components/endpoint/lvs/ipvs.ts';
 /** Each director (an LVS load balancer) is a dedicated host that can run LVS, in the subnet of an otherwise unused VIP. */
 export const lvsCheck: Check = {
   id: 'directors',
-  name: directors.words.plural,
+  name: directors.labels.plural,
   appliesTo: ({ spec, endpointHosts = [] }) => spec.endpoint.kind === 'lvs' && endpointHosts.length > 0,
   run: (site) => {
     const { spec, cluster, nodes, endpointHosts: reachable } = site;

@@ -43,7 +43,7 @@ export const merge: Check = {
     const { spec, scope, previousSpecs, backedUp = [] } = site;
     const input = buildInput(site);
     // settings are in effect once `kubeadm init` has started
-    const applied = scope.kind === 'follow' || scope.founded ? previousSpecs.slice(0, 1) : [];
+    const applied = scope.kind === 'reconcile' || scope.initStarted ? previousSpecs.slice(0, 1) : [];
     const toRestore = backedUp.filter(({ kubernetes }) => minorOf(kubernetes.version) === minorOf(spec.kubernetes.version));
     const inUse = new Set([...applied, ...toRestore].flatMap((one) => findFaults({ ...input, spec: one })).map(faultKey));
     return findFaults(input).map((fault) => {

@@ -26,9 +26,9 @@ export const drillFiles = (run: DrillRun, generatedAt: DocumentTime): ReportFile
 ];
 
 export const drillReport: RunReport = {
-  covers: ({ faults }) => faults !== undefined,
+  hasResults: ({ faults }) => faults !== undefined,
   files: drillFiles,
-  words: drillMessages,
+  messages: drillMessages,
   table: { tag: 'faults', widths: [6, 3, 4, 4, 3.5, 2.5] },
   content: (run, generatedAt, language) => ({
     summary: drillSummary(run, generatedAt, language),

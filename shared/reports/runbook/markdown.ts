@@ -14,7 +14,7 @@ export interface HostChanges {
     readonly title: string;
     readonly risk: PlannedStep['risk'];
     /** The step's actions, such as `writes files: /etc/hosts, /etc/fstab`. */
-    readonly does: readonly string[];
+    readonly actions: readonly string[];
   }[];
   readonly services: readonly string[];
   readonly undo: readonly string[];
@@ -36,7 +36,7 @@ export function changesByHost(planned: readonly PlannedStep[], language: Languag
       steps: steps.map(({ title, risk, changes }) => ({
         title: stepLabel(title, language),
         risk,
-        does: describeActions(changes, language),
+        actions: describeActions(changes, language),
       })),
       services: [...new Set(changes.filter(({ kind }) => findResourceKind(kind)?.isService).map(changeTarget))],
       undo: [
@@ -81,8 +81,8 @@ export function runbookMarkdown(cluster: NamedCluster, planned: readonly Planned
       `### ${msg.changes}`,
       list(
         steps.map(
-          ({ title, risk, does }) =>
-            `**${escapeInline(title)}**${msg.parenthesize(msg.risk[risk])}\n${list(does.map(escapeInline), '  ')}`,
+          ({ title, risk, actions }) =>
+            `**${escapeInline(title)}**${msg.parenthesize(msg.risk[risk])}\n${list(actions.map(escapeInline), '  ')}`,
         ),
       ),
       `### ${msg.services}`,

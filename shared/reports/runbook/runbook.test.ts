@@ -63,7 +63,7 @@ test.each([
 });
 
 test('uses Chinese punctuation and no internal identifiers in Chinese', () => {
-  const does = changesByHost(planned, 'zh').flatMap(({ steps }) => steps.flatMap((step) => step.does));
+  const does = changesByHost(planned, 'zh').flatMap(({ steps }) => steps.flatMap((step) => step.actions));
   expect(does).toContain('写入文件：/etc/kubernetes/pki/ca.crt、/etc/kubernetes/pki/ca.key');
   expect(does).toContain('将 1 个镜像导入 containerd');
   for (const text of does) expect(text).not.toMatch(/: |, |nodes-ready|static pods/);

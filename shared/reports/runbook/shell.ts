@@ -50,5 +50,5 @@ function hostBody(steps: readonly Step[], host: string, language: Language): str
 /** The distinct names of the deferred values that these steps use. */
 const listDeferredValues = (steps: readonly Step[]): string[] => {
   const resources = steps.flatMap((step) => step.resources);
-  return [...new Set(resources.flatMap((resource) => kindOf(resource).values?.(resource) ?? []))].sort();
+  return [...new Set(resources.flatMap((resource) => kindOf(resource).deferredValues?.(resource) ?? []))].sort();
 };

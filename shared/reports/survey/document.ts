@@ -50,8 +50,10 @@ function buildSheets(survey: SurveyData, language: Language): Sheet[] {
         [msg.checkedAt, probeTimes.length === 0 ? '' : formatUtcTime(Math.max(...probeTimes))],
         [msg.hosts, msg.hostsChecked(hostFacts.length, nodes.length)],
         [msg.kubernetes, newest.version ?? msg.noVersion],
-        ...(newest.next ? [[msg.whyNot(newest.next.minor), newest.next.limits.map((limit) => msg.limit(limit)).join('; ')]] : []),
-        [msg.nothingChanged, msg.nothingChangedMeans],
+        ...(newest.next
+          ? [[msg.whyNot(newest.next.minor), newest.next.blockers.map((limit) => msg.limit(limit)).join('; ')]]
+          : []),
+        [msg.nothingChanged, msg.nothingChangedValue],
       ],
     },
     {
@@ -61,7 +63,7 @@ function buildSheets(survey: SurveyData, language: Language): Sheet[] {
     },
     {
       title: msg.findings,
-      head: [msg.severity, msg.host, msg.what, msg.foundThere, msg.expected, msg.remedies],
+      head: [msg.severity, msg.host, msg.what, msg.found, msg.expected, msg.remedies],
       rows: findings.map(({ severity, problem }) => {
         const { what, found: actual, expected, remedies } = explain(problem, language);
         return [msg.severities[severity], problem.host ?? msg.allHosts, what, actual, expected, remedies.join('; ')];
@@ -96,7 +98,7 @@ function buildHostCells(name: string, { found, cluster }: SurveyData, language: 
     facts.selinux,
     findPotentialConflicts(facts, cluster)
       .filter(({ what }) => what !== 'selinux')
-      .map((conflict) => msg.occupant(conflict))
+      .map((conflict) => msg.describeConflict(conflict))
       .join('; '),
   ];
 }

@@ -18,11 +18,11 @@ interface SurveyMessages {
   readonly whyNot: (minor: string) => string;
   readonly limit: (limit: VersionBlocker) => string;
   readonly nothingChanged: string;
-  readonly nothingChangedMeans: string;
+  readonly nothingChangedValue: string;
   readonly columns: readonly string[];
   readonly roles: Readonly<Record<NodeDraft['roles'], string>>;
   readonly disk: (path: string, type: string, freeGb: number, sizeGb: number) => string;
-  readonly occupant: (occupant: PotentialConflict) => string;
+  readonly describeConflict: (occupant: PotentialConflict) => string;
   readonly notChecked: string;
   readonly findings: string;
   readonly severity: string;
@@ -30,7 +30,7 @@ interface SurveyMessages {
   readonly host: string;
   readonly allHosts: string;
   readonly what: string;
-  readonly foundThere: string;
+  readonly found: string;
   readonly expected: string;
   readonly remedies: string;
   readonly none: string;
@@ -52,19 +52,19 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     kubernetes: 'Newest Kubernetes that all hosts support',
     noVersion: 'no known version',
     whyNot: (minor) => `Why not ${minor}`,
-    limit: ({ host, of: property, found, needs }) =>
+    limit: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'
         ? `${host} has kernel ${found}, it needs ${needs} or newer`
         : `${host} has cgroup ${found}, it needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
     nothingChanged: 'Changed on the hosts',
-    nothingChangedMeans: 'nothing',
+    nothingChangedValue: 'nothing',
     columns: [
       ...['Name', 'Address', 'Role', 'Host name', 'System', 'Architecture', 'Kernel', 'cgroup', 'CPUs', 'Memory (GB)', 'Disks'],
       ...['NICs', 'Clock offset (s)', 'SELinux', 'Also on the host'],
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path} (${type}): ${free} of ${size} GB free`,
-    occupant: (conflict) => {
+    describeConflict: (conflict) => {
       switch (conflict.what) {
         case 'firewall':
           return `firewall: ${conflict.name}`;
@@ -87,7 +87,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     host: 'Host',
     allHosts: 'all of them',
     what: 'What',
-    foundThere: 'Found',
+    found: 'Found',
     expected: 'Expected',
     remedies: 'What to do',
     none: 'None.',
@@ -104,19 +104,19 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     kubernetes: '所有主机都能运行的最新 Kubernetes 版本',
     noVersion: '没有已知的版本',
     whyNot: (minor) => `不能使用 ${minor} 的原因`,
-    limit: ({ host, of: property, found, needs }) =>
+    limit: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'
         ? `${host} 的内核为 ${found}，要求 ${needs} 或更新`
         : `${host} 使用 cgroup ${found}，要求 ${needs}，或设置 merge.kubeadm.kubelet.failCgroupV1: false`,
     nothingChanged: '对主机的更改',
-    nothingChangedMeans: '无',
+    nothingChangedValue: '无',
     columns: [
       ...['名称', '地址', '角色', '主机名', '操作系统', '架构', '内核', 'cgroup', 'CPU 核数', '内存（GB）', '磁盘'],
       ...['网卡', '时钟偏差（秒）', 'SELinux', '主机上已有'],
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path}（${type}）：可用 ${free} / ${size} GB`,
-    occupant: (conflict) => {
+    describeConflict: (conflict) => {
       switch (conflict.what) {
         case 'firewall':
           return `防火墙：${conflict.name}`;
@@ -139,7 +139,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     host: '主机',
     allHosts: '全部主机',
     what: '问题',
-    foundThere: '实际',
+    found: '实际',
     expected: '期望',
     remedies: '处理方法',
     none: '无。',

@@ -64,7 +64,7 @@ describe('a site survey', () => {
     const { inventory, newest: found } = buildSurvey(draft, factsFor(draft, { b: { cgroup: 'v1' } }), uid);
     expect(found).toMatchObject({
       version: inventory?.kubernetes,
-      next: { minor: '1.35', limits: [{ host: 'b', of: 'cgroup' }] },
+      next: { minor: '1.35', blockers: [{ host: 'b', requirement: 'cgroup' }] },
     });
     expect(inventory && parseInventory(formatInventory(inventory), 'site.json')).toEqual(inventory);
     expect(buildSurvey(draft, factsFor(draft), uid).inventory?.kubernetes).toBe(newest);

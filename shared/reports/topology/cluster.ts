@@ -26,8 +26,8 @@ export interface DrawnCluster {
   readonly services?: string;
 }
 
-export const drawnEndpointHost = ({ words }: ExtraHosts, address: string, state: DrawnState): DrawnNode => ({
-  name: words.label,
+export const drawnEndpointHost = ({ labels }: ExtraHosts, address: string, state: DrawnState): DrawnNode => ({
+  name: labels.label,
   address,
   master: false,
   state,

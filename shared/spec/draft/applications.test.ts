@@ -48,7 +48,7 @@ test('reads add-on fields, and accepts a range with spaces and any dash', () => 
 
 test('reports an invalid address pool at its field', () => {
   const result = draftToSpec({ ...specToDraft(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
-  expect(result).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, places: [{ field: 'addressPool' }] }] });
+  expect(result).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, locations: [{ field: 'addressPool' }] }] });
 });
 
 test('NFS is the default storage class if there is no other, and add-ons without settings are a list', () => {

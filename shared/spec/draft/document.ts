@@ -24,7 +24,7 @@ import { endpointHostsKey } from '../endpoint-hosts.ts';
 /** A draft converted to a spec document, valid or not. */
 export interface DraftDocument {
   readonly document: JsonObject;
-  readonly merged: ExtraDocuments;
+  readonly extraYaml: ExtraDocuments;
   /** Input that could not be converted. Paths are those of the spec; `''` is the draft's extra YAML (`more`). */
   readonly problems: readonly Problem[];
 }
@@ -55,7 +55,7 @@ export function draftToDocument(draft: Draft): DraftDocument {
   return {
     // `merge` is merged into documents later, where null has a meaning
     document: { ...merge(typed, rest), ...(settings === undefined ? {} : { merge: settings }) },
-    merged: { all: more.value, rows: rows.map(({ more }, i) => ({ key: draft.nodes[i]?.key ?? '', more })) },
+    extraYaml: { all: more.value, rows: rows.map(({ more }, i) => ({ key: draft.nodes[i]?.key ?? '', more })) },
     problems: [
       ...more.problems,
       ...rows.flatMap(({ invalid, more, problems }, i) => [
@@ -159,7 +159,7 @@ export const endpointAddress = ({ endpoint }: Pick<Draft, 'endpoint'>): string =
 
 /** The default address of a kind of endpoint; empty if an address is required. */
 export const defaultEndpointAddress = (kind: Draft['endpoint']['kind']): string =>
-  fieldsOf(findChoice(endpointChoices, kind)).find(({ key }) => key === 'address')?.usual ?? '';
+  fieldsOf(findChoice(endpointChoices, kind)).find(({ key }) => key === 'address')?.defaultValue ?? '';
 
 const buildEndpoint = (endpoint: Draft['endpoint']): JsonObject =>
   formToSettings(findChoice(endpointChoices, endpoint.kind), endpoint, { text, number });

@@ -29,7 +29,7 @@ test('no two settings share a field of the draft', () => {
 test.each(formFields.filter(({ type }) => type === 'boolean' || type === 'choice'))(
   'choosing $path changes only that setting, and round-trips through the spec',
   (field) => {
-    const other = field.choices.find((value) => value !== field.usual) ?? !isChecked(minimalDraft, field);
+    const other = field.choices.find((value) => value !== field.defaultValue) ?? !isChecked(minimalDraft, field);
     const spec = specFrom(withValue(minimalDraft, field, other));
     expect(diffSpecs(specFrom(minimalDraft), spec, ['m1'])).toMatchObject([{ path: field.path, wanted: JSON.stringify(other) }]);
     expect(formFieldText(specToDraft(spec), field)).toBe(String(other));
@@ -40,9 +40,9 @@ test.each(formFields.filter(({ type }) => type === 'boolean' || type === 'choice
 test.each(formFields.filter(({ type }) => type !== 'boolean' && type !== 'choice'))(
   'input for $path reaches the document, and its errors map to its field',
   (field) => {
-    const { document, merged } = draftToDocument(draft.parse(withValue(minimalDraft, field, ' ７ ')));
+    const { document, extraYaml } = draftToDocument(draft.parse(withValue(minimalDraft, field, ' ７ ')));
     expect(valueAt(document, field.path.split('.'))).toEqual(field.type === 'list' ? ['7'] : field.type === 'number' ? 7 : '7');
-    expect(locateField(field.path, merged)).toEqual({ field: field.draftField });
+    expect(locateField(field.path, extraYaml)).toEqual({ field: field.draftField });
   },
 );
 

@@ -23,7 +23,7 @@ export function formFieldText(draft: Draft, { draftField }: FormField): string {
 
 /** Whether the checkbox of a field is checked. */
 export const isChecked = (draft: Draft, field: FormField): boolean =>
-  (formFieldText(draft, field) || field.usual) === (field.checked ?? 'true');
+  (formFieldText(draft, field) || field.defaultValue) === (field.checked ?? 'true');
 
 /** Returns the draft with a field's checkbox set or cleared. */
 export function withChecked(draft: Draft, field: FormField, isOn: boolean): Draft {
@@ -32,7 +32,7 @@ export function withChecked(draft: Draft, field: FormField, isOn: boolean): Draf
 }
 
 /** Returns the draft with a field set to a value. */
-export function withValue(draft: Draft, { draftField, type, usual }: FormField, value: string | boolean): Draft {
+export function withValue(draft: Draft, { draftField, type, defaultValue }: FormField, value: string | boolean): Draft {
   const [group = '', key] = draftField.split('.');
   if (key === undefined) return { ...draft, [group]: value };
   // a group of the draft has all its fields or none, and each is a text that is empty for the default
@@ -41,7 +41,7 @@ export function withValue(draft: Draft, { draftField, type, usual }: FormField, 
   const current = valueAt(draft, [group]);
   return {
     ...draft,
-    [group]: { ...empty, ...(isObject(current) && current), [key]: type === 'choice' && value === usual ? '' : value },
+    [group]: { ...empty, ...(isObject(current) && current), [key]: type === 'choice' && value === defaultValue ? '' : value },
   };
 }
 
@@ -58,9 +58,9 @@ function specValue(draft: Draft, field: FormField): Json | undefined {
   if (text === '') return undefined;
   switch (field.type) {
     case 'boolean':
-      return text === (field.usual || 'false') ? undefined : text === 'true';
+      return text === (field.defaultValue || 'false') ? undefined : text === 'true';
     case 'choice':
-      return text === field.usual ? undefined : text;
+      return text === field.defaultValue ? undefined : text;
     case 'list':
       return splitEntries(text).length === 0 ? undefined : splitEntries(text);
     case 'number':
@@ -87,5 +87,5 @@ export const withFormValues = (empty: Draft, spec: ClusterSpec): Draft =>
     const value = valueAt(spec, field.path.split('.'));
     if (typeof value === 'boolean') return value === isChecked(draft, field) ? draft : withValue(draft, field, value);
     const items: readonly unknown[] = Array.isArray(value) ? value : [value];
-    return value === undefined || items.join() === field.usual ? draft : withValue(draft, field, items.join(', '));
+    return value === undefined || items.join() === field.defaultValue ? draft : withValue(draft, field, items.join(', '));
   }, empty);

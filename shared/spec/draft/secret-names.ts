@@ -8,7 +8,7 @@ export interface NeededSecret {
   readonly name: string;
   readonly use: 'password' | 'key' | 'passphrase' | 'become';
   /** The field that it belongs to. */
-  readonly place: FieldLocation;
+  readonly location: FieldLocation;
 }
 
 type Login = Pick<AccessDraft, 'auth' | 'passphrase' | 'secrets'>;
@@ -54,10 +54,10 @@ export function buildBecomeSpec(access: AccessDraft, scope: string): JsonObject 
   return { kind: access.become, ...(secret === undefined ? {} : { secret }) };
 }
 
-function loginSecrets(login: Login, scope: string, place: FieldLocation): NeededSecret[] {
+function loginSecrets(login: Login, scope: string, location: FieldLocation): NeededSecret[] {
   if (login.auth === 'agent') return [];
-  const needed: NeededSecret[] = [{ name: loginName(login, scope), use: login.auth === 'key' ? 'key' : 'password', place }];
-  if (login.auth === 'key' && login.passphrase) needed.push({ name: passphraseName(login, scope), use: 'passphrase', place });
+  const needed: NeededSecret[] = [{ name: loginName(login, scope), use: login.auth === 'key' ? 'key' : 'password', location }];
+  if (login.auth === 'key' && login.passphrase) needed.push({ name: passphraseName(login, scope), use: 'passphrase', location });
   return needed;
 }
 
@@ -67,7 +67,7 @@ function accessSecrets(access: AccessDraft, scope: string, node?: string): Neede
   const login = loginSecrets(access, scope, locate('access.auth'));
   return become === undefined || login.some(({ name }) => name === become)
     ? login
-    : [...login, { name: become, use: 'become', place: locate('access.become') }];
+    : [...login, { name: become, use: 'become', location: locate('access.become') }];
 }
 
 const bastionSecrets = (bastion: BastionDraft | undefined): NeededSecret[] => [
@@ -79,15 +79,15 @@ const bastionSecrets = (bastion: BastionDraft | undefined): NeededSecret[] => [
 export function parentSecrets({ parent }: Pick<Draft, 'parent'>): readonly NeededSecret[] {
   if (parent === undefined) return [];
   const { passphrase, secrets } = parent;
-  const place: FieldLocation = { field: 'parent' };
-  const key: NeededSecret = { name: secrets?.key ?? 'company-ca.key', use: 'key', place };
-  return passphrase ? [key, { name: secrets?.passphrase ?? 'company-ca.passphrase', use: 'passphrase', place }] : [key];
+  const location: FieldLocation = { field: 'parent' };
+  const key: NeededSecret = { name: secrets?.key ?? 'company-ca.key', use: 'key', location };
+  return passphrase ? [key, { name: secrets?.passphrase ?? 'company-ca.passphrase', use: 'passphrase', location }] : [key];
 }
 
 /** The password of an external registry, if it needs a login. */
 export function registrySecrets({ registry }: Pick<Draft, 'registry'>): readonly NeededSecret[] {
   if (registry?.kind !== 'external' || registry.user.trim() === '') return [];
-  return [{ name: registry.secret ?? 'registry.password', use: 'password', place: { field: 'registry.user' } }];
+  return [{ name: registry.secret ?? 'registry.password', use: 'password', location: { field: 'registry.user' } }];
 }
 
 /**

@@ -27,7 +27,7 @@ const problemsWithFields = (input: Draft) => {
   const result = draftToSpec(input);
   return 'spec' in result
     ? []
-    : result.problems.map(({ problem, places }) => [problem.code, ...places.map((p) => `${p.node ?? ''}/${p.field}`)]);
+    : result.problems.map(({ problem, locations }) => [problem.code, ...locations.map((p) => `${p.node ?? ''}/${p.field}`)]);
 };
 const pem = '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----';
 const harbor: RegistryDraft = { ...noRegistry, kind: 'external', address: 'harbor.corp', project: 'k8s', user: 'robot$k8s' };
@@ -180,8 +180,8 @@ nodes:
         const result = draftToSpec(input);
         if ('spec' in result) expect(parseSpec(result.text)).toEqual({ spec: result.spec });
         else
-          for (const { problem, places } of result.problems) {
-            expect(places.length).toBeGreaterThan(0);
+          for (const { problem, locations } of result.problems) {
+            expect(locations.length).toBeGreaterThan(0);
             for (const language of ['en', 'zh'] as const) expect(explain(problem, language).what).not.toBe('');
           }
       }),

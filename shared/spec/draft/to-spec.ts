@@ -12,7 +12,7 @@ import { extractValidPart } from './valid-part.ts';
 /** A problem, and the fields where it can be corrected; no field if it concerns the whole draft. */
 export interface FieldProblem {
   readonly problem: Problem;
-  readonly places: readonly FieldLocation[];
+  readonly locations: readonly FieldLocation[];
 }
 
 /** A spec and its text, which parses to the same spec; or all problems, including those of incomplete fields. */
@@ -21,10 +21,10 @@ export type DraftSpec =
 
 /** Converts a draft to a spec. Fast enough to run on every keystroke with hundreds of nodes: the text is rendered lazily. */
 export function draftToSpec(draft: Draft): DraftSpec {
-  const { document, merged, problems: conversionProblems } = draftToDocument(draft);
+  const { document, extraYaml, problems: conversionProblems } = draftToDocument(draft);
   const parsed = clusterSpec.safeParse(document);
   const specProblems = parsed.success ? validateSpec(parsed.data) : checkInvalidDocument(document, parsed.error.issues);
-  const [first, ...more] = [...conversionProblems, ...specProblems].map((p) => locateProblem(p, merged));
+  const [first, ...more] = [...conversionProblems, ...specProblems].map((p) => locateProblem(p, extraYaml));
   if (first) return { problems: [first, ...more] };
   if (!parsed.success) throw new Error('a refused document has an issue');
   let text: string | undefined;
@@ -72,11 +72,11 @@ function problemPaths({ code, params }: Problem): readonly string[] {
 }
 
 /** Finds the draft fields of a problem. The fallback is `more`, the draft's extra YAML. */
-function locateProblem(p: Problem, merged: ExtraDocuments): FieldProblem {
-  if (p.code === 'spec.syntax') return { problem: p, places: [{ field: 'more' }] };
+function locateProblem(p: Problem, extraYaml: ExtraDocuments): FieldProblem {
+  if (p.code === 'spec.syntax') return { problem: p, locations: [{ field: 'more' }] };
   const paths = p.code === 'spec.unknown-key' ? [] : problemPaths(p);
-  const places = paths.map((path) => locateField(path, merged));
-  return { problem: p, places: places.length > 0 ? places : [{ field: 'more' }] };
+  const locations = paths.map((path) => locateField(path, extraYaml));
+  return { problem: p, locations: locations.length > 0 ? locations : [{ field: 'more' }] };
 }
 
 /** Writes each node and each small map on one line, and the `merge` settings, which may be long, on several. */

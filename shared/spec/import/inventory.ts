@@ -72,7 +72,7 @@ export class Inventory {
   }
 
   /** Whether a group or one below it names a role in the cluster. */
-  isOfCluster(name: string): boolean {
+  belongsToCluster(name: string): boolean {
     return [...this.withDescendants(name)].some((group) => catchAllGroups.has(group) || parseHostRoles(group) !== undefined);
   }
 

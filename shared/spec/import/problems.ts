@@ -177,13 +177,13 @@ export const importProblems = {
       what: 'This is not a list of nodes',
       found: fileKinds[kind].name.en,
       expected: 'a table, a workbook (.xlsx), an Ansible inventory, or the configuration of another installer',
-      remedies: [fileKinds[kind].instead?.en ?? 'Paste the nodes as a table: name, address, role'],
+      remedies: [fileKinds[kind].remedy?.en ?? 'Paste the nodes as a table: name, address, role'],
     }),
     zh: ({ kind }) => ({
       what: '这不是节点清单',
       found: fileKinds[kind].name.zh,
       expected: '表格、工作簿（.xlsx）、Ansible 清单或其他安装工具的配置',
-      remedies: [fileKinds[kind].instead?.zh ?? '以表格形式粘贴节点：名称、地址、角色'],
+      remedies: [fileKinds[kind].remedy?.zh ?? '以表格形式粘贴节点：名称、地址、角色'],
     }),
   }),
   'import.no-address': kind<{ nodes: readonly string[] }>({

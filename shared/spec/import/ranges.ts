@@ -2,7 +2,7 @@ import { normalizeInput } from '../draft/normalize.ts';
 import { toAddress } from '../../model/cidr.ts';
 
 /** The expanded values, or an error: the range is malformed (`form`), or has too many values (`many`). */
-export type ExpandedRange = { readonly all: readonly string[] } | { readonly wrong: 'form' | 'many' };
+export type ExpandedRange = { readonly all: readonly string[] } | { readonly error: 'form' | 'many' };
 
 const dotted = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/;
 const toNumber = (address: string): number | undefined => {
@@ -20,9 +20,9 @@ export function expandRange(input: string, limit: number): ExpandedRange {
     const text = piece.trim().replace(/(?<=^[a-z][\w.-]{0,62}?)(\d{1,4}) ?~ ?(\d{1,4})$/i, '[$1-$2]');
     if (text === '') continue;
     const expanded = expandAddresses(text, limit) ?? expandBrackets(text, limit);
-    if ('wrong' in expanded) return expanded;
+    if ('error' in expanded) return expanded;
     all.push(...expanded.all);
-    if (all.length > limit) return { wrong: 'many' };
+    if (all.length > limit) return { error: 'many' };
   }
   return { all };
 }
@@ -33,8 +33,8 @@ function expandAddresses(text: string, limit: number): ExpandedRange | undefined
   const first = toNumber(from);
   if (first === undefined) return undefined;
   const last = dotted.test(to) ? toNumber(to) : toNumber(from.replace(/\d+$/, to));
-  if (last === undefined || last < first) return { wrong: 'form' };
-  if (last - first >= limit) return { wrong: 'many' };
+  if (last === undefined || last < first) return { error: 'form' };
+  if (last - first >= limit) return { error: 'many' };
   return { all: Array.from({ length: last - first + 1 }, (_, i) => toAddress(first + i)) };
 }
 
@@ -42,16 +42,16 @@ function expandAddresses(text: string, limit: number): ExpandedRange | undefined
 function expandBrackets(text: string, limit: number): ExpandedRange {
   const pattern = /^([^[\]]*)\[(\d{1,9}|[a-z]|[A-Z])\s*[-:]\s*(\d{1,9}|[a-z]|[A-Z])(?::(\d{1,3}))?\](.*)$/;
   const [match, before = '', from = '', to = '', stepText = '1', after = ''] = pattern.exec(text) ?? [];
-  if (match === undefined) return /[[\]]/.test(text) ? { wrong: 'form' } : { all: [text] };
+  if (match === undefined) return /[[\]]/.test(text) ? { error: 'form' } : { all: [text] };
   const isNumber = /\d/.test(from);
   const [first = 0, last = 0] = [from, to].map((end) => (isNumber ? Number(end) : end.charCodeAt(0)));
   const step = Number(stepText);
-  if (!(last >= first) || step === 0 || isNumber !== /\d/.test(to)) return { wrong: 'form' };
+  if (!(last >= first) || step === 0 || isNumber !== /\d/.test(to)) return { error: 'form' };
   const count = Math.floor((last - first) / step) + 1;
-  if (count > limit) return { wrong: 'many' };
+  if (count > limit) return { error: 'many' };
   const rest = expandBrackets(after, limit);
-  if ('wrong' in rest) return rest;
-  if (count * rest.all.length > limit) return { wrong: 'many' };
+  if ('error' in rest) return rest;
+  if (count * rest.all.length > limit) return { error: 'many' };
   const steps = Array.from({ length: count }, (_, i) => first + i * step);
   const ends = steps.map((at) => (isNumber ? String(at).padStart(from.length, '0') : String.fromCharCode(at)));
   return { all: ends.flatMap((end) => rest.all.map((tail) => `${before}${end}${tail}`)) };

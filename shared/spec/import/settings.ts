@@ -76,7 +76,7 @@ function parseHours(duration: string): number {
 }
 
 /** Whether a boolean is false, as YAML and Ansible write it. */
-export const isOff = (value: string): boolean => /^(false|no|off|0)$/i.test(value);
+export const isFalseValue = (value: string): boolean => /^(false|no|off|0)$/i.test(value);
 
 const joinUnique = (...texts: readonly string[]): string => [...new Set(texts.flatMap((text) => text.split(', ')))].join(', ');
 
@@ -132,9 +132,9 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
     case 'backupInterval':
       return acceptOneOf(backup.shape.interval.unwrap().options, `${parseHours(value)}h`);
     case 'autoRenew':
-      return accept([setting.field, String(!isOff(word) && word !== 'none')]);
+      return accept([setting.field, String(!isFalseValue(word) && word !== 'none')]);
     case 'metricsServer':
-      return isOff(word) || word === 'none' ? accept() : accept([setting.field, 'true']);
+      return isFalseValue(word) || word === 'none' ? accept() : accept([setting.field, 'true']);
     case 'registry': {
       const [, host, project] = /^((?:https?:\/\/)?[\w.-]+(?::\d+)?)(?:\/([\w./-]*?))?\/?$/.exec(value) ?? [];
       return host === undefined ? skip('unsupported') : accept(['registry', host], ['registryProject', project]);
@@ -154,12 +154,12 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
       const [, host = '', port] = /^(?:https?:\/\/)?([^/:[\]]+)(?::(\d+))?(?:\/\d{0,2})?$/.exec(value) ?? [];
       if (host === '') return skip(/:.*:/.test(value) ? 'ipv6' : 'unsupported');
       if (/^127\./.test(host)) return skip('loopback');
-      if (isOff(host) || /^(true|yes)$/i.test(host)) return skip('unused');
+      if (isFalseValue(host) || /^(true|yes)$/i.test(host)) return skip('unused');
       if (nodes.has(host)) return { ...accept(['endpointPort', port]), skipReasons: ['node-address'] };
       return accept([/^[\d.]+$/.test(host) ? 'endpointAddress' : 'endpointName', host], ['endpointPort', port]);
     }
     case 'nodeLocalBalancer':
-      if (value === '' || isOff(value)) return accept();
+      if (value === '' || isFalseValue(value)) return accept();
       return /^(haproxy|nginx|true|yes)$/i.test(value) ? accept([setting.field, value]) : skip('unused');
     case 'dnsDomain':
       // kubespray's `cluster_name` is the domain too, but in other inventories, and for most people, just a name

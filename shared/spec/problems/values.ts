@@ -79,7 +79,7 @@ export const specValueProblems = {
       found: fileKinds[kind].name.en,
       expected: { cli: 'a spec: `barque spec example` prints one to begin with', window: 'a spec of Barque' },
       remedies: [
-        fileKinds[kind].instead === undefined
+        fileKinds[kind].remedy === undefined
           ? { cli: 'Get a spec with its hosts: barque spec new FILE', window: 'Under “Nodes”, choose “Import”' }
           : 'Give the spec of the cluster',
       ],
@@ -89,7 +89,7 @@ export const specValueProblems = {
       found: fileKinds[kind].name.zh,
       expected: { cli: '集群配置：`barque spec example` 可打印一份示例', window: 'Barque 的集群配置' },
       remedies: [
-        fileKinds[kind].instead === undefined
+        fileKinds[kind].remedy === undefined
           ? { cli: '用其中的主机生成配置：barque spec new 文件', window: '在“节点”页面选择“导入”' }
           : '请使用集群的配置文件',
       ],

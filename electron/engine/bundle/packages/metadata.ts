@@ -53,13 +53,13 @@ export async function readDebianRepository(
   // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
     if (!isReleaseOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
-    const { made: publishedAt, until } = parseReleaseTimes(release);
+    const { createdAt: publishedAt, validUntil } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
-    const isLast = until !== undefined && until >= (endOfSupport(suite) ?? Infinity);
+    const isLast = validUntil !== undefined && validUntil >= (endOfSupport(suite) ?? Infinity);
     await refuseOutdated(
       cache.directory,
       `${origin.base} ${suite}`,
-      { made: publishedAt, until: isLast ? undefined : until },
+      { createdAt: publishedAt, validUntil: isLast ? undefined : validUntil },
       where,
     );
   }
@@ -122,7 +122,7 @@ export async function readRpmRepository(origin: Origin, { cache, keys, onBytes }
   const primary = parseXml(() => parseRepomd(bytes.toString('utf8')), indexUrl);
   if (!primary) throw untrusted(indexUrl, 'it names no primary.xml with a SHA-256');
   if (isSigned && !origin.isLocal)
-    await refuseOutdated(cache.directory, origin.base, { made: primary.made, until: undefined }, indexUrl);
+    await refuseOutdated(cache.directory, origin.base, { createdAt: primary.createdAt, validUntil: undefined }, indexUrl);
   const url = origin.url(primary.path);
   await cache.provide({ url, ...primary }, origin.client, onBytes);
   const content = decompressed(primary.path, cache.read(primary.digest), redactUrl(url), maxStreamedBytes);

@@ -29,7 +29,7 @@ const MAX_MIRROR_LAG_MS = 7 * 24 * 3600_000;
 export async function refuseOutdated(
   directory: string,
   repository: string,
-  { made: publishedAt, until: validUntil }: ReturnType<typeof parseReleaseTimes>,
+  { createdAt: publishedAt, validUntil }: ReturnType<typeof parseReleaseTimes>,
   where: string,
 ): Promise<void> {
   const day = (time: number) => new Date(time).toISOString().slice(0, 10);

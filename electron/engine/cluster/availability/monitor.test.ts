@@ -134,7 +134,7 @@ it.each([
 });
 
 function startTestMonitor(probe: Probe, dialFor: (host: string) => Dial): Monitor {
-  const plan = { probes: [probe], periodMs: 5, timeoutMs: 30_000, from: ['w1', 'm1'], disturbing: ['reboot'] };
+  const plan = { probes: [probe], periodMs: 5, timeoutMs: 30_000, from: ['w1', 'm1'], disruptiveSteps: ['reboot'] };
   const monitor = startMonitor(plan, dialFor, undefined);
   cleanups.push(monitor.stop);
   return monitor;

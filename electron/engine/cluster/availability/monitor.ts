@@ -23,7 +23,7 @@ export interface Monitor {
  * connection, so they see the cluster as that node does and need nothing installed.
  */
 export function startMonitor(
-  { probes, periodMs, timeoutMs, from, disturbing: disruptiveSteps }: Monitoring,
+  { probes, periodMs, timeoutMs, from, disruptiveSteps }: Monitoring,
   dialFor: (host: string) => Dial | undefined,
   admin: SecureContext | undefined,
   observe?: (probe: string, sample: TimedSample) => void,

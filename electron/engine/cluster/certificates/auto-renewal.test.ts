@@ -64,7 +64,7 @@ describe.skipIf(process.platform !== 'linux')('the certificate auto-renewal scri
 
   test('finishes a renewal that a power failure interrupted, although the new certificates are not due', async () => {
     for (const path of leafFiles) await put(path.endsWith('.key') ? `${path}.renewed` : path, 'new');
-    await put(autoRenewal.begun, '');
+    await put(autoRenewal.inProgressMarker, '');
     expect(await runWith(365)).toMatchObject(renewed);
   });
 });

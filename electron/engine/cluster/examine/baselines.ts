@@ -50,7 +50,7 @@ export class Baselines {
       ({ name, identity }) => joined.has(name) && (this.#atStart.has(name) || identity === undefined),
     );
     await this.#forEachNode(nodes, (node) => {
-      const signal = AbortSignal.timeout(storeTimeoutMs * (this.#fleet.nodes.get(node.name)?.pace.factor ?? 1));
+      const signal = AbortSignal.timeout(storeTimeoutMs * (this.#fleet.nodes.get(node.name)?.speed.factor ?? 1));
       // this run wrote all files of a node that has just joined
       return this.#store(node, record, { pending: this.#atStart.get(node.name) ?? {} }, signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
@@ -74,7 +74,7 @@ export class Baselines {
     if (host === undefined) return;
     const tracked = listTrackedResources(record, node, isStart ? [this.#site.spec] : []).files;
     const [clusterMarker, ...answers] = await host.request(
-      [read(barqueFiles.mark, 100), ...trackedFileRequests(tracked)],
+      [read(barqueFiles.clusterMarker, 100), ...trackedFileRequests(tracked)],
       signal,
     );
     // write nothing to a host that was cleaned or reinstalled

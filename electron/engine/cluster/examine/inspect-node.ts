@@ -144,8 +144,8 @@ async function readNodeState(
     texts: new Map(smallFiles.map((path) => [path, linesOfFile(texts, path).join('\n')])),
     logs: new Map(),
     // without the list of built-in modules, a module that has no parameters cannot be detected
-    modulesOff: wantedModules.filter((name, index) => moduleStates[index] === 'missing' && name !== 'nf_conntrack'),
-    sysctlsOff: wantedSysctls.flatMap(({ key, value }, index) =>
+    unloadedModules: wantedModules.filter((name, index) => moduleStates[index] === 'missing' && name !== 'nf_conntrack'),
+    disabledSysctls: wantedSysctls.flatMap(({ key, value }, index) =>
       values[index] === value || (key.includes('ip6') && values[index] === undefined) ? [] : [key],
     ),
     swapUnits: parseSwapUnits(swap),
@@ -194,7 +194,7 @@ const dnsTimeoutMs = 1500;
  */
 async function probeClusterDns(
   { spec: { network }, node }: Subject,
-  { dial, pace }: Node,
+  { dial, speed }: Node,
   signal: AbortSignal,
 ): Promise<boolean | undefined> {
   const probe = {
@@ -208,7 +208,7 @@ async function probeClusterDns(
   if (!prober) return undefined;
   for (let attempt = 0; attempt < 2; attempt++)
     try {
-      if (await prober.send(AbortSignal.any([signal, AbortSignal.timeout(dnsTimeoutMs * pace.factor)]))) return true;
+      if (await prober.send(AbortSignal.any([signal, AbortSignal.timeout(dnsTimeoutMs * speed.factor)]))) return true;
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof ProblemError && ['ssh.forwarding-refused', 'ssh.connection-lost'].includes(error.problems[0].code))

@@ -15,7 +15,7 @@ class WithoutPauses extends HostSpeed {
 /** Waits for 30 pods with a timeout of 240 s. `readyAfter` returns how many are Ready after each minute. */
 async function waitForPods(readyAfter: (minutes: number) => number, factor = 1) {
   const { node, context, events } = createReconcileFixture();
-  node.pace = new WithoutPauses(factor);
+  node.speed = new WithoutPauses(factor);
   let minutes = 0;
   node.run = (argv) => {
     if (!argv.join().includes('.status.phase')) return { status: 0 };

@@ -117,7 +117,7 @@ export async function runHealthCheck(resource: HealthCheckResource, context: Res
         const params = { proof: check.name, amiss: unmet, seconds: deadline.seconds, ...suspectedVxlan(check, unmet) };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
-      await sleep(node.pace.pauseMs(pollIntervalMs), undefined, { signal });
+      await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
     }
   } finally {
     // also after a failure; a cancelled run does not wait for it

@@ -35,7 +35,7 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
   let waiting: readonly string[] = [];
   return async (signal, report) => {
     const [first] = waiting;
-    if (first !== undefined && !node.pace.isSlow) await node.request([watch(node.layout, 'node', first)], signal);
+    if (first !== undefined && !node.speed.isSlow) await node.request([watch(node.layout, 'node', first)], signal);
     // query the hosts while kubectl starts
     const [[answer], kubelets] = await Promise.all([
       node.request([run(10, quickKubectl(node.layout, ...nodesQuery))], signal),
@@ -68,7 +68,7 @@ export function systemPodsReady(
   // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
   let watchRequests: ReturnType<typeof watchPod> = [];
   return async (signal, report) => {
-    if (!node.pace.isSlow) await node.request(watchRequests.slice(0, 1), signal);
+    if (!node.speed.isSlow) await node.request(watchRequests.slice(0, 1), signal);
     const listPods = (namespace: string) => node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
     const answers = (await concurrently(namespaces, 2, listPods)).flat();
     const found = answers.map(({ status, output: all }, index) => {

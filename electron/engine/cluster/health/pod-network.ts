@@ -35,7 +35,7 @@ export function podNetwork(
       }
       const namespace = namespaces.next;
       if (!applied) {
-        const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
+        const factor = Math.max(node.speed.factor, ...[...hosts.values()].map(({ speed }) => speed.factor));
         const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
         const [, answer] = await node.request(
           // `own`: a file of Barque, so no backup copy is kept
@@ -45,7 +45,7 @@ export function podNetwork(
         if (answer.status !== 0) return [extractEvidence(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
-      if (!node.pace.isSlow) await node.request(watchRequests, signal);
+      if (!node.speed.isSlow) await node.request(watchRequests, signal);
       const [pods] = await node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
       if (pods.status !== 0) return [unmet('api-silent')];
       report?.(`${namespace}: ${formatReadyCount(pods.output)}`);

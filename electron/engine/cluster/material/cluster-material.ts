@@ -85,7 +85,7 @@ export const reissueRenamedLeaves = (
   clock: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> => {
-  const leaves = certificatesToReissue(context.site).map((leaf) => ({ ...leaf, reissue: 'in-time' as const }));
+  const leaves = certificatesToReissue(context.site).map((leaf) => ({ ...leaf, reissue: 'before-expiry' as const }));
   return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, wantedPki(context, leaves, clock), clock, signal);
 };
 
@@ -108,13 +108,13 @@ function wantedPki({ site, secrets: readSecret, keys }: PkiContext, leaves: Want
   };
 }
 
-/** The certificate groups that a change to an existing cluster (scope `follow`) adds. */
+/** The certificate groups that a change to an existing cluster (scope `reconcile`) adds. */
 const newGroups = ({ scope }: Site): LeafGroup[] =>
-  scope.kind === 'follow' && scope.settings.has('registry') ? ['registry'] : [];
+  scope.kind === 'reconcile' && scope.settings.has('registry') ? ['registry'] : [];
 
 /** `preparing` before kubeadm init, `founding` once it has started, `standing` on a deployed cluster. */
 const leafStage = ({ scope }: Site): LeafStage =>
-  scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing';
+  scope.kind === 'reconcile' ? 'standing' : scope.initStarted ? 'founding' : 'preparing';
 
 /** Saves new certificates and keys; they are synced to disk when the promise resolves. */
 export async function saveClusterPki(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {

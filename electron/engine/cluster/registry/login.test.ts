@@ -14,18 +14,18 @@ const login = { user: 'robot$barque', secret: 'harbor' };
 const spec = { registry: registrySpec.parse({ kind: 'external', address: 'harbor.corp', project: 'k8s', login }) };
 const secretSource = (values: readonly (readonly [string, string])[]) => {
   const secrets = new Secrets(new Map(values), { get: () => Promise.resolve(undefined) }, undefined, signal);
-  return { secrets: secrets.get, conceal: secrets.conceal, hide: createLiveMask(secrets.valuesToMask) };
+  return { secrets: secrets.get, addToMask: secrets.addToMask, maskSecrets: createLiveMask(secrets.valuesToMask) };
 };
 
 describe("the external registry's credentials", () => {
   test('are masked in the journal, including the HTTP header derived from the password', async () => {
-    const { hide, ...source } = secretSource([['harbor', 'Hx7']]);
+    const { maskSecrets, ...source } = secretSource([['harbor', 'Hx7']]);
     const found = await readRegistryLogin(spec, source);
     const authorization = found?.deferredValues[registryAuthorization] ?? '';
     expect(Buffer.from(authorization, 'base64').toString()).toBe('robot$barque:Hx7');
     const folder = await mkdtemp(join(tmpdir(), 'barque-login-'));
     try {
-      const journal = await openJournal(join(folder, 'journal.jsonl'), hide);
+      const journal = await openJournal(join(folder, 'journal.jsonl'), maskSecrets);
       journal.append({ at: 1, type: 'step-output', step: 's', line: `Authorization = "Basic ${authorization}"` });
       await journal.close();
       const written = await readFile(join(folder, 'journal.jsonl'), 'utf8');

@@ -20,7 +20,7 @@ export interface RegistryLogin {
 /** Reads secrets of the spec, and masks values that are derived from them. */
 export interface SecretSource {
   readonly secrets: Secrets;
-  readonly conceal: (values: Iterable<string>) => void;
+  readonly addToMask: (values: Iterable<string>) => void;
 }
 
 /**
@@ -29,14 +29,14 @@ export interface SecretSource {
  */
 export async function readRegistryLogin(
   { registry }: Pick<ClusterSpec, 'registry'>,
-  { secrets, conceal }: SecretSource,
+  { secrets, addToMask }: SecretSource,
 ): Promise<RegistryLogin | undefined> {
   if (registry?.kind !== 'external') return undefined;
   const { login } = registry;
   if (!login) return { registry, password: undefined, deferredValues: {} };
   const password = await secrets(login.secret);
   const authorization = Buffer.from(`${login.user}:${password}`).toString('base64');
-  conceal([authorization]);
+  addToMask([authorization]);
   return { registry, password, deferredValues: { [registryAuthorization]: authorization } };
 }
 

@@ -58,7 +58,7 @@ export type SurveyProgressEvent =
  */
 export async function surveyEach(
   hosts: SpecHosts,
-  { reach: connectOptions, conceal }: Pick<ConnectionContext, 'reach' | 'conceal'>,
+  { connectOptions, addToMask }: Pick<ConnectionContext, 'connectOptions' | 'addToMask'>,
   emit: (event: SurveyProgressEvent) => void,
   signal: AbortSignal,
   fullSpec?: ClusterSpec,
@@ -79,7 +79,7 @@ export async function surveyEach(
   };
   const { open, close } = createHostConnector(hosts, { ...connectOptions, onFirstContact });
   const query = buildSpecFactsQuery(hosts);
-  const probeRegistry = await createRegistryProbe(hosts, { secrets: connectOptions.secrets, conceal });
+  const probeRegistry = await createRegistryProbe(hosts, { secrets: connectOptions.secrets, addToMask });
   try {
     await concurrently(hosts.nodes, hosts.nodes.length, async (row) => {
       const host = row.name;

@@ -36,8 +36,8 @@ test.each([
 });
 
 test('the transfer list of a relay has one line for each blob', () => {
-  const item = { digest: 'sha256:ab', from: 3, size: 9, source: 'wire', take: true, onward: false } as const;
-  expect(renderTransferList([item, { ...item, source: 'store', take: false, onward: true }])).toBe(
+  const item = { digest: 'sha256:ab', from: 3, size: 9, source: 'wire', shouldStore: true, shouldForward: false } as const;
+  expect(renderTransferList([item, { ...item, source: 'store', shouldStore: false, shouldForward: true }])).toBe(
     'ab 3 9 wire take end\nab 3 9 store pass on\n',
   );
 });

@@ -44,8 +44,8 @@ export const renderKnownHosts = ({ hostKeys }: Pick<Hop, 'hostKeys'>): string =>
 /** The list of transfers for the helper, one on each line. */
 export const renderTransferList = (items: readonly ChainTransfer[]): string =>
   items
-    .map(({ digest, from, size, source, take, onward }) =>
-      [digest.replace('sha256:', ''), from, size, source, take ? 'take' : 'pass', onward ? 'on' : 'end'].join(' '),
+    .map(({ digest, from, size, source, shouldStore, shouldForward }) =>
+      [digest.replace('sha256:', ''), from, size, source, shouldStore ? 'take' : 'pass', shouldForward ? 'on' : 'end'].join(' '),
     )
     .map((line) => `${line}\n`)
     .join('');

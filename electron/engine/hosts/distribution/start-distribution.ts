@@ -72,7 +72,7 @@ function toMemberEntry(
 function estimateLoad(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): UploadVolume {
   const sum = (digests: Iterable<string>) => [...digests].reduce((bytes, digest) => bytes + blobs.size(digest), 0);
   const all = [...wants.values()].flat();
-  return { direct: sum(all), once: sum(new Set(all)) };
+  return { direct: sum(all), chained: sum(new Set(all)) };
 }
 
 async function shouldRelay(

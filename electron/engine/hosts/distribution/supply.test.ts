@@ -58,7 +58,7 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
     return {
       host,
       layout: barqueLayout,
-      pace: new HostSpeed(),
+      speed: new HostSpeed(),
       close: () => undefined,
       request: async (requests) => {
         const results: unknown[] = [];

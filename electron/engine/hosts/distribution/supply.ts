@@ -116,7 +116,7 @@ export class ChainDistributor implements BlobDistributor {
       await this.#poll(undefined, signal);
       const remaining = new Map([...wants].filter(([host]) => !this.#direct.has(host)));
       const topology: ChainTopology = { senders, receivers, blocked: this.#blocked };
-      const chain = buildChain({ wants: remaining, sizes, held: this.#storedBlobs }, topology);
+      const chain = buildChain({ wants: remaining, sizes, storedBlobs: this.#storedBlobs }, topology);
       if (chain === undefined) return;
       const [head, second] = chain.links;
       if (head && !second && head.items.some(({ source }) => source === 'wire')) {

@@ -30,7 +30,7 @@ const editPolicyFor = (request: ApplyRequest): ApplyOptions['edits'] =>
 
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
-  const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
+  const { workspace, spec, yaml, bundle, accepted, connectOptions, addToMask, blocked, maskSecrets, stage } = context;
   const endpointHosts = findDeclaredHosts(spec.endpoint.kind);
   // endpoint hosts are not simulated, so their addresses would be real ones
   if (workspace.cluster.practice && endpointHosts) throw new ProblemError(endpointHosts.problems.practice());
@@ -42,8 +42,8 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       bundle,
       fleet,
       accepted,
-      secrets: reach.secrets,
-      conceal,
+      secrets: connectOptions.secrets,
+      addToMask,
       blocked,
       edits: editPolicyFor(request),
       onlyTests: request.operation === 'verify',
@@ -58,19 +58,19 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
     summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
     beforeStart: async (run) => {
       const { scope } = deployment.site;
-      // the scope `follow` is a change to an existing cluster
+      // the scope `reconcile` is a change to an existing cluster
       // some settings need no step, such as the validity of future certificates
-      if (changes.length > 0 || (scope.kind === 'follow' && scope.settings.size > 0)) {
+      if (changes.length > 0 || (scope.kind === 'reconcile' && scope.settings.size > 0)) {
         await saveApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });
-        await saveAcceptances(deployment, run, hide);
+        await saveAcceptances(deployment, run, maskSecrets);
       }
-      await saveChecks(deployment, run, hide);
+      await saveChecks(deployment, run, maskSecrets);
     },
     afterSuccess: async () => {
       const status = (abort: AbortSignal) => queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
       const health = await checkCurrentHealth(
         workspace,
-        { status, hide, seconds: healthCheckTimeoutSeconds(spec, reach.timeoutFactor) },
+        { status, mask: maskSecrets, timeoutSeconds: healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor) },
         signal,
       );
       await writeReport(workspace, spec, health, signal);
@@ -79,11 +79,11 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
 };
 
 /** Saves the accepted blockers beside the journal, with who accepted them and why, for the report. */
-async function saveAcceptances({ workspace, warnings, accepted }: Deployment, run: string, hide: Mask): Promise<void> {
+async function saveAcceptances({ workspace, warnings, accepted }: Deployment, run: string, maskSecrets: Mask): Promise<void> {
   const entries = warnings.flatMap((finding) => {
     const acceptance = findAcceptance(finding, accepted);
     return finding.severity === 'blocker' && acceptance
-      ? [{ acceptance, finding: { ...finding, problem: maskProblem(finding.problem, hide) } }]
+      ? [{ acceptance, finding: { ...finding, problem: maskProblem(finding.problem, maskSecrets) } }]
       : [];
   });
   if (entries.length === 0) return;

@@ -134,12 +134,12 @@ export async function prepareDeployment(
     throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
   throwAll(blockingUnreachable(fleet, scope));
   const trust = await ensureNodeTrust(workspace, spec);
-  // `create` is a new cluster (`founded` once kubeadm init has started); `follow` changes an existing one
+  // `create` is a new cluster (`founded` once kubeadm init has started); `reconcile` changes an existing one
   // a new cluster inherits nothing from an earlier one on the same hosts
-  const record = scope.kind === 'create' && !scope.founded ? undefined : storedRecord;
+  const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
   const baseSite = assembleSite(spec, uid, observation.facts, bundle.manifest, knownState);
-  const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.pace.minFactor;
+  const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.speed.minFactor;
   const endpointHosts =
     findDeclaredHosts(spec.endpoint.kind) &&
     (await probeEndpointHosts([spec, ...listRecordedSpecs(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
@@ -161,13 +161,13 @@ export async function prepareDeployment(
   if (blockers.length > 0) options.blocked?.(blockers);
   throwAll(blockers.map((finding) => finding.problem));
   throwAll(refused);
-  if (scope.kind === 'follow') await refuseVersionMismatch(site, fleet, signal);
+  if (scope.kind === 'reconcile') await refuseVersionMismatch(site, fleet, signal);
 
   enterStage('plan');
   const desiredPlan = hasRepair ? prependRepair(site, repair, planSite(site)) : planSite(site);
   const atBegin = {
     ...recordAtBegin(site, storedRecord),
-    ...(scope.kind === 'follow' && latestUidAndRevision(observation, storedRecord)),
+    ...(scope.kind === 'reconcile' && latestUidAndRevision(observation, storedRecord)),
   };
   const recording: RecordTransition = { found: storedRecord, atBegin, atEnd: (outcome) => recordAtEnd(site, atBegin, outcome) };
   refuseUnsafeRecordChange(recording, deferredForUnreachable(site), observation.observed);
@@ -183,7 +183,7 @@ export async function prepareDeployment(
     signJoinCredential: async (node) => {
       const hostname = site.nodes.find(({ name }) => name === node)?.hostname ?? node;
       const credential = await joinCredential(pki, spec, joinIdentity(hostname), now());
-      options.conceal([credential]);
+      options.addToMask([credential]);
       return credential;
     },
     membersWith: async (member) => {
@@ -294,8 +294,9 @@ function appendHealthGate(site: Site, plan: Plan, { diagnoses }: Assessment): Pl
 
 /** Ignores which etcd members and nodes are up: each is observed again when its step begins. */
 function isSameScope(a: Scope, b: Scope): boolean {
-  if (a.kind === 'create' || b.kind === 'create') return a.kind === 'create' && b.kind === 'create' && a.founded === b.founded;
-  const comparable = (scope: Scope) => ({ ...scope, started: undefined, brokenMasters: undefined });
+  if (a.kind === 'create' || b.kind === 'create')
+    return a.kind === 'create' && b.kind === 'create' && a.initStarted === b.initStarted;
+  const comparable = (scope: Scope) => ({ ...scope, startedMembers: undefined, brokenMasters: undefined });
   return isDeepStrictEqual(comparable(a), comparable(b));
 }
 
@@ -307,7 +308,7 @@ const findEtcdVersion = (manifest: BundleManifest, { etcd }: ClusterSpec): strin
 
 /** The unreachable hosts that block the apply: all of them, or only the joining nodes when a cluster is extended. */
 const blockingUnreachable = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
-  scope.kind === 'follow' && scope.joining.size > 0
+  scope.kind === 'reconcile' && scope.joining.size > 0
     ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
     : unreachable;
 

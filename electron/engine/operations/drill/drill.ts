@@ -133,7 +133,7 @@ export class Drill implements RunExtension {
     const admin = await readAdminCredentials(master, signal);
     this.stop();
     this.#monitor = startMonitor(
-      { probes, periodMs: periodsMs.other, timeoutMs, from: [sender.name], disturbing: [] },
+      { probes, periodMs: periodsMs.other, timeoutMs, from: [sender.name], disruptiveSteps: [] },
       (host) => nodes.get(host)?.dial,
       admin,
       (probe, sample) => samples.get(probe)?.push(sample),

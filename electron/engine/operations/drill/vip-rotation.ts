@@ -12,7 +12,12 @@ const handoverMs = 2000;
 /** Keepalived needs two passed checks to rejoin the election, and then three missed adverts to claim the VIP. */
 const settleMs = 4000;
 
-const releaseVip = runMutatingCommand(['sh', '-c', `echo $(($(date +%s) + ${releaseSeconds})) >"$0"`, keepalivedPaths.aside]);
+const releaseVip = runMutatingCommand([
+  'sh',
+  '-c',
+  `echo $(($(date +%s) + ${releaseSeconds})) >"$0"`,
+  keepalivedPaths.vipRelease,
+]);
 
 /**
  * Moves the VIP to each master that has not held it yet. Only the holder sends VRRP adverts, so this is the only way to find a
@@ -33,7 +38,7 @@ export async function detectSplitBrain(
     await pause(handoverMs);
     const holdersDuring = await holders();
     // `own`: a file of Barque, so no backup copy is kept
-    await Promise.all(others.map((node) => node.request([remove(keepalivedPaths.aside, 'own')], signal)));
+    await Promise.all(others.map((node) => node.request([remove(keepalivedPaths.vipRelease, 'own')], signal)));
     await pause(settleMs);
     const holdersAfter = await holders();
     if (holdersAfter.length > 1) return holdersAfter;

@@ -37,13 +37,13 @@ export interface RecoverOptions {
   readonly spec: ClusterSpec;
   /** The text of that spec. It is saved if it matches the cluster's own spec. */
   readonly yaml?: string;
-  readonly reach: ConnectOptions;
+  readonly connectOptions: ConnectOptions;
   /** Secrets from the lost workspace's vault. Only the cluster's are used, and only stored if they match the cluster. */
-  readonly lost?: Readonly<Record<string, string>>;
+  readonly lostSecrets?: Readonly<Record<string, string>>;
   /** Called after all validation, before anything is saved. */
-  readonly before?: (record: ClusterRecord) => Promise<void>;
+  readonly beforeSave?: (record: ClusterRecord) => Promise<void>;
   /** Whether nodes in `spec` are renamed to their names in the cluster; otherwise a different name is refused. */
-  readonly renames?: boolean;
+  readonly renameNodes?: boolean;
 }
 
 /** The recovered record, and warnings about what could not be recovered. */
@@ -59,16 +59,16 @@ export interface RecoveryResult {
  * @throws {ProblemError} `recover.*`, `check.node-address`, `ssh.*`, `root.*`, `pki.*`, `cluster.identity-unknown`
  */
 export async function recover(
-  { workspace, spec: enteredSpec, yaml, reach, lost = {}, before, renames = false }: RecoverOptions,
+  { workspace, spec: enteredSpec, yaml, connectOptions, lostSecrets = {}, beforeSave, renameNodes = false }: RecoverOptions,
   signal: AbortSignal,
 ): Promise<RecoveryResult> {
   if (await hasDeploymentStarted(workspace.dir)) throw new ProblemError(problem('recover.in-use', { path: workspace.dir }));
-  const applied = await withHosts(enteredSpec, reach, signal, (fleet) => readAppliedSpec(enteredSpec, fleet, signal));
-  const operatorSpec = applied && renames ? withAppliedNames(enteredSpec, applied) : enteredSpec;
+  const applied = await withHosts(enteredSpec, connectOptions, signal, (fleet) => readAppliedSpec(enteredSpec, fleet, signal));
+  const operatorSpec = applied && renameNodes ? withAppliedNames(enteredSpec, applied) : enteredSpec;
   if (applied) refuseMisnamed(applied, operatorSpec);
   const extraHosts = operatorSpec.nodes.map(({ name }) => name);
   const spec = applied === undefined ? operatorSpec : withCurrentAccess(applied, operatorSpec, extraHosts);
-  return withHosts(spec, reach, signal, async (fleet) => {
+  return withHosts(spec, connectOptions, signal, async (fleet) => {
     const observation = await observeCluster(spec, fleet, signal);
     const uid = findClusterUid(observation);
     throwAll(nics.run(assembleSite(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
@@ -80,15 +80,15 @@ export async function recover(
 
     const masterPki = await readPkiFromMasters(site, fleet, signal);
     const { vault } = workspace;
-    const storedSecrets = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lost };
+    const storedSecrets = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lostSecrets };
     const pki = { certificates: masterPki.certificates, secrets: { ...storedSecrets, ...masterPki.secrets } };
     // refuse mismatched CA certificates and keys before anything is saved
     loadAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
-    await before?.(record);
+    await beforeSave?.(record);
     await adoptCluster(workspace, { uid, name: record.spec.name });
     await saveClusterPki(workspace, pki, undefined);
     // issue the admin certificate, which no host has
-    await ensureClusterPki({ workspace, site, secrets: reach.secrets }, new Date(), signal);
+    await ensureClusterPki({ workspace, site, secrets: connectOptions.secrets }, new Date(), signal);
     await workspace.saveSpec(
       yaml !== undefined && matchesApplied(record.spec, operatorSpec) ? yaml : formatSpecYaml(record.spec),
     );
@@ -99,22 +99,22 @@ export async function recover(
 
 /** An existing cluster with no pending change. */
 const existingClusterScope: Site['scope'] = {
-  kind: 'follow',
+  kind: 'reconcile',
   joining: new Set(),
-  started: new Set(),
+  startedMembers: new Set(),
   settings: new Set(),
   brokenMasters: new Set(),
-  left: new Set(),
+  skippedSteps: new Set(),
 };
 
 /** Runs `work` with the reachable hosts. @throws {ProblemError} `ssh.*`, `root.*` if there are none */
 const withHosts = <T>(
   spec: ClusterSpec,
-  reach: ConnectOptions,
+  connectOptions: ConnectOptions,
   signal: AbortSignal,
   work: (fleet: Fleet) => Promise<T>,
 ): Promise<T> =>
-  withFleet(spec, reach, signal, (fleet) => {
+  withFleet(spec, connectOptions, signal, (fleet) => {
     if (fleet.nodes.size === 0) throwAll(fleet.unreachable);
     return work(fleet);
   });

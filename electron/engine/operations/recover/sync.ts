@@ -36,7 +36,7 @@ export interface SyncOptions {
   readonly workspace: Workspace;
   /** The current spec, for its SSH settings. */
   readonly spec: ClusterSpec;
-  readonly reach: ConnectOptions;
+  readonly connectOptions: ConnectOptions;
   /** `user@machine`. */
   readonly who: string;
 }
@@ -48,12 +48,12 @@ export interface SyncOptions {
  * @throws {ProblemError} `recover.*`, `cluster.foreign`, `cluster.record-unreadable`, `ssh.*`, `root.*`, `pki.*`
  */
 export async function syncWorkspace(
-  { workspace, spec: currentSpec, reach, who }: SyncOptions,
+  { workspace, spec: currentSpec, connectOptions, who }: SyncOptions,
   signal: AbortSignal,
 ): Promise<SyncResult> {
   const { uid } = workspace.cluster;
   const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, observation: Observation) => Promise<T>): Promise<T> =>
-    withFleet(spec, reach, signal, async (fleet) => {
+    withFleet(spec, connectOptions, signal, async (fleet) => {
       if (!masterNames(spec).some((name) => fleet.nodes.has(name))) throwAll(fleet.unreachable);
       return work(fleet, await observeCluster(spec, fleet, signal));
     });

@@ -48,7 +48,7 @@ async function checkSuccessor(
   context: PrepareContext,
   signal: AbortSignal,
 ): Promise<void> {
-  const { workspace, reach } = context;
+  const { workspace, connectOptions } = context;
   const storedRecord = await readRecord(workspace.dir);
   const lost = storedRecord?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];
   // the stage `standing` means that the cluster is fully deployed
@@ -65,14 +65,14 @@ async function checkSuccessor(
     (row) => listJoiningNodes(desiredSpec, record).includes(row.name) && lostIds.includes(knownHostId(desiredSpec, row)),
   );
   const hostKeys = allowNewHostKeys(
-    reach.hostKeys,
+    connectOptions.hostKeys,
     workspace.knownHosts,
     atLostAddress.map((row) => knownHostId(desiredSpec, row)),
   );
   const bundle = await openBundle(successor.bundle, signal);
   try {
     const joining = { ...successor, wanted: desiredSpec, record, atLostAddress };
-    await withFleet(desiredSpec, { ...reach, hostKeys }, signal, (fleet) =>
+    await withFleet(desiredSpec, { ...connectOptions, hostKeys }, signal, (fleet) =>
       preflightSuccessors(joining, bundle, fleet, context, signal),
     );
   } catch (error) {

@@ -27,7 +27,7 @@ import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal
  */
 export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   request,
-  { workspace, spec, reach, connect, stage },
+  { workspace, spec, connectOptions, connect, stage },
   signal,
 ) => {
   const unfinished = await readRenewal(workspace.dir);
@@ -101,7 +101,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     finish: () => writeHandoverFiles({ workspace, plan, spec }),
     contextOf,
     bundle: noBundle,
-    secrets: reach.secrets,
+    secrets: connectOptions.secrets,
     accepted: [],
     warnings: healthWarnings(health, { plan, diffs, site }, { isResumed: isIssued, protectsEdits: false }),
   };

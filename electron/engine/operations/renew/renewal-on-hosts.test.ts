@@ -95,9 +95,9 @@ class Masters {
   }
 
   #expectVipReleased(name: string, node: MemoryNode): void {
-    expect(node.files.has(keepalivedPaths.aside)).toBe(true);
+    expect(node.files.has(keepalivedPaths.vipRelease)).toBe(true);
     expect(this.vipHolder, 'the holder of the VIP is not restarted').not.toBe(name);
-    const released = [...this.nodes.values()].filter((one) => one.files.has(keepalivedPaths.aside));
+    const released = [...this.nodes.values()].filter((one) => one.files.has(keepalivedPaths.vipRelease));
     expect(released, 'one at a time').toHaveLength(1);
   }
 
@@ -106,7 +106,7 @@ class Masters {
     const has = (word: string) => argv.includes(word);
     const [program = ''] = argv;
     if (program === 'ip') {
-      if (node.files.has(keepalivedPaths.aside) && this.vipHolder === name)
+      if (node.files.has(keepalivedPaths.vipRelease) && this.vipHolder === name)
         this.vipHolder = names.find((one) => one !== name) ?? '';
       return { status: 0, output: this.vipHolder === name ? ' 10.0.0.5/24' : '' };
     }
@@ -190,7 +190,7 @@ function expectRenewed(masters: Masters): void {
       if (leaf.on?.host === host)
         for (const [path, text] of renewedFiles(leaf)) expect(node.text(path), `${host} ${path}`).toBe(text);
     expect(node.files.get('/var/lib/kubelet/pki/kubelet-client-current.pem')).toMatchObject({ type: 'link' });
-    for (const marker of [keepalivedPaths.aside, keepalivedPaths.asideBefore])
+    for (const marker of [keepalivedPaths.vipRelease, keepalivedPaths.legacyVipRelease])
       expect(node.files.has(marker), `${host} rejoins the VIP election`).toBe(false);
   }
 }

@@ -52,7 +52,7 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   if (health.components.size === 0) throwAll(health.diagnoses.map((diagnosis) => diagnosis.problem));
   throwAll(unknownNodes(found, request.nodes ?? []));
   stage('plan');
-  const options = { ...context, spec, fleet, secrets: context.reach.secrets };
+  const options = { ...context, spec, fleet, secrets: context.connectOptions.secrets };
   const deployment = await buildRepairDeployment(
     options,
     buildRepair(options, health, found.initialObservation.facts, request),
@@ -81,7 +81,14 @@ export function buildRepair(
   const { record, observed } = health;
   const none = new Set<never>();
   // an existing cluster with no pending change
-  const scope = { kind: 'follow', joining: none, started: none, settings: none, brokenMasters: none, left: none } as const;
+  const scope = {
+    kind: 'reconcile',
+    joining: none,
+    startedMembers: none,
+    settings: none,
+    brokenMasters: none,
+    skippedSteps: none,
+  } as const;
   const site = assembleSite(record.spec, workspace.cluster.uid, facts, bundle.manifest, {
     record,
     scope,

@@ -159,8 +159,8 @@ test('the delivery document marks a skipped test as not tested, with who skipped
     runFinished,
   ];
   const runs = [run.reduce(reduce, initialRunState)];
-  const tested = listRunTests(runs[0], runs).map((result) => ({ ...result, digest: '' }));
-  const text = extractText(deliveryDocument({ ...report, runs, tested }, 'en'));
+  const testRecords = listRunTests(runs[0], runs).map((result) => ({ ...result, digest: '' }));
+  const text = extractText(deliveryDocument({ ...report, runs, testRecords }, 'en'));
   for (const expected of ['skipped: not tested', 'ops@laptop', 'It was not verified that every node is Ready.'])
     expect(text).toContain(expected);
 });

@@ -42,7 +42,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
   const labels = reportMessages[language];
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted } = report;
   const latestFullRun = findLatestFullRun(runs);
-  const { generatedAt: createdAt, health, checked, tested = [], owner = '' } = report;
+  const { generatedAt: createdAt, health, preflight, testRecords = [], owner = '' } = report;
   const time = (at: number | undefined) => (at === undefined ? '' : formatLocalTime(at, createdAt));
   // a decision to skip a step is listed like an accepted finding
   const skipped = latestFullRun === undefined ? [] : skippedSteps(latestFullRun);
@@ -95,10 +95,10 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     nodes: hostRows(report),
     versions: versions.map(({ name, version }) => ({ name, version })),
     // the test results
-    proofs: testRows(tested, health, createdAt, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
+    proofs: testRows(testRecords, health, createdAt, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
     ...runReportData(runs, createdAt, language),
-    checks: checked === undefined ? [] : checkRows(checked, language),
-    checksEvidence: formatChecksIntro(checked, language),
+    checks: preflight === undefined ? [] : checkRows(preflight, language),
+    checksEvidence: formatChecksIntro(preflight, language),
     renewals: renewalRows(certificates, owner, createdAt, language),
     firstExpiry: firstToExpire
       ? `${firstToExpire.name}${firstToExpire.host === undefined ? '' : ` (${firstToExpire.host})`}, ${formatLocalDate(firstToExpire.notAfter, createdAt)}`
@@ -142,7 +142,7 @@ export function changeSheet(
       forever: steps.filter(({ risk }) => risk === 'irreversible').length,
       hosts: hosts.map(({ host, steps: changes, services, undo }) => ({
         host,
-        changes: changes.map(({ title, risk, does }) => ({ title, risk: labels.risk[risk], does: does.join('\n') })),
+        changes: changes.map(({ title, risk, actions }) => ({ title, risk: labels.risk[risk], does: actions.join('\n') })),
         services: services.length === 0 ? labels.noServices : labels.joinList(services),
         undo: undo.join('\n'),
       })),
@@ -154,8 +154,8 @@ export function changeSheet(
 /** Template data for each operation that has a report: a list with the report of its latest run, or an empty list. */
 const runReportData = (runs: readonly RunState[], createdAt: DocumentTime, language: Language): Record<string, object[]> =>
   Object.fromEntries(
-    Object.entries(runReports).map(([operation, { covers, content, table }], index) => {
-      const run = runs.findLast(covers);
+    Object.entries(runReports).map(([operation, { hasResults, content, table }], index) => {
+      const run = runs.findLast(hasResults);
       if (run === undefined) return [operation, []];
       const { summary, findings, rows } = content(run, createdAt, language);
       // each drawing needs ids of its own

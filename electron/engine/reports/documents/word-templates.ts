@@ -175,16 +175,16 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
       ([
         operation,
         {
-          words,
+          messages,
           table: { tag, widths },
         },
       ]) => [
         paragraph(`{#${operation}}`),
         ...section(
-          words[language].title,
+          messages[language].title,
           paragraph('{summary}', 'Lead'),
-          paragraph(words[language].method),
-          list(tag, words[language].columns, widths),
+          paragraph(messages[language].method),
+          list(tag, messages[language].columns, widths),
           ...['{#findings}', '{finding}', '{/findings}', `{#${tag}}`, '{@timeline}', `{/${tag}}`].map((text) => paragraph(text)),
         ),
         paragraph(`{/${operation}}`),

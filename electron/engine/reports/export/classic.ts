@@ -20,9 +20,9 @@ import { render } from '../../resources/documents.ts';
 export async function writeClassic(spec: ClusterSpec, to: string, now: Date): Promise<string> {
   const directory = resolve(to);
   const site = buildClassicSite(spec);
-  // only etcd's leaf certificates; `in-time` means that they are reissued before they expire
+  // only etcd's leaf certificates; `before-expiry` means that they are reissued before they expire
   const leaves = listLeafCertificates(site).flatMap((leaf) =>
-    leaf.group === 'etcd' ? [{ ...leaf, reissue: 'in-time' as const }] : [],
+    leaf.group === 'etcd' ? [{ ...leaf, reissue: 'before-expiry' as const }] : [],
   );
   // kubeadm 1.10 accepts only RSA keys for service accounts
   const policy = { ...defaultPolicy, validity: spec.certificates.validity };

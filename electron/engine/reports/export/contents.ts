@@ -77,7 +77,7 @@ const layoutFiles = (
   certificates: Readonly<Record<string, string>>,
   secrets: Readonly<Record<string, string>> | undefined,
 ): ArchiveFile[] =>
-  layout.flatMap(({ host, path, of: source }) => {
+  layout.flatMap(({ host, path, source }) => {
     const content = 'certificate' in source ? certificates[source.certificate] : secrets?.[source.secret];
     return content === undefined ? [] : [textFile(`${root}/${host}${path}`, content)];
   });

@@ -9,7 +9,7 @@ import { createWorkspace, type Workspace } from '../../workspace/workspace.ts';
 import { type HealthSource, checkCurrentHealth } from './current-health.ts';
 
 const { signal } = new AbortController();
-const hanging: HealthSource = { status: () => new Promise(() => undefined), hide: (text) => text, seconds: 0 };
+const hanging: HealthSource = { status: () => new Promise(() => undefined), mask: (text) => text, timeoutSeconds: 0 };
 let folder = '';
 let workspace: Workspace;
 beforeEach(async () => {
@@ -26,5 +26,5 @@ test('queries no host before a deployment has finished', async () => {
 test('reports a timeout for a health check that hangs, and throws on cancellation', async () => {
   await saveRecord(workspace.dir, buildTestRecord(buildTestSpec()));
   expect(await checkCurrentHealth(workspace, hanging, signal)).toMatchObject({ obstacles: [{ code: 'document.check-timeout' }] });
-  await expect(checkCurrentHealth(workspace, { ...hanging, seconds: 60 }, AbortSignal.abort())).rejects.toThrow('aborted');
+  await expect(checkCurrentHealth(workspace, { ...hanging, timeoutSeconds: 60 }, AbortSignal.abort())).rejects.toThrow('aborted');
 });

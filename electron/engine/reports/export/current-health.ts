@@ -14,18 +14,18 @@ export const healthCheckTimeoutSeconds = ({ nodes }: Pick<ClusterSpec, 'nodes'>,
 
 export interface HealthSource {
   readonly status: (signal: AbortSignal) => Promise<ClusterStatus>;
-  readonly hide: Mask;
-  readonly seconds: number;
+  readonly mask: Mask;
+  readonly timeoutSeconds: number;
 }
 
 /** Runs the health check for a document. Problems that prevent it are returned as `obstacles`. @throws the signal's reason */
 export async function checkCurrentHealth(
   workspace: Workspace,
-  { status: readStatus, hide, seconds }: HealthSource,
+  { status: readStatus, mask: maskSecrets, timeoutSeconds }: HealthSource,
   signal: AbortSignal,
 ): Promise<CurrentHealth> {
   const at = Date.now();
-  const timeout = AbortSignal.timeout(seconds * 1000);
+  const timeout = AbortSignal.timeout(timeoutSeconds * 1000);
   const abort = AbortSignal.any([signal, timeout]);
   const notDeployed = { at, obstacles: [problem('document.not-deployed', {})] };
   try {
@@ -36,14 +36,14 @@ export async function checkCurrentHealth(
     await saveLastCheck(workspace, status);
     const { health, hosts, problems } = status;
     if (!hosts.some(({ reached }) => reached))
-      return { at, obstacles: [problem('document.no-host', {}), ...problems.map((cause) => maskProblem(cause, hide))] };
+      return { at, obstacles: [problem('document.no-host', {}), ...problems.map((cause) => maskProblem(cause, maskSecrets))] };
     if (health === undefined) return notDeployed;
-    const findings = health.findings.map((finding) => ({ ...finding, problem: maskProblem(finding.problem, hide) }));
+    const findings = health.findings.map((finding) => ({ ...finding, problem: maskProblem(finding.problem, maskSecrets) }));
     return { at: status.at, report: { ...health, findings }, nodes: checkSummary(status)?.nodes };
   } catch (error) {
     signal.throwIfAborted();
-    if (timeout.aborted) return { at, obstacles: [problem('document.check-timeout', { seconds })] };
-    if (error instanceof ProblemError) return { at, obstacles: error.problems.map((cause) => maskProblem(cause, hide)) };
+    if (timeout.aborted) return { at, obstacles: [problem('document.check-timeout', { seconds: timeoutSeconds })] };
+    if (error instanceof ProblemError) return { at, obstacles: error.problems.map((cause) => maskProblem(cause, maskSecrets)) };
     throw error;
   }
 }

@@ -88,8 +88,8 @@ export async function gatherReport(
     certificates: summarizeCertificates(spec, await loadCertificates(workspace)),
     runs,
     unreadable,
-    checked: await findPreflightResults(workspace, runs),
-    tested: await collectTests(workspace, runs),
+    preflight: await findPreflightResults(workspace, runs),
+    testRecords: await collectTests(workspace, runs),
     owner: await readOwner(workspace.dir),
     accepted: await collectAcceptances(workspace),
     connectivityChecks: await readConnectivityChecks(workspace.dir),
@@ -104,7 +104,7 @@ const hashFile = async (path: string): Promise<string> =>
     .digest('hex');
 
 /** The preflight results of the last run in which nodes joined, or else the latest: many checks skip existing nodes. */
-async function findPreflightResults(workspace: Workspace, runs: readonly RunState[]): Promise<Report['checked']> {
+async function findPreflightResults(workspace: Workspace, runs: readonly RunState[]): Promise<Report['preflight']> {
   const titles = [core.init.title, core.join.title];
   const joinRuns = runs.filter(({ steps }) =>
     [...steps].some(({ title, status }) => titles.includes(title) && status === 'changed'),

@@ -122,7 +122,7 @@ interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
 
 function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): ResolvedLeaf {
   const { lifetime, margin } = lifetimeInDays(validity.leaves);
-  const isReissuedOnlyAfterExpiry = leaf.reissue === 'when-ended';
+  const isReissuedOnlyAfterExpiry = leaf.reissue === 'after-expiry';
   return { ...leaf, identity: { ...identity, lifetime, margin: isReissuedOnlyAfterExpiry ? 0 : margin } };
 }
 

@@ -37,7 +37,7 @@ const isCandidate = (machine: Machine): boolean =>
 
 /** Keepalived's check fails while the master has released the VIP, or reaches no API server. */
 function passesCheck(cluster: PracticeCluster, machine: Machine): boolean {
-  if (Number(machine.files.text(keepalivedPaths.aside)) > machine.seconds()) return false;
+  if (Number(machine.files.text(keepalivedPaths.vipRelease)) > machine.seconds()) return false;
   const backends = findContainer(machine, balancer.name) ? [...cluster.machines.values()] : [machine];
   return backends.some((backend) => isApiServerUp(cluster, backend));
 }

@@ -75,7 +75,7 @@ export class ReadyQueue {
 
   constructor(limits: Limits) {
     this.#limits = limits;
-    this.#uploads = new Lane(limits.sending);
+    this.#uploads = new Lane(limits.uploads);
   }
 
   add(node: StepNode): void {

@@ -19,7 +19,7 @@ const step = (id: string, overrides: Partial<Step> = {}): Step => ({
   priority: 0,
   ...overrides,
 });
-const highLimits: Limits = { perHost: 100, overall: 100, sending: 1e9 };
+const highLimits: Limits = { perHost: 100, overall: 100, uploads: 1e9 };
 const neverAborted = new AbortController().signal;
 const ignore = () => undefined;
 const refusal = () => new ProblemError(problem('ssh.unreachable', { address: '10.0.0.1', port: 22, reason: 'no-route' }));
@@ -49,7 +49,7 @@ const graph = fc
 const limits = fc.record({
   perHost: fc.integer({ min: 1, max: 3 }),
   overall: fc.integer({ min: 1, max: 5 }),
-  sending: fc.integer({ min: 1, max: 3 }),
+  uploads: fc.integer({ min: 1, max: 3 }),
 });
 const images: Step['resources'] = [{ kind: 'images', images: [] }];
 const uploadsBlobs = (s: Step) => s.resources.length > 0;
@@ -104,7 +104,7 @@ class CheckedRun {
         !this.started.includes(s.id) &&
         s.needs.every((need) => this.finished.has(need)) &&
         running.filter((other) => other.host === s.host).length < this.limits.perHost &&
-        (!uploadsBlobs(s) || running.filter(uploadsBlobs).length < this.limits.sending),
+        (!uploadsBlobs(s) || running.filter(uploadsBlobs).length < this.limits.uploads),
     );
   }
 }
@@ -235,7 +235,7 @@ describe('runSteps', () => {
     const result = await runSteps(
       steps,
       () => Promise.resolve('satisfied'),
-      { perHost: 1, overall: 2, sending: 1 },
+      { perHost: 1, overall: 2, uploads: 1 },
       ignore,
       neverAborted,
     );

@@ -21,7 +21,7 @@ export async function runSteps(
   signal: AbortSignal,
   pauseGate?: PauseGate,
 ): Promise<RunResult> {
-  if (!(Math.min(limits.perHost, limits.overall, limits.sending) >= 1)) throw new RangeError('a limit below 1 lets no step run');
+  if (!(Math.min(limits.perHost, limits.overall, limits.uploads) >= 1)) throw new RangeError('a limit below 1 lets no step run');
   const nodes = buildStepGraph(steps);
   const queue = new ReadyQueue(limits);
   for (const node of nodes) if (node.pendingDependencies === 0) queue.add(node);

@@ -12,7 +12,7 @@ export type StepExecutor = (step: Step, signal: AbortSignal) => Promise<Outcome>
 export interface Limits {
   readonly perHost: number;
   readonly overall: number;
-  readonly sending: number;
+  readonly uploads: number;
 }
 
 /** Receives events that have no timestamp yet; must not throw. */

@@ -11,8 +11,8 @@ describe('secret masking', () => {
   it('removes every secret from any text, however many there are', () => {
     fc.assert(
       fc.property(fc.array(secret, { minLength: 1, maxLength: 5 }), fc.string(), fc.string(), (secrets, before, after) => {
-        const hide = mask(secrets);
-        for (const value of secrets) expect(hide(`${before}${value}${after}`)).not.toContain(value);
+        const maskSecrets = mask(secrets);
+        for (const value of secrets) expect(maskSecrets(`${before}${value}${after}`)).not.toContain(value);
       }),
     );
   });
@@ -80,19 +80,19 @@ describe('secret masking', () => {
 
   it('masks a secret in line-wrapped base64, wherever the line breaks', () => {
     const value = 'correct-horse-battery';
-    const hide = mask([value]);
+    const maskSecrets = mask([value]);
     for (let before = 0; before < 57; before++) {
       const whole = Buffer.from(`${'.'.repeat(before)}${value}${'.'.repeat(60)}`).toString('base64');
-      const lines = (whole.match(/.{1,76}/g) ?? []).map(hide);
+      const lines = (whole.match(/.{1,76}/g) ?? []).map(maskSecrets);
       const leaked = Buffer.from(lines.join('').replaceAll(masked, ''), 'base64').toString('latin1');
       expect(leaked, `after ${before} bytes`).not.toMatch(/corr|horse|batt/);
     }
   });
 
   it('does not slow down on lines that nearly match a secret with many backslashes', () => {
-    const hide = mask([`a${'\\'.repeat(8)}'${'\\'.repeat(8)}b`]);
+    const maskSecrets = mask([`a${'\\'.repeat(8)}'${'\\'.repeat(8)}b`]);
     const line = `a${'\\'.repeat(4000)}`;
-    expect(hide(line)).toBe(line);
+    expect(maskSecrets(line)).toBe(line);
   });
 
   it('masks the longer of two secrets if one contains the other', () => {
@@ -102,10 +102,10 @@ describe('secret masking', () => {
   it('masks each line of a private key, but not its header', () => {
     const key =
       '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSj\nAgEAAoIBAQC7\n-----END PRIVATE KEY-----\n';
-    const hide = mask([key]);
-    expect(hide(`read: ${key}`)).toBe(`read: ${masked}`);
-    expect(hide('2: MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSj')).toBe(`2: ${masked}`);
-    expect(hide('-----BEGIN PRIVATE KEY-----')).toBe('-----BEGIN PRIVATE KEY-----');
+    const maskSecrets = mask([key]);
+    expect(maskSecrets(`read: ${key}`)).toBe(`read: ${masked}`);
+    expect(maskSecrets('2: MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSj')).toBe(`2: ${masked}`);
+    expect(maskSecrets('-----BEGIN PRIVATE KEY-----')).toBe('-----BEGIN PRIVATE KEY-----');
   });
 
   it('does not change texts without secrets, and ignores values under four characters', () => {
@@ -119,10 +119,10 @@ describe('secret masking', () => {
 
   it('masks secrets that are added later', () => {
     const known = new Set<string>();
-    const hide = createLiveMask(known);
-    expect(hide('hunter22')).toBe('hunter22');
+    const maskSecrets = createLiveMask(known);
+    expect(maskSecrets('hunter22')).toBe('hunter22');
     known.add('hunter22');
-    expect(hide('hunter22')).toBe(masked);
+    expect(maskSecrets('hunter22')).toBe(masked);
   });
 });
 
@@ -160,9 +160,9 @@ describe('masking private keys', () => {
 
   it.each(encodings)('finds them %s, given as keys or in a kubeconfig', (_, encode) => {
     for (const secrets of [keys, keys.map(kubeconfig)]) {
-      const hide = createLiveMask(new Set(['hunter22', ...secrets]));
+      const maskSecrets = createLiveMask(new Set(['hunter22', ...secrets]));
       for (const key of keys) {
-        const shown = hide(`before ${encode(key)} after hunter22`);
+        const shown = maskSecrets(`before ${encode(key)} after hunter22`);
         expect(shown).toContain(masked);
         expect(leaked(key, shown)).toEqual([]);
         expect(shown).toMatch(new RegExp(`^before [^]* after \\*{8}$`));
@@ -171,40 +171,40 @@ describe('masking private keys', () => {
   });
 
   it('does not mask other keys’ certificates, digests and paths', () => {
-    const hide = createLiveMask(new Set(keys));
+    const maskSecrets = createLiveMask(new Set(keys));
     const text = `sha256:${'9f86d081884c7d65'.repeat(4)} /var/lib/barque/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots`;
-    expect(hide(text)).toBe(text);
+    expect(maskSecrets(text)).toBe(text);
   });
 
   it('supports the keys of a thousand nodes without slowing down each line', () => {
     const secrets = new Set<string>();
-    const hide = createLiveMask(secrets);
+    const maskSecrets = createLiveMask(secrets);
     for (let i = 0; i < 1000; i++)
       secrets.add(`-----BEGIN PRIVATE KEY-----\n${Buffer.alloc(1200, `${i}`).toString('base64')}\n-----END PRIVATE KEY-----\n`);
     secrets.add('hunter22');
-    expect(hide('hunter22')).toBe(masked);
-    expect(hide(Buffer.alloc(120, '999').toString('base64'))).toBe(masked);
+    expect(maskSecrets('hunter22')).toBe(masked);
+    expect(maskSecrets(Buffer.alloc(120, '999').toString('base64'))).toBe(masked);
   });
 });
 
 describe('masking secrets in errors', () => {
   it('masks thrown problems and leaves other errors unchanged', () => {
-    const hide = mask(['hunter22']);
+    const maskSecrets = mask(['hunter22']);
     const thrown = new ProblemError(
       problem('run.step-crashed', { step: 'a', reason: 'hunter22' }, { evidence: ['is hunter22'] }),
     );
-    expect(maskError(thrown, hide)).toMatchObject({
+    expect(maskError(thrown, maskSecrets)).toMatchObject({
       problems: [{ params: { step: 'a', reason: masked }, evidence: [`is ${masked}`] }],
     });
     const other = new Error('hunter22');
-    expect(maskError(other, hide)).toBe(other);
+    expect(maskError(other, maskSecrets)).toBe(other);
   });
 });
 
 describe('masking secrets in run events', () => {
   it('masks free text and problems, but not the names that identify an event', () => {
-    const hide = mask(['step', 'sudo-password']);
-    expect(maskEvent({ at: 1, type: 'step-output', step: 'step', line: 'Sorry: sudo-password' }, hide)).toEqual({
+    const maskSecrets = mask(['step', 'sudo-password']);
+    expect(maskEvent({ at: 1, type: 'step-output', step: 'step', line: 'Sorry: sudo-password' }, maskSecrets)).toEqual({
       at: 1,
       type: 'step-output',
       step: 'step',
@@ -215,7 +215,9 @@ describe('masking secrets in run events', () => {
       { step: 'a', reason: 'bad sudo-password' },
       { host: 'step', evidence: ['sudo-password'] },
     );
-    expect(maskEvent({ at: 1, type: 'step-finished', step: 'a', outcome: 'failed', problems: [failure] }, hide)).toMatchObject({
+    expect(
+      maskEvent({ at: 1, type: 'step-finished', step: 'a', outcome: 'failed', problems: [failure] }, maskSecrets),
+    ).toMatchObject({
       problems: [{ params: { step: 'a', reason: `bad ${masked}` }, host: 'step', evidence: [masked] }],
     });
   });

@@ -34,7 +34,7 @@ export async function readRunRequest(workspace: Workspace, run: string): Promise
 interface PastRun {
   /** Empty for the deployment of an earlier Barque that has no run. */
   readonly run: string;
-  readonly order: RunRequest;
+  readonly request: RunRequest;
   /** Undefined if it was killed. */
   readonly outcome?: RunOutcome | undefined;
   /** When it was started, in ms since the epoch. */
@@ -54,7 +54,7 @@ export const confirmationValidityMs = 60 * 60_000;
 export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
   // whether a later run has changed the cluster, and whether any later run has succeeded
   let [wasChanged, wasUsed] = [false, false];
-  for await (const { order: request, outcome, at, isOutdated } of listPastRuns(workspace)) {
+  for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
@@ -77,7 +77,7 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
   const requestKey = (one: RunRequest | OperationRequest): string =>
     JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, 'ordered' in one ? one.ordered : undefined]);
   let first: number | undefined;
-  for await (const { order: past, outcome, at, isOutdated } of listPastRuns(workspace)) {
+  for await (const { request: past, outcome, at, isOutdated } of listPastRuns(workspace)) {
     if ((outcome === 'success' && !operationOf(past).isTransparent) || isOutdated) break;
     if (requestKey(past) === requestKey(request)) first = at;
   }
@@ -87,7 +87,7 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
 /** The request of the latest deployment, with the bundle of a later upgrade. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */
 export async function latestDeployRequest(workspace: Workspace): Promise<DeployRequest | undefined> {
   let upgraded: BundleFields | undefined;
-  for await (const { order: request, outcome } of listPastRuns(workspace)) {
+  for await (const { request, outcome } of listPastRuns(workspace)) {
     if (request.operation === 'deploy') return { ...request, ...upgraded };
     if (operationOf(request).installsBundle && needsBundle(request) && outcome === 'success')
       upgraded ??= { bundle: request.bundle, manifest: request.manifest, accepted: request.accepted };
@@ -113,7 +113,7 @@ export async function* listPastRuns(workspace: Workspace): AsyncGenerator<PastRu
     const request = stored ?? legacyRequest;
     if (request === undefined) continue;
     if (stored === undefined) legacyRequest = undefined;
-    yield { run, order: request, outcome: ends.end?.outcome, at: timeOfRun(run), isOutdated };
+    yield { run, request, outcome: ends.end?.outcome, at: timeOfRun(run), isOutdated };
   }
-  if (legacyRequest !== undefined) yield { run: '', order: legacyRequest, at: 0, isOutdated };
+  if (legacyRequest !== undefined) yield { run: '', request: legacyRequest, at: 0, isOutdated };
 }

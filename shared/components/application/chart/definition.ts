@@ -45,9 +45,9 @@ export const chart = application({
   },
   images: [],
   steps: [],
-  with: ({ chart: name, release = name, namespace, values, images, pull }) => ({
+  resolve: ({ chart: name, release = name, namespace, values, images, pull }) => ({
     images: (bundle) => (pull === true ? [] : [...(findChart(bundle, name)?.images ?? []), ...addedImages(bundle, images)]),
-    faults: (bundle) => (findChart(bundle, name) ? [] : [missingChartProblem(bundle, name)]),
+    findProblems: (bundle) => (findChart(bundle, name) ? [] : [missingChartProblem(bundle, name)]),
     resources: ({ bundle }) => {
       const part = findChart(bundle, name);
       if (part === undefined) throw new ProblemError(missingChartProblem(bundle, name));

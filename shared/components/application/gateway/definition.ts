@@ -55,9 +55,9 @@ export const gateway = application({
       licence: 'Apache-2.0',
     })),
   },
-  with: () => ({
+  resolve: () => ({
     images: () => [repository],
-    faults: (bundle) => crds.flatMap(({ faults }) => faults(bundle)),
+    findProblems: (bundle) => crds.flatMap(({ findProblems }) => findProblems(bundle)),
     resources: ({ bundle }) => [
       ...crds.flatMap(({ resources }) => resources({ bundle })),
       ...deployController(bundle, {

@@ -43,7 +43,7 @@ export const localPath = application({
       },
     ],
   },
-  with: ({ path, default: isDefault }) =>
+  resolve: ({ path, default: isDefault }) =>
     fromManifest({
       file,
       changes: ({ bundle }) => [

@@ -27,7 +27,7 @@ export const manifest = application({
   },
   images: [],
   steps: [],
-  with: ({ file, images = [], pull }) => {
+  resolve: ({ file, images = [], pull }) => {
     const part = fromManifest({ file, pull, changes: () => [] });
     return { ...part, images: (bundle) => [...part.images(bundle), ...(pull === true ? [] : addedImages(bundle, images))] };
   },

@@ -49,7 +49,7 @@ export const metallb = application({
       },
     ],
   },
-  with: ({ addresses }) => {
+  resolve: ({ addresses }) => {
     const part = fromManifest({
       file,
       // kubeadm excludes masters from load balancers; where they are the only nodes, nobody would answer

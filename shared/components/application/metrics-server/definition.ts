@@ -43,9 +43,9 @@ export const metricsServer = application({
   images: [{ repository, published: { tag: tags.metricsServer, licence: 'Apache-2.0' } }],
   steps: [],
   addOn: { manifests: [], requires: { kubernetes: { min: '1.31', outside: 'unsupported' } } },
-  with: ({ verifyKubelets }) => ({
+  resolve: ({ verifyKubelets }) => ({
     images: () => [repository],
-    faults: () => [],
+    findProblems: () => [],
     resources: ({ bundle }) => [
       ...deployController(bundle, {
         // two replicas: while its API is unavailable, no namespace can be deleted

@@ -34,7 +34,7 @@ export const monitoring = application({
   images: [{ repository, published: { tag: tags.prometheus, licence: 'Apache-2.0' } }],
   steps: [],
   addOn: { manifests: [], requires: {} },
-  with: ({ storageClass, gigabytes, verifyKubelets }) => {
+  resolve: ({ storageClass, gigabytes, verifyKubelets }) => {
     const config = prometheusConfig(gigabytes, verifyKubelets);
     const storage = `${gigabytes}Gi`;
     // a claim's class cannot be changed, nor in most classes its size
@@ -46,7 +46,7 @@ export const monitoring = application({
     const data = storageClass === undefined ? { emptyDir: { sizeLimit: storage } } : { persistentVolumeClaim: { claimName } };
     return {
       images: () => [repository],
-      faults: () => [],
+      findProblems: () => [],
       resources: ({ bundle }) =>
         deployController(bundle, {
           ...{ name, repository, replicas: 1 },

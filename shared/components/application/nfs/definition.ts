@@ -48,7 +48,7 @@ export const nfs = application({
   images: [{ repository, published: { tag: tags.nfs, licence: 'Apache-2.0' } }],
   steps: [],
   addOn: { manifests: [], requires: {} },
-  with: (settings) => {
+  resolve: (settings) => {
     const { server, path } = parseExport(settings.export);
     const variables = { PROVISIONER_NAME: provisioner, NFS_SERVER: server, NFS_PATH: path, ENABLE_LEADER_ELECTION: 'false' };
     const storageClass = {
@@ -61,7 +61,7 @@ export const nfs = application({
     };
     return {
       images: () => [repository],
-      faults: () => [],
+      findProblems: () => [],
       hostPrograms: { 'mount.nfs': ['nfs-common', 'nfs-utils'] },
       resources: ({ bundle }) =>
         deployController(bundle, {

@@ -18,5 +18,5 @@ export const external = endpoint({
   images: [],
   steps: [],
   // the API servers always listen on 6443, whichever port the load balancer uses
-  with: ({ address }) => ({ balancer: address, apiPort: 6443, steps: () => [] }),
+  resolve: ({ address }) => ({ balancer: address, apiPort: 6443, steps: () => [] }),
 });

@@ -42,7 +42,7 @@ const schema = z.strictObject({
       en: '`haproxy` or `nginx`: all masters answer, and not only the one with the VIP',
       zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟 IP 的那一台',
     },
-    later: 'reconfigure',
+    mutability: 'reconfigure',
   }),
 });
 type Settings = z.output<typeof schema>;
@@ -60,8 +60,8 @@ function listPods(settings: Settings): EndpointPod[] {
 
 const vipStep: StepKind = {
   title: 'endpoint',
-  words: { en: 'VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
-  usualMs: 300,
+  label: { en: 'VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
+  typicalMs: 300,
 };
 
 /** A VIP that Keepalived moves between the masters. */
@@ -106,7 +106,7 @@ export const keepalived = endpoint({
   pod: keepalivedContainer,
   images: [{ repository }],
   steps: [vipStep],
-  with: (settings) => ({
+  resolve: (settings) => ({
     vip: settings.address,
     ...(settings.name !== undefined && { name: settings.name, hosts: () => [`${settings.address} ${settings.name}`] }),
     apiPort: settings.port,
@@ -137,19 +137,21 @@ export const keepalived = endpoint({
       reload({ ...settings, peersOnly }, peers, node),
       ...balancerConfigResources(settings, peers, node),
     ],
-    ...(settings.balancer !== 'none' && { serving: (masters, node) => balancerConfigResources(settings, masters, node) }),
+    ...(settings.balancer !== 'none' && {
+      backendResources: (masters, node) => balancerConfigResources(settings, masters, node),
+    }),
     vipRelease: {
       // writes the release files, then waits until the VIP has left this master
-      proof: {
+      healthCheck: {
         name: 'stands-aside',
-        until: keepalivedPaths.aside,
+        until: keepalivedPaths.vipRelease,
         seconds: vipReleaseSeconds,
-        marker: keepalivedPaths.asideBefore,
+        marker: keepalivedPaths.legacyVipRelease,
         address: settings.address,
       },
-      back: [
-        { kind: 'absent', path: keepalivedPaths.aside },
-        { kind: 'absent', path: keepalivedPaths.asideBefore },
+      undo: [
+        { kind: 'absent', path: keepalivedPaths.vipRelease },
+        { kind: 'absent', path: keepalivedPaths.legacyVipRelease },
       ],
     },
   }),

@@ -64,7 +64,7 @@ poll() {
   shift
   polled "$file" && return
   # its predecessor may have ended within a pulse
-  echo 0 1<>${keepalivedPaths.ended}
+  echo 0 1<>${keepalivedPaths.apiExited}
   # a poller that cannot be recorded would be started again by every check
   echo 1<>"$file.pid" || return
   { requests "$@" | record "$file"; } >/dev/null &
@@ -79,11 +79,11 @@ healthy() {
  * Puts Keepalived into FAULT for a moment, so that the VIP moves at once. Not needed with HAProxy, which forwards to other
  * masters.
  */
-const pulse = `echo 1 1<>${keepalivedPaths.ended}; sleep 0.3; echo 0 1<>${keepalivedPaths.ended}`;
+const pulse = `echo 1 1<>${keepalivedPaths.apiExited}; sleep 0.3; echo 0 1<>${keepalivedPaths.apiExited}`;
 
 /** Fails a check while its host releases the VIP. */
 export const vipReleaseCheck = `# a clock that was set back makes nobody stand aside for long
-if read -r until <${keepalivedPaths.aside}; then
+if read -r until <${keepalivedPaths.vipRelease}; then
   now=$(date +%s)
   [ "$until" -gt "$now" ] && [ "$until" -le $((now + ${2 * vipReleaseSeconds})) ] && exit 1
 fi

@@ -36,7 +36,7 @@ test('a single master has no peers', () => {
 
 test('Keepalived takes the VIP, router id and port from the spec, and the NIC and its prefix from the host', () => {
   const other = { ...settings, port: 8443, virtualRouterId: 77 };
-  const config = keepalivedConfig(other, cluster.masters, { ...cluster.first, card: { name: 'bond0.20' }, prefix: 20 });
+  const config = keepalivedConfig(other, cluster.masters, { ...cluster.first, nic: { name: 'bond0.20' }, prefix: 20 });
   expect(config).toContain('virtual_router_id 77\n');
   expect(config).toContain('interface bond0.20\n');
   expect(config).toContain('10.0.0.5/20 dev bond0.20\n');
@@ -56,5 +56,5 @@ test('a new peer changes the configuration revision passed to the check script, 
 });
 
 test('a master without a known NIC gets no configuration', () => {
-  expect(() => renderConfig({ ...cluster.first, card: undefined })).toThrow('m1');
+  expect(() => renderConfig({ ...cluster.first, nic: undefined })).toThrow('m1');
 });

@@ -17,11 +17,11 @@ export const keepalivedPaths = {
    * The VIP release file: a time in seconds since the epoch, by the host's clock. Until then the master counts as unhealthy and
    * gives the VIP to another.
    */
-  aside: `${run}/aside`,
+  vipRelease: `${run}/aside`,
   /** The file that the health check of an earlier Barque reads instead. The master releases the VIP while it exists. */
-  asideBefore: `${directory}/aside`,
+  legacyVipRelease: `${directory}/aside`,
   /** Contains 1 for a moment when the API server has exited, and otherwise 0. */
-  ended: `${run}/api-ended`,
+  apiExited: `${run}/api-ended`,
   /** The revision of the configuration that Keepalived is using, written by the health check. */
   revision: `${run}/revision`,
 } as const;
@@ -54,7 +54,7 @@ export interface Settings {
  * - `init_fail`: a master that starts counts as unhealthy until its API server has answered.
  * - The check fails after two failed requests, 0.6 s apart, and VRRP needs another 0.7 s (3 adverts and the skew). An election in
  *   etcd delays at most one answer, so it has no effect.
- * - A refused connection needs no second request. Keepalived sees the file `ended` change at once, enters the FAULT state, and its
+ * - A refused connection needs no second request. Keepalived sees the file `api-ended` change at once, enters the FAULT state, and its
  *   advert with priority 0 lets a backup take over after the skew alone. It is only a pulse, so that some master has the VIP even
  *   if no API server runs.
  * - Two backups may take the VIP at the same moment, until one of them yields. If that one was the last to announce its MAC
@@ -91,13 +91,13 @@ export function unicastLines(peerList: readonly string[], { nodeAddress }: Peer,
 }
 
 function renderConfig(settings: Settings, peerList: readonly Peer[], node: ComponentNode, revision: string): string {
-  if (!node.card) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
+  if (!node.nic) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
   const addresses = peerList.map(({ nodeAddress }) => nodeAddress);
   const unicast = unicastLines(addresses, node, settings.peersOnly === true);
   // a healthy master has 150 either way, so the VIP stays where it is while `peersOnly` is being switched
   const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
   const exitTracking = unicast && {
-    file: `track_file ended {\n    file "${keepalivedPaths.ended}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
+    file: `track_file ended {\n    file "${keepalivedPaths.apiExited}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
     tracked: '    track_file {\n        ended\n    }\n',
   };
   return `global_defs {
@@ -119,12 +119,12 @@ vrrp_script api {
 
 ${exitTracking && exitTracking.file}vrrp_instance api {
     state BACKUP
-    interface ${node.card.name}
+    interface ${node.nic.name}
     virtual_router_id ${settings.virtualRouterId}
     priority ${150 - weight}
     advert_int 0.2
 ${unicast}    virtual_ipaddress {
-        ${settings.address}/${node.prefix} dev ${node.card.name}
+        ${settings.address}/${node.prefix} dev ${node.nic.name}
     }
     track_script {
         api

@@ -7,18 +7,18 @@ import { repository } from '../keepalived/repository.ts';
 import { directors } from './hosts.ts';
 
 export const directorSteps = {
-  prepare: { title: 'prepare-director', words: { en: 'prepare the LVS director', zh: '准备 LVS 调度器' }, usualMs: 200 },
-  configure: { title: 'director', words: { en: 'LVS director', zh: 'LVS 调度器' }, usualMs: 3_000 },
-  remove: { title: 'remove-director', words: { en: 'remove the LVS director', zh: '移除 LVS 调度器' }, usualMs: 2_000 },
-  updatePeers: { title: 'director-peers', words: { en: 'update the VRRP peers', zh: '更新 VRRP 对端' }, usualMs: 1_500 },
+  prepare: { title: 'prepare-director', label: { en: 'prepare the LVS director', zh: '准备 LVS 调度器' }, typicalMs: 200 },
+  configure: { title: 'director', label: { en: 'LVS director', zh: 'LVS 调度器' }, typicalMs: 3_000 },
+  remove: { title: 'remove-director', label: { en: 'remove the LVS director', zh: '移除 LVS 调度器' }, typicalMs: 2_000 },
+  updatePeers: { title: 'director-peers', label: { en: 'update the VRRP peers', zh: '更新 VRRP 对端' }, typicalMs: 1_500 },
   verify: {
     title: 'directors-serve',
-    words: {
+    label: {
       en: 'test: each director forwards to all masters, and one holds the VIP',
       zh: '验证：各调度器转发到所有 master，虚拟 IP 只在一台上',
     },
-    usualMs: 500,
-    without: notVerified(
+    typicalMs: 500,
+    skipWarning: notVerified(
       'each director forwards to all masters, and one holds the VIP',
       '各调度器转发到所有 master，虚拟 IP 只在一台上',
     ),
@@ -50,5 +50,5 @@ export const lvs = endpoint({
   runsOn: 'extra-hosts',
   extraHosts: directors,
   steps: Object.values(directorSteps),
-  with: (settings) => ({ virtualService: settings, apiPort: settings.port, steps: () => [] }),
+  resolve: (settings) => ({ virtualService: settings, apiPort: settings.port, steps: () => [] }),
 });

@@ -42,8 +42,8 @@ export interface Members {
  */
 export function directorConfiguration(service: VirtualService, members: Members, node: ComponentNode): Configuration {
   const { address, port, virtualRouterId } = service;
-  const { card } = node;
-  if (!card) throw new Error(`no NIC has the address of ${node.name}: the checks refuse that`);
+  const { nic } = node;
+  if (!nic) throw new Error(`no NIC has the address of ${node.name}: the checks refuse that`);
   const realServer = (master: string): string => `    real_server ${master} ${port} {
         TCP_CHECK {
             delay_loop 0.25
@@ -85,12 +85,12 @@ vrrp_script forwards {
 
 vrrp_instance api {
     state BACKUP
-    interface ${card.name}
+    interface ${nic.name}
     virtual_router_id ${virtualRouterId}
     priority 100
     advert_int 0.2
 ${unicastLines(members.directors.toSorted(), node, members.peersOnly)}    virtual_ipaddress {
-        ${address}/${node.prefix} dev ${card.name}
+        ${address}/${node.prefix} dev ${nic.name}
     }
     track_script {
         forwards

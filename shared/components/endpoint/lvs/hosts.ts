@@ -38,7 +38,7 @@ export const directors: ExtraHosts = {
     practice: () => problem('check.director-practice', {}),
     missingBackends: (host, missing) => problem('health.director', { missing }, { host }),
   },
-  words: {
+  labels: {
     plural: { en: 'LVS directors', zh: 'LVS 调度器' },
     label: 'LVS',
     field: {

@@ -18,9 +18,9 @@ const { config, revision: revisionFile, pod: podFile } = haproxyFiles(balancer);
 
 const localBalancer: StepKind = {
   title: 'node-local-balancer',
-  words: { en: 'load balancer on the node', zh: '节点本地负载均衡' },
-  usualMs: 300,
-  without: {
+  label: { en: 'load balancer on the node', zh: '节点本地负载均衡' },
+  typicalMs: 300,
+  skipWarning: {
     en: 'This node asks the masters directly. If one of them is cut off, new connections wait for it before they go to the next.',
     zh: '此节点直接访问各 master。某台 master 断网时，新连接需等待其超时后才改用下一台。',
   },
@@ -55,7 +55,7 @@ export const nodeLocal = endpoint({
   images: [{ repository }],
   runsOn: 'workers',
   steps: [localBalancer],
-  with: (settings) => ({
+  resolve: (settings) => ({
     hosts: (masters) =>
       ['127.0.0.1', ...masters.map(({ nodeAddress }) => nodeAddress)].map((one) => `${one} ${settings.address}`),
     onNodesOnly: true,
@@ -84,7 +84,7 @@ export const nodeLocal = endpoint({
           // restart the kubelet: it joined directly through a master, and would stay connected to it
           { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [podFile] },
         ],
-        names: { whom: 'masters', resources: configResources },
+        membership: { dependsOn: 'masters', resources: configResources },
       }));
     },
   }),

@@ -14,7 +14,7 @@ import { fromBundle, network, portField, portSetting, vxlanPort } from '../netwo
 
 const podNetwork: StepKind = {
   title: 'calico',
-  words: { en: 'pod network (Calico)', zh: 'Pod 网络（Calico）' },
+  label: { en: 'pod network (Calico)', zh: 'Pod 网络（Calico）' },
 };
 const configuration = '10-calico.conflist';
 const defaultPort = 4789;
@@ -67,16 +67,16 @@ export const calico = network({
     url: `https://raw.githubusercontent.com/projectcalico/calico/${tags.calico}/manifests/calico-vxlan.yaml`,
     licence: 'Apache-2.0',
   },
-  with: ({ vxlan, port = defaultPort }) => ({
+  resolve: ({ vxlan, port = defaultPort }) => ({
     programs: ['cni-loopback', 'cni-portmap', 'cni-bandwidth'],
     ports: [vxlanPort(port, 'calico'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
     vxlanPort: port,
     modules: ['vxlan'],
-    ...(vxlan === 'between-networks' && { routed: 'in-network', podCard: 'cali+' }),
+    ...(vxlan === 'between-networks' && { routed: 'in-network', podInterface: 'cali+' }),
     configuration,
     namespaces: [],
     daemonSet: 'calico-node',
-    watching: ['calico-node', 'calico-kube-controllers'],
+    apiWatchers: ['calico-node', 'calico-kube-controllers'],
     // removed from a host that leaves the cluster: NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'cards', of: ['vxlan.calico'] },
@@ -139,7 +139,7 @@ const commonNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|v
 
 /** The NICs whose MTU counts, also on nodes that join later: without this, Calico would overlook bond0. */
 export function mtuPatternVariable({ nodes }: Pick<ComponentContext, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
-  const names = new Set(nodes.flatMap(({ card }) => card?.name ?? []));
+  const names = new Set(nodes.flatMap(({ nic }) => nic?.name ?? []));
   const others = [...names].filter((name) => !new RegExp(`^(${commonNics})$`).test(name)).sort();
   return { FELIX_MTUIFACEPATTERN: `^(${[commonNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };
 }

@@ -16,7 +16,7 @@ import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } f
 
 const podNetwork: StepKind = {
   title: 'canal',
-  words: { en: 'pod network (Canal)', zh: 'Pod 网络（Canal）' },
+  label: { en: 'pod network (Canal)', zh: 'Pod 网络（Canal）' },
 };
 const configuration = '10-canal.conflist';
 
@@ -35,7 +35,7 @@ export const canal = network({
     url: `https://raw.githubusercontent.com/projectcalico/calico/${tags.calico}/manifests/canal.yaml`,
     licence: 'Apache-2.0',
   },
-  with: ({ port = flannelPort }) => ({
+  resolve: ({ port = flannelPort }) => ({
     programs: ['cni-host-local', 'cni-loopback', 'cni-portmap'],
     ports: [vxlanPort(port, 'flannel'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
     vxlanPort: port,
@@ -43,7 +43,7 @@ export const canal = network({
     configuration,
     namespaces: [],
     daemonSet: 'canal',
-    watching: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
+    apiWatchers: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
@@ -59,7 +59,7 @@ export const canal = network({
         keepCniPlugins('canal'),
         withData('canal-config', {
           // Calico does not account for Flannel's VXLAN header
-          veth_mtu: String(Math.min(...context.nodes.map(({ card }) => card?.mtu ?? 1500)) - 50),
+          veth_mtu: String(Math.min(...context.nodes.map(({ nic }) => nic?.mtu ?? 1500)) - 50),
           'net-conf.json': JSON.stringify({ Network: context.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
         }),
         withContainer('canal', 'calico-node', {

@@ -14,8 +14,8 @@ const images = {
 
 const podNetwork: StepKind = {
   title: 'flannel',
-  words: { en: 'pod network (Flannel)', zh: 'Pod 网络（Flannel）' },
-  usualMs: 2_400,
+  label: { en: 'pod network (Flannel)', zh: 'Pod 网络（Flannel）' },
+  typicalMs: 2_400,
 };
 
 const configuration = '10-flannel.conflist';
@@ -30,7 +30,7 @@ export const flannel = network({
         en: 'how pods on other nodes are reached: `vxlan` in any network, `host-gw` if all nodes are in one',
         zh: '不同节点上的 Pod 如何通信：`vxlan` 适用于任何网络，`host-gw` 要求所有节点在同一网段',
       },
-      later: 'deploy',
+      mutability: 'deploy',
     }),
     port: portSetting,
   }),
@@ -55,13 +55,13 @@ export const flannel = network({
   nicPrefixes: ['flannel', 'cni'],
   vxlanDevices: ['flannel.1'],
   requires: {},
-  with: ({ backend, port = flannelPort }) => ({
+  resolve: ({ backend, port = flannelPort }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
     // with routes too: while the backend is changed, packets of both kinds arrive
     ports: [vxlanPort(port, 'flannel')],
     ...(backend === 'vxlan' && { vxlanPort: port }),
     modules: backend === 'vxlan' ? ['vxlan'] : [],
-    ...(backend === 'host-gw' && { routed: 'always', podCard: 'cni0' }),
+    ...(backend === 'host-gw' && { routed: 'always', podInterface: 'cni0' }),
     configuration,
     namespaces: ['kube-flannel'],
     daemonSet: 'kube-flannel-ds',
@@ -73,7 +73,7 @@ export const flannel = network({
       { kind: 'cleared', what: 'tree', of: [layout.cniBin, 'flannel'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
     ],
-    range: [
+    podCidrState: [
       { kind: 'cleared', what: 'cards', of: ['cni0'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
     ],

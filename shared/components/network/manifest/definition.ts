@@ -7,7 +7,7 @@ import { flannelPort, fromBundle, network } from '../network.ts';
 
 const podNetwork: StepKind = {
   title: 'network-manifest',
-  words: { en: 'pod network (own manifest)', zh: 'Pod 网络（自备清单）' },
+  label: { en: 'pod network (own manifest)', zh: 'Pod 网络（自备清单）' },
 };
 const traffic = { en: 'traffic between pods', zh: 'Pod 之间的通信' };
 const ports = z
@@ -41,7 +41,7 @@ export const manifest = network({
         en: 'what it needs between nodes, for firewalls: `udp/8472, tcp/179`',
         zh: '节点之间需要放行的端口，用于防火墙：`udp/8472, tcp/179`',
       },
-      later: { with: 'firewall' },
+      mutability: { with: 'firewall' },
     }),
   }),
   name: { en: 'Another one, by its manifest', zh: '其他（使用自备清单）' },
@@ -69,7 +69,7 @@ export const manifest = network({
   nicPrefixes: ['cali', 'cilium', 'cni', 'flannel', 'kube-', 'lxc', 'tunl', 'vxlan', 'weave'],
   vxlanDevices: ['flannel.1', 'vxlan.calico', 'cilium_vxlan'],
   requires: {},
-  with: ({ file, configuration, namespace, ports: nodePorts }) => ({
+  resolve: ({ file, configuration, namespace, ports: nodePorts }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
     ports: parsePorts(nodePorts),
     ...detectVxlanPort(nodePorts),
@@ -82,7 +82,7 @@ export const manifest = network({
       { kind: 'cleared', what: 'cards', of: knownNics },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration] },
     ],
-    range: [{ kind: 'cleared', what: 'cards', of: ['cni0'] }],
+    podCidrState: [{ kind: 'cleared', what: 'cards', of: ['cni0'] }],
     ...fromBundle(podNetwork, { file, changes: () => [] }),
   }),
 });

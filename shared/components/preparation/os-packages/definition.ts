@@ -9,8 +9,8 @@ export const packages = preparation({
   schema: z.array(packageChoice, withFormat('list')).default([]),
   step: {
     title: 'os-packages',
-    words: { en: 'OS packages', zh: '系统软件包' },
-    without: {
+    label: { en: 'OS packages', zh: '系统软件包' },
+    skipWarning: {
       en: 'The packages that the spec asks for are not installed on this host. kubeadm refuses to go on where it needs one of them.',
       zh: '此主机上不会安装配置中要求的软件包。如果 kubeadm 需要其中之一，之后会拒绝执行。',
     },

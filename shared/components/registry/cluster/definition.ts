@@ -17,16 +17,16 @@ import { registryPathPrefix, registryConfig, registryFiles, registryPair, regist
 
 const install: StepKind = {
   title: 'registry',
-  words: { en: 'image registry', zh: '镜像仓库' },
-  without: {
+  label: { en: 'image registry', zh: '镜像仓库' },
+  skipWarning: {
     en: 'This master holds no image registry, and whether it serves is not asked. Nodes ask the other masters’; what runs comes from the bundle in any case.',
     zh: '此 master 上没有镜像仓库，也不会验证它是否可用。节点会访问其他 master 上的仓库；集群自身的镜像来自离线包，不受影响。',
   },
 };
 const verifyStep: StepKind = {
   title: 'registry-serves',
-  words: { en: 'test: the image registry serves', zh: '验证：镜像仓库可用' },
-  without: notVerified('the image registry on this master serves', '此 master 上的镜像仓库可用'),
+  label: { en: 'test: the image registry serves', zh: '验证：镜像仓库可用' },
+  skipWarning: notVerified('the image registry on this master serves', '此 master 上的镜像仓库可用'),
 };
 
 const binary = `${layout.bin}/${registryBinaryName}`;
@@ -58,7 +58,7 @@ export const cluster = registry({
     { kind: 'no-service', unit: layout.registryUnit },
     ...[binary, config, certificatePath, key, registryRoot].map((path) => ({ kind: 'absent', path }) as const),
   ],
-  with: ({ port }) => ({
+  resolve: ({ port }) => ({
     programs: [registryBinaryName],
     ports: [{ protocol: 'tcp', port, component: 'registry', clients: { who: ['nodes'], why: portPurpose } }],
     mirror: ({ masters, workers, endpoint }, node) => {
@@ -70,7 +70,7 @@ export const cluster = registry({
         servers: [...masters.slice(offset), ...masters.slice(0, offset)].map(
           ({ nodeAddress }) => `https://${nodeAddress}:${port}`,
         ),
-        below: registryPathPrefix,
+        pathPrefix: registryPathPrefix,
         authority: [certificate(pkiNames.kubernetesAuthority.certificate)],
         // a short time limit, because the next master has the same images
         dialTimeoutSeconds: 2,
@@ -111,10 +111,10 @@ export const cluster = registry({
         resources: [registryHealthCheck(port, node, path)],
       }));
     },
-    serves: {
+    tls: {
       ...registryPair,
       // nodes use another master's registry while this one restarts
-      renewed: (node) => [service(port, node), registryHealthCheck(port, node, '')],
+      afterRenewal: (node) => [service(port, node), registryHealthCheck(port, node, '')],
     },
   }),
 });

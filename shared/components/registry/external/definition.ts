@@ -57,13 +57,13 @@ export const external = registry({
   images: [],
   steps: [],
   leftovers: [],
-  with: (settings) => ({
+  resolve: (settings) => ({
     ...emptyRegistryPart,
     mirror: () => ({
       kind: settings.kind,
       name: registryHost(settings),
       servers: [registryUrl(settings)],
-      below: () => settings.project,
+      pathPrefix: () => settings.project,
       authority: settings.ca,
       login: settings.login && secret(registryAuthorization),
     }),

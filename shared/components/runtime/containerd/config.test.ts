@@ -4,7 +4,7 @@ import { containerdConfig, containerdUnit } from './config.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 const root = '/var/lib/barque/containerd';
-const input = { root, pause: 'registry.k8s.io/pause:3.10.1', hosts: undefined, systemdCgroup: true, site: {} };
+const input = { root, pause: 'registry.k8s.io/pause:3.10.1', hosts: undefined, systemdCgroup: true, overrides: {} };
 
 test("renders containerd's configuration and unit", async () => {
   await expect(containerdConfig(input)).toMatchFileSnapshot(golden('containerd.toml'));
@@ -13,8 +13,8 @@ test("renders containerd's configuration and unit", async () => {
 
 test("the spec's overrides are merged last", () => {
   const runtime = 'io.containerd.cri.v1.runtime';
-  const site = { oom_score: 0, plugins: { [runtime]: { restrict_oom_score_adj: true } } };
-  expect(parse(containerdConfig({ ...input, site }))).toMatchObject({
+  const overrides = { oom_score: 0, plugins: { [runtime]: { restrict_oom_score_adj: true } } };
+  expect(parse(containerdConfig({ ...input, overrides }))).toMatchObject({
     oom_score: 0,
     plugins: { [runtime]: { restrict_oom_score_adj: true, cni: { bin_dirs: ['/opt/cni/bin'] } } },
   });

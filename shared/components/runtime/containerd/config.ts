@@ -18,7 +18,7 @@ export interface Containerd {
   /** Further runtimes: the path of a runc-compatible binary, by the name of its RuntimeClass. */
   readonly classes?: Readonly<Record<string, string>>;
   /** The spec's overrides, merged last. */
-  readonly site: JsonObject;
+  readonly overrides: JsonObject;
 }
 
 /**
@@ -26,7 +26,15 @@ export interface Containerd {
  * state, socket, NRI socket and `opt` directory, and ignores /etc/containerd/conf.d.
  * Sources: containerd's docs/cri/config.md, docs/NRI.md and plugins/services/opt.
  */
-export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel = false, classes, site }: Containerd): string {
+export function containerdConfig({
+  root,
+  pause,
+  hosts,
+  systemdCgroup,
+  oldKernel = false,
+  classes,
+  overrides,
+}: Containerd): string {
   const runtimes = Object.entries({ ...classes, runc: `${layout.bin}/runc` }).map(
     ([name, program]) =>
       [name, { runtime_type: 'io.containerd.runc.v2', options: { BinaryName: program, SystemdCgroup: systemdCgroup } }] as const,
@@ -61,7 +69,7 @@ export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel 
       'io.containerd.internal.v1.opt': { path: layout.bin.replace(/\/bin$/, '') },
     },
   };
-  return `${stringify(merge(rendered, site))}\n`;
+  return `${stringify(merge(rendered, overrides))}\n`;
 }
 
 /** Agents and GPU toolkits look for containerd there. */

@@ -42,7 +42,7 @@ export const containerd = runtime({
         en: 'further runtimes that the hosts have, by the name of their RuntimeClass: `{ nvidia: /usr/bin/nvidia-container-runtime }`',
         zh: '主机上已有的其他运行时，按 RuntimeClass 名称列出：`{ nvidia: /usr/bin/nvidia-container-runtime }`',
       },
-      later: 'deploy',
+      mutability: 'deploy',
     }),
   }),
   isDefault: true,
@@ -50,7 +50,7 @@ export const containerd = runtime({
   fields: {},
   images: [],
   steps: [],
-  with: ({ classes = {} }) => ({
+  resolve: ({ classes = {} }) => ({
     classes: Object.keys(classes),
     programs: runtimeBinaries,
     socket: layout.containerdSocket,
@@ -69,7 +69,7 @@ export const containerd = runtime({
         systemdCgroup,
         oldKernel: isOlderThan(facts.kernel, '4.11'),
         classes,
-        site: merge.containerd,
+        overrides: merge.containerd,
       });
       return [
         ...binaries,

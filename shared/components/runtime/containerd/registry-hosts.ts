@@ -16,7 +16,7 @@ export const defaultHostsName = '_default';
  * name.
  */
 export function registryHosts(
-  { name: mirrorName, servers, below, authority, dialTimeoutSeconds, login }: Mirror,
+  { name: mirrorName, servers, pathPrefix, authority, dialTimeoutSeconds, login }: Mirror,
   name: string,
 ): Content {
   const isOwn = name === mirrorName;
@@ -25,7 +25,7 @@ export function registryHosts(
     isOwn || name === defaultHostsName
       ? ''
       : stringify({ server: `https://${name === 'docker.io' ? 'registry-1.docker.io' : name}` });
-  const hosts = servers.map((server) => (isOwn ? server : `${server}/v2/${below(name)}`));
+  const hosts = servers.map((server) => (isOwn ? server : `${server}/v2/${pathPrefix(name)}`));
   const hostOptions = {
     capabilities: ['pull', 'resolve'],
     ...(authority !== undefined && { ca: authorityFile }),

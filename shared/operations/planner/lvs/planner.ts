@@ -45,7 +45,7 @@ function reconcile(site: Site): StepDraft[] {
   const joining = wanted.filter((host) => !running.includes(host));
   const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
     ...{ phase: 'endpoint', kind, node, resources },
-    names: { whom: 'always', resources },
+    membership: { dependsOn: 'always', resources },
   });
   return chainSteps([
     ...joining.map((node) => step(directorSteps.prepare, node, markerResources(cluster))),
@@ -105,7 +105,7 @@ const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
  */
 const markerResources = (cluster: string): Resource[] => [
   { kind: 'inventory', directories: directorOwnedPaths.map(([directory]) => directory) },
-  { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
+  { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${cluster}\n` },
   // saves their original values
   { kind: 'noted', settings: directorSysctls },
 ];

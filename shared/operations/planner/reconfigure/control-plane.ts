@@ -52,8 +52,8 @@ const components: readonly Component[] = [
  * @param masters the existing masters, in update order
  */
 export function changeControlPlane(site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
-  // `follow`: the plan updates an existing cluster
-  const settings = site.scope.kind === 'follow' ? site.scope.settings : new Set<MutableSetting>();
+  // `reconcile`: the plan updates an existing cluster
+  const settings = site.scope.kind === 'reconcile' ? site.scope.settings : new Set<MutableSetting>();
   const changed = components.filter((component) => component.settings.some((setting) => settings.has(setting)));
   const reissued = certificatesToReissue(site);
   if (changed.length === 0 && reissued.length === 0) return [];

@@ -42,7 +42,7 @@ const kubeletConfigSettings: readonly MutableSetting[] = ['hardening', 'merge.ku
  * are updated first.
  * @param before all other steps of the plan that change nodes; they run first
  */
-export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }>, before: readonly StepId[]): StepDraft[] {
+export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile' }>, before: readonly StepId[]): StepDraft[] {
   const { spec, nodes, masters, first, unreachable } = site;
   const { settings, joining, brokenMasters: brokenMasters } = scope;
   const has = (...candidates: readonly MutableSetting[]) => candidates.some((setting) => settings.has(setting));

@@ -8,8 +8,8 @@ import { wasUnhardened } from '../hardening.ts';
  */
 export function certificatesToReissue(site: Pick<Site, 'spec' | 'nodes' | 'scope' | 'previousSpecs'>): Leaf[] {
   const { scope } = site;
-  // `follow`: the plan updates an existing cluster
-  if (scope.kind !== 'follow') return [];
+  // `reconcile`: the plan updates an existing cluster
+  if (scope.kind !== 'reconcile') return [];
   const { settings, joining } = scope;
   return listLeafCertificates(site).filter(({ group, identity, on: location }) => {
     const needsReissue =

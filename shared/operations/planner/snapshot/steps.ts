@@ -28,8 +28,8 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
       phase: 'etcd',
       kind: steps.clearSnapshot,
       node: draft.node,
-      after: stepId(steps.takeSnapshot, draft.node),
-      unless: stepId(steps.saveBackup, draft.node),
+      ifStarted: stepId(steps.takeSnapshot, draft.node),
+      unlessSucceeded: stepId(steps.saveBackup, draft.node),
       timeoutSeconds: 30,
       resources: [
         ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),

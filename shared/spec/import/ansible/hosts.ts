@@ -3,7 +3,7 @@ import type { FormatResult } from '../format.ts';
 import type { FoundBastion, FoundHost, FoundSetting, ClusterField } from '../found.ts';
 import type { Inventory } from '../inventory.ts';
 import { skippedItem, type SkippedItem } from '../skipped.ts';
-import { isOff } from '../settings.ts';
+import { isFalseValue } from '../settings.ts';
 import { asString } from '../yaml.ts';
 import { readHostConnection, nodeNameVariables } from './connection.ts';
 import { k3sAnsible } from './k3s-ansible.ts';
@@ -51,7 +51,7 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     const all = [...inherited, ...(inventory.hosts.get(host)?.variables ?? [])];
     // in an inventory of several systems, a host may have different names in each
     const isForeign = ({ group, name }: { group: string; name: string }) =>
-      nodeNameVariables.has(name) && !inventory.isOfCluster(group);
+      nodeNameVariables.has(name) && !inventory.belongsToCluster(group);
     skipped.push(...all.filter(isForeign).map(({ name }) => skippedItem('variable', `${name} (${host})`, 'other-group')));
     const applicable = all.filter((one) => !isForeign(one)).map(({ name, value }) => [name, value] as const);
     return new Variables(new Map(applicable), host, skipped);
@@ -82,7 +82,7 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
   const all = allVariables(inventory);
   // the `vip` of a database in the same inventory is not that of the cluster
   const isClusterGroup = (group: string): boolean =>
-    inventory.isOfCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
+    inventory.belongsToCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
   const settings = readSettings(allVariables(inventory, isClusterGroup), skipped, usedVariables);
   for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(skippedItem('variable', name, 'unused'));
   const direct = proxiedHosts.size > 0 ? [...nodes.keys()].filter((name) => !proxiedHosts.has(name)) : [];
@@ -139,7 +139,7 @@ function readSettings(
     settings.flatMap(([field, path, enabledBy = '']) => {
       const [name = '', ...subkeys] = path.split('.');
       if (all.has(enabledBy)) usedVariables.add(enabledBy);
-      if (all.get(enabledBy)?.every((value) => isOff(asString(value) ?? ''))) return [];
+      if (all.get(enabledBy)?.every((value) => isFalseValue(asString(value) ?? ''))) return [];
       const texts = [...new Set(all.get(name) ?? [])].flatMap((value) =>
         new Variables(new Map([[name, value]]), '', skipped).texts(name, ...subkeys).join(', '),
       );

@@ -72,8 +72,8 @@ function addHosts(
   const [, host = pattern, port] =
     (isIpv6(pattern) ? /^\[(.*)\]:(\d+)$/ : /^(.*?[^:[\d]|.*\]|[\d.]+):(\d+)$/).exec(pattern) ?? [];
   const expanded = isIpv6(host) ? { all: [host] } : expandRange(host, limits.nodes);
-  if ('wrong' in expanded) {
-    problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.wrong, limit: limits.nodes }));
+  if ('error' in expanded) {
+    problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.error, limit: limits.nodes }));
     return;
   }
   const variables = settings

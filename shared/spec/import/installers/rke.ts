@@ -5,7 +5,7 @@ import { classifyHosts } from '../inventory.ts';
 import { formatImportedLabels, formatImportedTaints } from '../labels.ts';
 import { DocumentCursor } from '../document-cursor.ts';
 import { parseHostRoles } from '../roles.ts';
-import { isOff } from '../settings.ts';
+import { isFalseValue } from '../settings.ts';
 import { isMap, asList, getIn } from '../yaml.ts';
 
 /** Rancher's RKE 1, `cluster.yml`: nodes with lists of roles. */
@@ -64,7 +64,7 @@ export const rke: DocumentFormat = {
       ['metricsServer', 'monitoring', 'provider'],
     ]);
     const backup = root.at('services', 'etcd', 'backup_config');
-    if (!isOff(backup.at('enabled').text() ?? ''))
+    if (!isFalseValue(backup.at('enabled').text() ?? ''))
       settings.push(
         ...backup.at('interval_hours').setting('backupInterval', 'h'),
         ...backup.at('retention').setting('backupRetention'),

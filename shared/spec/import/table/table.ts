@@ -240,9 +240,9 @@ function expandRow(found: ReadonlyMap<Column, Cell>, problems: Problem[]): Found
       continue;
     }
     const expanded = expandRange(entry.text, limits.nodes);
-    if ('wrong' in expanded) {
+    if ('error' in expanded) {
       problems.push(
-        problem('import.range', { at: entry.at, found: entry.text.slice(0, 80), why: expanded.wrong, limit: limits.nodes }),
+        problem('import.range', { at: entry.at, found: entry.text.slice(0, 80), why: expanded.error, limit: limits.nodes }),
       );
       lists.push({ column, all: [entry.text], at: entry.at });
     } else {
