@@ -1,7 +1,7 @@
 import type { FoundCertificate } from '../../shared/contract/certificates.ts';
 import { type Dictionary, dictionary } from './dictionary.ts';
 
-/** The names of keyrings, by the ids in electron/desktop/system-keeper. */
+/** The names of keyrings, by the ids in electron/desktop/keyring.ts. */
 const systems: Dictionary<Readonly<Record<string, string>>> = {
   en: { keychain: 'its keychain', dpapi: 'Windows data protection', 'secret-service': 'the keyring of its desktop' },
   zh: { keychain: '系统钥匙串', dpapi: 'Windows 数据保护', 'secret-service': '桌面密钥环' },

@@ -29,7 +29,7 @@ import {
 } from '../model/scalars.ts';
 import { setting } from '../model/setting.ts';
 
-// `setting` attaches metadata to a schema: `about` is its documentation, `form` its field in the wizard, and `later` how a change is
+// `setting` attaches metadata to a schema: `about` is its documentation, `form` its field in the wizard, and `mutability` how a change is
 // applied to an existing cluster (`operators-own`: nothing on the nodes depends on it; `not-yet`: a change is not supported).
 
 const loginSecret = setting(secretName, { about: { en: 'the password, or the private key', zh: '密码或私钥' } });

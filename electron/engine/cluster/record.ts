@@ -115,7 +115,7 @@ const identityBuilder =
  * again from the spec and the hosts each time.
  */
 export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
-  // the scope is `create` for a new cluster (`founded` once kubeadm init has started), `reconcile` for an existing one
+  // the scope is `create` for a new cluster (`initStarted` once kubeadm init has started), `reconcile` for an existing one
   const { scope, spec, nodes, first } = site;
   const toIdentity = identityBuilder(newMachineIds(site));
   if (before === undefined || (scope.kind === 'create' && !scope.initStarted))

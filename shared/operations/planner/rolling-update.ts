@@ -148,7 +148,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   const drainResources = drain &&
     needsEviction(nodeUpdate) && [
       cordonCommand(layout, node, cordonLabels.rollingUpdate),
-      // the host is up (`isFalseValue`); its workloads' availability is recorded for the wait (`notesWorkloads`)
+      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [

@@ -118,7 +118,7 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
           ...onFirstMaster,
           target,
           kind: lifecycle.drain,
-          // `isFalseValue`: the host is permanently lost
+          // `isOff`: the host is permanently lost
           resources: [{ kind: 'drained', node: target.hostname, timeoutSeconds: drainSeconds, losesPods: true, isOff: true }],
         },
       ])

@@ -37,7 +37,7 @@ export async function buildTar(files: Readonly<Record<string, Buffer>>): Promise
 
 /**
  * Small versions of everything that a cluster of this version needs, all on one server. Tests that use them replace the
- * catalogue's `keepalivedImage` with `small.image`, because its digests are those of Debian's real packages.
+ * catalogue's `keepalivedImage` with `smallKeepalived.image`, because its digests are those of Debian's real packages.
  */
 export async function publishAll(server: TestServer, kubernetes: string): Promise<void> {
   const release = findRelease(kubernetes);

@@ -134,7 +134,7 @@ export async function prepareDeployment(
     throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
   throwAll(blockingUnreachable(fleet, scope));
   const trust = await ensureNodeTrust(workspace, spec);
-  // `create` is a new cluster (`founded` once kubeadm init has started); `reconcile` changes an existing one
+  // `create` is a new cluster (`initStarted` once kubeadm init has started); `reconcile` changes an existing one
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
