@@ -42,6 +42,7 @@ const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }:
 export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
   if (!hasClusterMarker(cluster, node)) return [];
   const { spec } = cluster;
+  // `leave` is the phase that removes nodes
   const step = { phase: 'leave', node } as const;
   const backups: Resource[] = node.master
     ? [
@@ -74,6 +75,7 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
     // first, because it would restart the stopped pods
     noService(layout.kubeletUnit),
     cleared('pods', layout.containerdSocket),
+    // the iptables rules with these prefixes
     cleared('rules', 'KUBE-|CNI-', layout.containerdSocket),
     ...resolveNetwork(network.plugin).traces,
     // `cards` are network interfaces
@@ -105,8 +107,10 @@ const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...(spec.time.source === 'host' ? [] : resetChronyServers(node.facts)),
   ...restoreOtherCnis(spec, node),
   ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
+  // re-enables the fstab and sysctl lines that Barque commented out
   cleared('swap', disabledLinePrefix),
   cleared('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
+  // restores the original files and sysctls
   cleared('files'),
   cleared('settings'),
 ];

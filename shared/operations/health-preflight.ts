@@ -86,6 +86,7 @@ export function ignoreDownNodesInChecks(
     const { proof: check } = resource;
     if (check.name === 'nodes-ready') return { ...resource, proof: { ...check, nodes: check.nodes.filter(isUp) } };
     if (check.name !== 'system-pods-ready') return resource;
+    // `away` lists the nodes whose pods the check ignores
     const ignoredNodes = [...(check.away ?? []), ...downNodes.map(({ hostname }) => hostname)];
     return { ...resource, proof: { ...check, away: ignoredNodes, hosts: (check.hosts ?? []).filter(isUp) } };
   };
@@ -133,8 +134,14 @@ function blocksOperation(
   isEndpointDown: boolean,
 ): boolean {
   const [changes, layout] = [changesOn(host), layoutOn(host)];
-  const isLost = fix?.kind === 'file' && fix.reason !== 'edited';
-  if (layout && isLost && fix.reason === 'lost' && !isResumed && startsWithoutFile(layout, fix.file, changes, isEndpointDown))
+  const isUnusableFile = fix?.kind === 'file' && fix.reason !== 'edited';
+  if (
+    layout &&
+    isUnusableFile &&
+    fix.reason === 'lost' &&
+    !isResumed &&
+    startsWithoutFile(layout, fix.file, changes, isEndpointDown)
+  )
     return true;
   if (
     layout &&
@@ -145,7 +152,8 @@ function blocksOperation(
   )
     return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
-  if (isLost && question === 'reboot') return !isResumed;
+  // `question` is the finding's category; `reboot`: would the host survive a reboot?
+  if (isUnusableFile && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
   // `lacks` lists the components without redundancy
   if (code === 'health.single-point') return !isResumed && [params['lacks']].flat().includes('endpoint');
@@ -157,6 +165,7 @@ function blocksOperation(
 /** Maps a renamed host to the problem code that apply has always reported for it. */
 function withReleasedCode(finding: Problem): Problem {
   const { code, params, host } = finding;
+  // `now`: the current host name differs, not only the one after a reboot
   return code === 'health.host-renamed' && params['where'] === 'now'
     ? problem('cluster.host-renamed', { found: String(params['found']), expected: String(params['expected']) }, { host })
     : finding;

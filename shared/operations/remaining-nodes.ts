@@ -86,6 +86,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
   // skipped while nodes are unreachable, because their keys would no longer be trusted
   const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
+    // the phase that removes nodes
     phase: 'leave',
     kind: lifecycle.updateNodeLists,
     node,

@@ -56,6 +56,7 @@ export const accessProblems = {
       remedies: [{ cli: '更正 --days', window: '更正有效天数' }],
     }),
   }),
+  // the user would be in the group system:masters
   'kubeconfig.masters': kind<{ user: string; days: number }>({
     retry: false,
     en: (p) => ({

@@ -59,6 +59,7 @@ export const engineProblems = {
       remedies: ['选择其他目录', '修正其权限'],
     }),
   }),
+  // no bundle is selected
   'engine.no-package': kind<ProblemParams>({
     retry: false,
     en: () => ({
@@ -89,6 +90,7 @@ export const engineProblems = {
       remedies: ['开始部署'],
     }),
   }),
+  // a practice cluster has simulated nodes; `known` is the newest schema that this version reads
   'engine.practice-newer': kind<{ schema: string; known: string }>({
     retry: false,
     en: (p) => ({

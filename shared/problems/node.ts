@@ -24,6 +24,7 @@ export const nodeProblems = {
       remedies: ['更正配置中的 access.become：none 仅用于本身就是 root 的用户，否则使用 sudo 或 su'],
     }),
   }),
+  // in these problems, `verb` is the node helper's subcommand
   'node.no-answer': kind<{ verb: string; seconds: number }>({
     retry: true,
     en: (p) => ({
@@ -101,6 +102,7 @@ export const nodeProblems = {
       ],
     }),
   }),
+  // another run holds the host's lease: `who` started it, and `life` is a key of `holderStates`
   'node.held': kind<{ who: string; run: string; life: string; session?: string }>({
     retry: true,
     en: (p) => ({

@@ -103,6 +103,7 @@ export const pkiProblems = {
       ],
     }),
   }),
+  // the parent CA expires too early
   'pki.parent-ends': kind<{ subject: string; notAfter: string; days: number }>({
     retry: false,
     en: (p) => ({

@@ -98,6 +98,7 @@ export const resourceProblems = {
       remedies: [`根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
     }),
   }),
+  // the unit is active, but its readiness probe fails
   'service.silent': kind<{ unit: string; seconds: number }>({
     retry: true,
     en: (p) => ({
@@ -121,6 +122,7 @@ export const resourceProblems = {
       ],
     }),
   }),
+  // the unit waits for its peers; `others` are those that do not answer
   'service.waits': kind<{ unit: string; others: readonly string[]; seconds: number }>({
     retry: true,
     en: (p) => ({
@@ -184,6 +186,7 @@ export const resourceProblems = {
       remedies: ['查看输出中它在等待什么，排除后继续运行', raiseTimeoutsRemedy.zh],
     }),
   }),
+  // a precondition of the command failed
   'command.guarded': kind<{ command: string; found: string }>({
     retry: false,
     en: (p) => ({
@@ -205,6 +208,7 @@ export const resourceProblems = {
       ],
     }),
   }),
+  // an irreversible command succeeded earlier, but its completion check fails
   'command.not-shown': kind<{ command: string; seconds: number }>({
     retry: true,
     en: (p) => ({

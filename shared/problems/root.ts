@@ -43,6 +43,7 @@ export const rootProblems = {
       ],
     }),
   }),
+  // sudo or su is not installed
   'root.missing': kind<{ how: string }>({
     retry: false,
     en: (p) => ({

@@ -16,7 +16,9 @@ const kinds = {
   'etcd-compacts': { en: (name) => `${name} is still compacting`, zh: (name) => `${name} 仍在压缩历史版本` },
   'other-data': { en: () => 'it has the data of another cluster', zh: () => '其中是另一个集群的数据' },
   'still-runs': { en: (name) => `${name} still runs`, zh: (name) => `${name} 仍在运行` },
+  // a member is unreachable
   'etcd-away': { en: (name) => `the etcd member ${name} does not answer`, zh: (name) => `etcd 成员 ${name} 无应答` },
+  // a learner is still catching up
   'etcd-learns': {
     en: (detail) => `the etcd member ${detail.replace(' ', ' has ')} of the log`,
     zh: (detail) => `etcd 成员 ${detail.replace(' ', ' 已同步日志 ')}`,
@@ -30,10 +32,12 @@ const kinds = {
     en: (name) => `${name} is still joining etcd`,
     zh: (name) => `${name} 仍在加入 etcd`,
   },
+  // the old member still runs somewhere
   'etcd-lives': {
     en: (name) => `the etcd member ${name} responds, but its host has no etcd data`,
     zh: (name) => `etcd 成员 ${name} 有应答，但其主机上没有它的数据`,
   },
+  // the change would lose the quorum
   'etcd-majority': {
     en: (counts) => `without it only ${counts.replace('/', ' of ')} etcd members would be available`,
     zh: (counts) => `移除后 etcd 成员只剩 ${counts} 可用`,

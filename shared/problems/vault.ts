@@ -24,6 +24,7 @@ export const vaultProblems = {
       ],
     }),
   }),
+  // no OS keyring
   'vault.no-system': kind<Record<string, never>>({
     retry: false,
     en: () => ({
@@ -162,6 +163,7 @@ export const vaultProblems = {
       ],
     }),
   }),
+  // the keys were erased: `at` is when, `by` is who did it, and `to` lists the copies handed over before
   'vault.forgotten': kind<{ at: string; by: string; to: readonly string[] }>({
     retry: false,
     en: (p) => ({

@@ -116,6 +116,7 @@ export const workspaceProblems = {
       remedies: ['释放磁盘空间或修正权限', { cli: '用 --workspace 选择其他目录', window: '选择其他文件夹' }],
     }),
   }),
+  // another process holds the workspace's lease
   'workspace.held': kind<{ path: string; pid: number; machine: string; user: string; since: string; run: string }>({
     retry: true,
     en: (p) => ({

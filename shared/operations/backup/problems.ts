@@ -84,6 +84,7 @@ export const backupProblems = {
       remedies: ['恢复这些 master 后重试'],
     }),
   }),
+  // too little disk space on the master
   'backup.no-room': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
@@ -99,6 +100,7 @@ export const backupProblems = {
       remedies: ['清理该文件系统的空间'],
     }),
   }),
+  // too little disk space on the operator's machine
   'backup.no-room-here': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({

@@ -66,6 +66,7 @@ function findBlockers({ unreachable }: FoundCluster, members: readonly Member[])
     ...unreachable.filter(({ master }) => master),
     ...members.filter(({ etcd }) => !isServing(etcd)).map(({ node }) => node),
   ];
+  // `member-away`: the member is unreachable or not serving
   return [...unavailable.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(checkDiskSpace)];
 }
 
@@ -77,6 +78,7 @@ function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: 
   return free < needed ? [problem('etcd.no-room', { path: storage.etcd, free, needed }, { host })] : [];
 }
 
+/** Members that are done come first, and the etcd leader last. */
 const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
 function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {

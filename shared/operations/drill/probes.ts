@@ -22,7 +22,7 @@ printf 'HTTP/1.0 %s -\\r\\n\\r\\n' $status
 END
 chmod +x cgi-bin/peer && exec httpd -f -p ${port}`;
 
-/** The drill's namespace; with an image also a test pod on each of these nodes, and their Service. */
+/** The drill's namespace; given the busybox image, also a test pod on each of these nodes and their Service. */
 export function drillManifest(namespace: string, nodes: readonly DrillNode[], image: string | undefined): string {
   const labels = { app: 'barque-drill' };
   const pod = (nodeName: string) => ({

@@ -7,6 +7,7 @@ type OverBudget = { fault: string; probe: string; seconds: number; budget: numbe
 
 /** Why a failover drill does not start, or fails. */
 export const drillProblems = {
+  // the cluster is simulated
   'drill.practice': kind<None>({
     retry: false,
     en: () => ({
@@ -99,6 +100,7 @@ export const drillProblems = {
       remedies: ['删除其中一个 Pod，调度器会把新 Pod 放到其他节点：kubectl -n kube-system get pods -l k8s-app=kube-dns'],
     }),
   }),
+  // a kubeconfig points to one master instead of the endpoint
   'drill.pinned-client': kind<{ client: string; master: string }>({
     retry: true,
     en: (p) => ({

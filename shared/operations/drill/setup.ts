@@ -15,7 +15,7 @@ export interface DrillSetup {
   /** How long a fault lasts. */
   readonly seconds: number;
   readonly nodes: readonly DrillNode[];
-  /** The nodes that may send the probes; each runs a test pod if the image is available. The first unaffected one is used. */
+  /** The nodes that may send the probes; each runs a test pod if the busybox image is available. The first unaffected one is used. */
   readonly senders: readonly string[];
   readonly endpoint: { readonly address: string; readonly port: number };
   /** Whether a connection to the endpoint may lead to any master. */

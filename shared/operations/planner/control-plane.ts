@@ -132,6 +132,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
           // `silent` is a command that must print nothing
           ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
         },
+        // commands whose output explains a failure
         tells: diagnostics,
         timeoutSeconds: 600,
         undo: 'irreversible',
@@ -186,8 +187,9 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
 }
 
 /**
- * External etcd: the member has its data by now, and must never start without it again. Stacked etcd: kubeadm adds the member,
- * and if another member is unreachable it fails and leaves a learner behind.
+ * External etcd: removes the bootstrap marker, because the member has its data by now and must never start without it again.
+ * Stacked etcd: waits until etcd can accept a member (`asked` is the master to query), because kubeadm fails and leaves a learner
+ * behind if another member is unreachable.
  */
 const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
@@ -280,6 +282,7 @@ function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandRes
       { argv: retryArgv },
     ],
     inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
+    // commands whose output explains a failure
     tells: diagnostics,
     // A load balancer may route to an API server that has just started, which denies everything until it has loaded the RBAC
     // roles, so this failure is retried

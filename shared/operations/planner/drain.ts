@@ -183,7 +183,7 @@ export function sequentialDrains(
         kind: kinds.drain,
         needs: previous ? [stepId(kinds.awaitSharedWorkloads, previous)] : needs,
       },
-      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
+      // the host is up (`isOff: false`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       resources: [{ kind: 'drained', node: target.hostname, isOff: false, notesWorkloads: hasNext, ...drain }],
     };
     const waitStep: StepDraft = {

@@ -38,6 +38,7 @@ export function handoverSteps(site: Site): StepDraft[] {
       resources: [
         { kind: 'absent', path: layout.superAdminConf },
         ...(delayedAddOns.length === 0 ? removeBlobStores : []),
+        // the bootstrap marker, which lets an etcd member start without data
         { kind: 'absent', path: layout.etcdFounding },
         ...legacyKeyBackups(node).map((path) => ({ kind: 'absent', path }) as const),
         ...restoreOtherCnis(spec, node),

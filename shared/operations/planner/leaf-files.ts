@@ -19,6 +19,7 @@ export function leafCertificateFiles({ names, on: location }: Leaf): FileResourc
     case 'kubeconfig':
       if (names.kubeconfig === undefined) throw new Error(`${names.certificate} has no kubeconfig`);
       return [{ kind: 'file', path: storage.path, mode: 0o600, content: [secret(names.kubeconfig)] }];
+    // the certificate and its key in one PEM file
     case 'bundle':
       return [
         {

@@ -102,7 +102,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   // before any change, so that every changed host shows which cluster it belongs to
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
-  // saves their original values
+  // saves the original values of the sysctls
   { kind: 'noted', settings: changedSysctls },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName

@@ -148,7 +148,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   const drainResources = drain &&
     needsEviction(nodeUpdate) && [
       cordonCommand(layout, node, cordonLabels.rollingUpdate),
-      // the host is up (`isOff`); its workloads' availability is recorded for the wait (`notesWorkloads`)
+      // the host is up (`isOff: false`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [
@@ -200,8 +200,9 @@ export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupSt
 
 /** The masters among these nodes, with etcd's leader last: then the leadership moves only once. */
 export function leaderLast({ observed }: Pick<FoundCluster, 'observed'>, nodes: readonly SiteNode[]): SiteNode[] {
-  const leads = ({ name }: SiteNode): number => Number(observed.hosts.some(({ host, etcd }) => host === name && etcd?.leads));
-  return nodes.filter(({ master }) => master).toSorted((a, b) => leads(a) - leads(b));
+  const leaderRank = ({ name }: SiteNode): number =>
+    Number(observed.hosts.some(({ host, etcd }) => host === name && etcd?.leads));
+  return nodes.filter(({ master }) => master).toSorted((a, b) => leaderRank(a) - leaderRank(b));
 }
 
 /** Warns if etcd loses its quorum, and so the API is down, while one master is updated. */

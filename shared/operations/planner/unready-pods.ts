@@ -48,9 +48,10 @@ export function findUnreadyPods(
     if (resource.kind !== 'proof') return resource;
     const { proof: check } = resource;
     if (check.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
-    // an application's own check covers what this run installs, so it stays strict
+    // an application's own check (`of` names its workloads) covers what this run installs, so it stays strict
     if (check.name !== 'rolled-out' && (check.name !== 'system-pods-ready' || check.of)) return resource;
     const podsInScope = pods.filter(({ namespace }) => check.namespaces.includes(namespace));
+    // `except`: the pods to ignore; without `only`, all workloads in kube-system are checked
     if (check.name === 'system-pods-ready')
       return answer.status === 0
         ? { ...resource, proof: { ...check, except: podsInScope.map(toPodPattern), only: undefined } }

@@ -114,6 +114,7 @@ export function verify(site: Site): StepDraft[] {
       node: first,
       needs: [stepId(healthChecks.systemPodsReady, first)],
       resources: [
+        // reschedules a CoreDNS pod if all are on one node
         ...(spreadsDns ? [healthCheck({ name: 'dns-spread' }, 60)] : []),
         healthCheck(
           {
@@ -125,6 +126,7 @@ export function verify(site: Site): StepDraft[] {
           },
           120,
         ),
+        // waits until no CoreDNS pod is starting or terminating
         ...(spreadsDns ? [healthCheck({ name: 'dns-settled' }, 120)] : []),
         // this test runs pods, so it runs once for the same nodes; this file records that it passed
         { kind: 'file', path: `${barqueFiles.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },

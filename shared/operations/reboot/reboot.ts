@@ -133,6 +133,7 @@ function planNodeReboot(
     ...(command !== undefined && {
       before: { kind: kinds.runCommand, resources: [directory, runOnce(command, `${progressDirectory}/${requestedAt}.ran`)] },
     }),
+    // a non-empty list makes the rolling update check the quorum and move the etcd leader first
     etcdChanges: [directory],
     after: {
       kind: kinds.reboot,

@@ -8,6 +8,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   allowedIn: ['standing', 'degraded'],
   // an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
+  // `gone` is true for a permanently lost host, and `replaced` if another host takes its place
   successMessage: ({ gone }) =>
     gone === 'replaced'
       ? {

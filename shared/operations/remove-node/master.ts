@@ -28,6 +28,7 @@ export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { no
   );
   const remaining = masters.filter(({ name }) => !nodes.includes(name));
   const healthy = remaining.filter(({ name }) => isServing(findEtcdView(name))).length;
+  // `left` is the number of healthy members that would remain
   return healthy > remaining.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left: healthy })];
 }
 

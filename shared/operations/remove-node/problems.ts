@@ -1,6 +1,6 @@
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
-/** What prevents the removal of a node. */
+/** What prevents the removal of a node. The codes begin with `leave`, the operation's stored name. */
 export const removeNodeProblems = {
   'leave.unknown': kind<{ node: string; nodes: readonly string[] }>({
     retry: false,
@@ -33,6 +33,7 @@ export const removeNodeProblems = {
       remedies: ['请先添加另一台 worker'],
     }),
   }),
+  // the host is unreachable
   'leave.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
@@ -60,6 +61,7 @@ export const removeNodeProblems = {
       ],
     }),
   }),
+  // the host was declared lost, but is reachable
   'leave.answers': kind<Record<string, never>>({
     retry: false,
     en: () => ({
@@ -102,6 +104,7 @@ export const removeNodeProblems = {
       remedies: ['关闭旧主机，等待一分钟后重试'],
     }),
   }),
+  // a lost host is not cleaned, and may boot again
   'leave.comes-back': kind<Record<string, never>>({
     retry: false,
     en: () => ({
@@ -130,6 +133,7 @@ export const removeNodeProblems = {
       ],
     }),
   }),
+  // the replacement host failed its preflight checks
   'leave.successor-unfit': kind<{ nodes: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -157,6 +161,7 @@ export const removeNodeProblems = {
       ],
     }),
   }),
+  // `left` is the number of healthy masters that would remain
   'leave.quorum': kind<{ masters: number; left: number }>({
     retry: false,
     en: (p) => ({
@@ -183,6 +188,7 @@ export const removeNodeProblems = {
       ],
     }),
   }),
+  // an external load balancer still has the master as a backend
   'leave.balanced': kind<{ balancer: string; address: string }>({
     retry: false,
     en: (p) => ({

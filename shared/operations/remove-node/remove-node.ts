@@ -99,7 +99,7 @@ function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Prob
  */
 function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
   const host = { host: node };
-  // `signs` are the traces of the cluster on a host
+  // `signs` are the traces of the cluster on a host; `leave.answers`: the host is still reachable
   if (hosts.some((view) => view.host === node && view.signs.length > 0)) return [problem('leave.answers', {}, host)];
   const { hostname } = identityOf(record, node) ?? {};
   // `answers`: the API server responded
@@ -170,6 +170,7 @@ const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonl
 export function recordWithoutNodes(record: ClusterRecord, names: readonly string[]): ClusterRecord {
   const remains = ({ name }: { readonly name: string }) => !names.includes(name);
   const nodes = record.nodes.filter(remains);
+  // the master that bootstrapped the cluster
   const founder = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
   return {
     ...record,

@@ -26,6 +26,7 @@ export type RenewalStrategy = (typeof renewalStrategies)[number];
  */
 export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): Leaf[] {
   const leaves = listLeafCertificates({ spec, nodes }).filter((leaf) => renewal.groups.includes(leaf.group));
+  // `on` is where a certificate is installed; undefined for the operator's own
   const hostsSharing = (leaf: Leaf) =>
     leaves.flatMap(({ names, on: location }) =>
       names.certificate === leaf.names.certificate && location ? [location.host] : [],

@@ -8,6 +8,7 @@ interface RenewalOutline {
   readonly leaves: readonly Leaf[];
   /** When an interrupted renewal that is now resumed was started. */
   readonly begun: string | undefined;
+  /** `in-turns`: a rolling update; `together`: all masters at once. */
   readonly manner: RenewalStrategy;
   /** One problem for each worker that is skipped because it is unreachable. */
   readonly unreached: readonly Problem[];

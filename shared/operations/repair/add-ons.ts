@@ -43,6 +43,7 @@ function createObjects(site: Site, printCommand: readonly string[], namespace: s
 
 /** Builds the resources of a fix that goes through the API; undefined if it needs a bundle and there is none. */
 export function planAddOnFix(site: Site, fix: Fix, hasBundle: boolean): Resource[] | undefined {
+  // reschedules a CoreDNS pod to another node, and waits for it
   if (fix.kind === 'spread-dns') return [healthCheck({ name: 'dns-spread' }, 60), healthCheck({ name: 'dns-settled' }, 120)];
   if (fix.kind === 'scale-dns') {
     const replicas = kubectl(site, 'kube-system', 'get', 'deployment', 'coredns', '-o', 'jsonpath={.spec.replicas}');

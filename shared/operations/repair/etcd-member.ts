@@ -105,6 +105,7 @@ export function planMemberRebuild(
       [
         ...disableStackedMember(target),
         { kind: 'absent', path },
+        // waits until the static pod has stopped
         healthCheck({ name: 'ended', node: node.hostname, components: ['etcd'] }, 180),
       ];
   const startResources: Resource[] = isExternal
@@ -121,6 +122,7 @@ export function planMemberRebuild(
     {
       ...{ ...onTarget, kind: kinds.retireMember },
       resources: [
+        // waits until the donor reports that etcd can accept a new member
         healthCheck({ name: 'etcd-takes-member', asked: donor.name, member, pki }, 120),
         // a healthy member first transfers the leadership, if it has it
         ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'follows', pki }, 60)] : []),
@@ -128,6 +130,7 @@ export function planMemberRebuild(
         { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
       ],
     },
+    // removes the old member, and adds it again as a learner
     { ...onDonor, kind: kinds.replaceMember, resources: [setMembership('unstarted', 120)] },
     {
       ...onTarget,

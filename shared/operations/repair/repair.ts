@@ -98,6 +98,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
       fix.kind === 'images'
         ? !hasBundle
         : fix.kind === 'file' && fix.file.kind !== 'cni' && context.source(target, fix.file) === undefined;
+    // `how` is the kind of damage; a `learner` only needs its promotion
     const isRisky = (fix: Fix): boolean =>
       !hasAllMasters && (findDisruption(target, fix) !== undefined || (fix.kind === 'etcd-member' && fix.how !== 'learner'));
     warnNeedsBundle(all.filter(hasNoSource).map(describeFix), host);

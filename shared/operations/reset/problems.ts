@@ -29,6 +29,7 @@ export const resetProblems = {
       ],
     }),
   }),
+  // the confirmation did not match the cluster's name
   'reset.not-named': kind<{ typed: string; name: string }>({
     retry: false,
     en: (p) => ({
@@ -68,6 +69,7 @@ export const resetProblems = {
       remedies: ['恢复主机后再重置', '或在再次使用前重装系统'],
     }),
   }),
+  // the host belongs to another cluster
   'reset.not-ours': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({

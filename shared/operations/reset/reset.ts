@@ -73,6 +73,7 @@ function checkResettable(
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const view = observed.hosts.find(({ host }) => host === node);
+    // `signs` are the paths that show a cluster on the host
     if (view && isForeignHost(cluster, view)) return [problem('reset.not-ours', { paths: view.signs }, { host: node })];
     const isMember = record.nodes.some(({ name, joined }) => name === node && joined);
     const isEtcdVoter = isServing(view?.etcd);

@@ -89,6 +89,7 @@ export function checkBackupVersions(
   backup: Backup,
   answerTo: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
+  // in the problems below, `runs` is the running version
   const recorded = record.spec.kubernetes.version;
   const images = masters.map(({ name: host, layout }) => answerTo({ host, argv: versionsQuery(layout) }).output);
   const runningVersion = parseControlPlaneVersions(images.join('\n')).at(-1) ?? recorded;

@@ -17,6 +17,7 @@ export const restoreProblems = {
       remedies: ['指定一个已有的备份', '将该备份的文件夹放回工作区的 `backups` 中'],
     }),
   }),
+  // the confirmation did not match the cluster's name
   'restore.not-named': kind<{ typed: string; name: string }>({
     retry: false,
     en: (p) => ({
@@ -67,6 +68,7 @@ export const restoreProblems = {
       remedies: ['重置主机，按原设置重新部署集群，然后再恢复', '选择更新的备份'],
     }),
   }),
+  // `part` is Kubernetes or etcd; here and below, `runs` is the running version
   'restore.newer-version': kind<{ part: string; backup: string; runs: string }>({
     retry: false,
     en: (p) => ({
@@ -124,6 +126,7 @@ export const restoreProblems = {
       remedies: ['请指定备份时集群所用的离线包', '或选择该次升级的第一份备份'],
     }),
   }),
+  // how a downgrade works: reset, deploy, restore
   'restore.way-back': kind<{ name: string; version: string }>({
     retry: false,
     isNotice: true,
@@ -187,6 +190,7 @@ export const restoreProblems = {
       remedies: ['先应用严格的 `hardening`，然后再恢复', '如果集群已无法工作：重置主机，以严格加固重新部署，然后再恢复'],
     }),
   }),
+  // the cluster was re-created after the backup
   'restore.cluster-anew': kind<Record<string, never>>({
     retry: false,
     isNotice: true,
@@ -271,6 +275,7 @@ export const restoreProblems = {
       remedies: ['从工作区的副本恢复 `vault.json`', '使用其他备份'],
     }),
   }),
+  // the data is rolled back: `made` is the backup's time, `gone` the nodes removed since, `kept` the paths of the old data
   'restore.goes-back': kind<{
     made: string;
     joined: readonly string[];
@@ -301,6 +306,7 @@ export const restoreProblems = {
       remedies: [`当前数据保留在每台 master 上，确认后请自行删除：${list(p.kept, '、')}`],
     }),
   }),
+  // a master is excluded from the restore
   'restore.left-out': kind<Record<string, never>>({
     retry: true,
     isNotice: true,

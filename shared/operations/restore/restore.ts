@@ -234,6 +234,7 @@ function describeConsequences(
   leftOut: readonly string[],
 ): Problem[] {
   return [
+    // the data is rolled back: `made` is the backup's time, `kept` the paths of the old data
     problem('restore.goes-back', {
       made: new Date(parseBackupTime(backup.name)).toISOString(),
       joined: [...joined].map(({ name }) => name),

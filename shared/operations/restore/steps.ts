@@ -119,6 +119,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
     ...stepsOn(steps.etcdConsistent, [coordinator], stepIds(steps.startEtcd, masters), () => [
       ...clearNospaceAlarm(coordinator.layout, pki, masters.length, size),
       healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, snapshotTimeoutSeconds(size, 120)),
+      // all members have the same data hash
       healthCheck({ name: 'etcd-agrees', pki }, snapshotTimeoutSeconds(size, 60)),
     ]),
     ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
@@ -130,7 +131,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
     ...stepsOn(steps.restartKubelet, nodes, stepIds(steps.startControlPlane, masters), (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },
-      // after an API outage these back off, and use stale names and addresses for up to a minute
+      // after an API outage these containers back off, and use stale names and addresses for up to a minute
       { kind: 'restarted', containers: apiWatchers, watch: restoredFile },
     ]),
     ...stepsOn(

@@ -17,7 +17,7 @@ export type RunEventBody =
       readonly steps: readonly StepSummary[];
       /** Why hosts are not part of the run. */
       readonly leftOut?: readonly Problem[] | undefined;
-      /** Only in practice: how many times faster than real hosts it runs. */
+      /** Only on simulated hosts: how many times faster than real hosts it runs. */
       readonly speed?: number | undefined;
     }
   /** The run has failed or was cancelled, and gets these steps in addition. */

@@ -55,7 +55,7 @@ export interface RunState {
   readonly status: 'not-started' | 'running' | RunOutcome;
   readonly run: string;
   readonly cluster: string;
-  /** How many times faster than real hosts it runs: more than 1 only in practice. */
+  /** How many times faster than real hosts it runs: more than 1 only on simulated hosts. */
   readonly speed: number;
   /** Why hosts are not part of the run. */
   readonly leftOut: readonly Problem[];

@@ -131,6 +131,7 @@ function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRet
   return [
     documents,
     { kind: 'moved', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
+    // waits until the API server has stopped
     healthCheck({ name: 'ended', node: node.hostname, components: ['kube-apiserver'] }, 180),
     isRetry ? { ...regenerateManifest('etcd', [], documents.path), argv } : replaceManifest('etcd', imageTag, argv),
     awaitEtcdPod(node),

@@ -82,7 +82,7 @@ export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: 
     .find(({ name }) => name === node.hostname);
   const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery(layout))];
   const isEdited = (pod: string): boolean => {
-    // a repaired manifest is newer than kubeadm's, but matches the baseline
+    // a repaired manifest is newer than kubeadm's, but matches the baseline; an `adopted` file predates it, and may hold edits
     const { digest = '', adopted } = parseBaseline(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
     if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
     const successful = newerQueries(pod)
@@ -97,7 +97,7 @@ export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: 
     digests: new Map([...checksums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
     kubeletFlags: flags.status === 0 ? flags.output : undefined,
     isUpgradeInProgress: work.status === 0,
-    // manifests of practice hosts that an earlier release saved name no image
+    // grep finds no image in the manifests of simulated hosts that an earlier release saved
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : parseControlPlaneVersions(images.output),
     isControlPlaneUnfinished: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
     edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],

@@ -64,8 +64,10 @@ export function findUpgradePath(
   const all = sorted(installed.flatMap(({ controlPlane, kubelet }) => [...controlPlane, kubelet]));
   const [from = to] = sorted(masters.flatMap(({ controlPlane }) => controlPlane));
   const [oldest = to, newest = to] = [sorted([...all, ...otherKubelets])[0], all.at(-1)];
+  // `runs` is the running version
   if (compareVersions(newest, to) > 0)
     return { refused: [problem('upgrade.downgrade', { part: 'Kubernetes', runs: newest, bundle: to })] };
+  // `most` is the newest version that one upgrade can reach
   if (minorOf(to) - minorOf(oldest) > maxMinorSkew)
     return { refused: [problem('upgrade.too-far', { from: oldest, to, most: `1.${minorOf(oldest) + maxMinorSkew}` })] };
 

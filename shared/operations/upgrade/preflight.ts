@@ -111,6 +111,7 @@ export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly
 export function checkUpgradeRequirements(site: Site, installed: readonly Installed[], { from }: UpgradePath): Findings {
   const { spec, nodes } = site;
   const { version } = spec.kubernetes;
+  // `least` is the minimum kernel version; `below` says whether an older one is refused or only a warning
   const kernel = findRelease(version)?.kernel;
   const oldKernels = nodes.flatMap(({ name: host, facts }) =>
     kernel && isOlderThan(facts.kernel, kernel.least)
@@ -119,6 +120,7 @@ export function checkUpgradeRequirements(site: Site, installed: readonly Install
   );
   const oldest = oldestMinor(installed, from);
   const components = selectedComponents(spec);
+  // `outside` is what applies outside a component's range of Kubernetes versions; `unsupported` is only a warning
   const versionProblems = (isUnsupported: boolean): Problem[] =>
     components
       .filter(({ requires }) => (requires.kubernetes?.outside === 'unsupported') === isUnsupported)

@@ -14,6 +14,7 @@ const settings: Readonly<Record<Setting, readonly [en: string, zh: string]>> = {
 
 /** What prevents an upgrade, and what it costs. */
 export const upgradeProblems = {
+  // `part` is Kubernetes or etcd; here and below, `runs` is the running version
   'upgrade.downgrade': kind<{ part: string; runs: string; bundle: string }>({
     retry: false,
     en: (p) => ({
@@ -41,6 +42,7 @@ export const upgradeProblems = {
       ],
     }),
   }),
+  // `most` is the newest version that one upgrade can reach
   'upgrade.too-far': kind<{ from: string; to: string; most: string }>({
     retry: false,
     en: (p) => ({
@@ -71,6 +73,7 @@ export const upgradeProblems = {
       remedies: ['请先用包含中间版本的离线包升级'],
     }),
   }),
+  // intermediate versions are missing from the bundle
   'upgrade.bundle-lacks': kind<{ parts: readonly string[]; from: string; to: string }>({
     retry: false,
     en: (p) => ({
@@ -271,6 +274,7 @@ export const upgradeProblems = {
       ],
     }),
   }),
+  // an add-on has a custom image
   'upgrade.own-image': kind<{ name: string; images: readonly string[]; bundled: string }>({
     retry: false,
     en: (p) => ({

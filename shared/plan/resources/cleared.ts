@@ -28,12 +28,16 @@ const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) =>
     names.length === 0
       ? `rm -rf --one-file-system ${quoted(path)}`
       : `(cd ${quoted(path)} && rm -rf --one-file-system -- ${names.join(' ')})`,
+  // network interfaces
   cards: (names) => names.map((name) => `ip link delete ${quoted(name)} 2>/dev/null || :`).join('\n'),
   routes: ([subnet = '']) => `ip -4 route flush root ${quoted(subnet)}`,
   rules: ([prefixes = '']) => `iptables-save | grep -vE ${quoted(prefixes)} | iptables-restore`,
   firewall: ([script = '']) => `: >${quoted(script.replace(/[^/]*$/, 'rules'))}\nsh ${quoted(script)}`,
+  // restores the original files
   files: () => `cp -a ${quoted(`${backupDirectory}/.`)} /`,
+  // reloads the host's sysctls
   settings: () => 'sysctl --system',
+  // `swap` and `lines` uncomment the lines that Barque disabled with `marker`
   swap: ([marker = '']) => `sed -i ${commandLine([`s/^${marker}//`])} /etc/fstab\nswapon -a`,
   lines: ([marker = '', ...files]) =>
     files.map((file) => `[ ! -f ${quoted(file)} ] || sed -i ${commandLine([`s/^${marker}//`, file])}`).join('\n'),

@@ -8,6 +8,7 @@ export const deferredValueNames = (content: Content): string[] =>
 /** Shell commands that print a document, with variables for its deferred values. */
 export function printCommands(content: Content): string {
   const parts = typeof content === 'string' ? [content] : content;
+  // `late` is the script's function that prints a deferred value, such as a key or a certificate
   const lines = parts.map((part) =>
     typeof part === 'string' ? `printf '%s' ${quoted(part)}` : `late ${quoted(deferredName(part))} ${part.encoding}`,
   );

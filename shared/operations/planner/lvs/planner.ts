@@ -64,6 +64,7 @@ const update = (site: Site, needs: readonly StepId[]): StepDraft[] =>
   (site.endpointHosts ?? [])
     .filter((node) => isUpdatable(node, site.cluster))
     .map((node) => ({
+      // `leave` is the phase that removes nodes
       ...{ phase: 'leave', kind: directorSteps.configure, node, needs },
       resources: configResources(site, node, removedEndpointHosts(site)),
     }));
@@ -106,13 +107,13 @@ const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
 const markerResources = (cluster: string): Resource[] => [
   { kind: 'inventory', directories: directorOwnedPaths.map(([directory]) => directory) },
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${cluster}\n` },
-  // saves their original values
+  // saves the original values of the sysctls
   { kind: 'noted', settings: directorSysctls },
 ];
 
 function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
   const { archive, root, program } = directorPaths;
-  // the image has one layer, and a small configuration
+  // the director's container image has one layer and a small configuration, so the largest blob is the layer
   const layer = requireImage(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
   const unpack = 'rm -rf "$1" "$1.part" && mkdir "$1.part" && tar -xzf "$0" -C "$1.part" && sync && mv "$1.part" "$1"';
   return [
@@ -177,6 +178,7 @@ function firewallRules(
   ];
 }
 
+/** Stops a director, and removes its firewall rules, sysctls and files. */
 const cleanupResources: readonly Resource[] = [
   { kind: 'no-service', unit: directorUnit },
   { kind: 'cleared', what: 'firewall', of: [firewallPaths.script] },

@@ -27,6 +27,7 @@ export const drainProblems = {
       remedies: ['保存其中的数据后删除这些 Pod', { cli: '或加 --lose-pods 允许丢失', window: '或允许丢失' }],
     }),
   }),
+  // emptyDir data is lost
   'leave.scratch': kind<Pods>({
     retry: false,
     en: (p) => ({
@@ -72,6 +73,7 @@ export const drainProblems = {
       remedies: [`如无镜像仓库，请先复制到其他 worker：在此节点执行 \`${ctr} export\`，再到其他节点执行 \`${ctr} import\``],
     }),
   }),
+  // a PodDisruptionBudget blocks the eviction
   'leave.budget': kind<{ budgets: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -132,6 +134,7 @@ export const drainProblems = {
       remedies: ['如果排空停止，这些 Pod 仍会继续终止；待其结束后再继续'],
     }),
   }),
+  // the drain timed out
   'leave.held-up': kind<
     Pods & { budgets: readonly string[]; seconds: number; overlapping?: readonly string[]; finalizers?: readonly string[] }
   >({

@@ -34,6 +34,7 @@ export const maintenanceProblems = {
       remedies: ['除非其上的 Pod 可以在其他节点运行，否则请先恢复调度'],
     }),
   }),
+  // `amiss` lists the workloads with too few Ready pods
   'node.workloads-unavailable': kind<{ node: string; amiss: readonly string[]; seconds: number }>({
     retry: true,
     en: (p) => ({
