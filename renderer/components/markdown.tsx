@@ -90,6 +90,7 @@ function BlockView({ block }: { readonly block: Block }) {
 
 function Spans({ line }: { readonly line: readonly Span[] }) {
   const resolveLink = useContext(LinkContext);
+  // `as` is a span's HTML tag, and `to` its link target
   return line.map(({ text, as: Tag = Fragment, to }, index) => {
     const href = to === undefined ? undefined : resolveLink(to);
     return href === undefined ? (

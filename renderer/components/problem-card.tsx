@@ -42,6 +42,7 @@ export function ProblemCard({
   const text = explainForUi(problem, useLanguage());
   const titleId = useId();
   const evidence = problem.evidence ?? [];
+  // known causes that were recognised in the host's output (`evidence`), the most likely first
   const causes = useCauses(problem);
   const [cause] = causes;
   const store = useContext(ClusterContext);

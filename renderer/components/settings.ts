@@ -46,6 +46,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     ...formFields.map(({ draftField, panel, label }) =>
       networkField(draftField, ...(panel ? [network[panel]] : []), label[language]),
     ),
+    // the Kubernetes version comes from the bundle, which the step 'package' selects
     ['kubernetes', { step: 'package', label: [steps.package] }],
     ['nodes', { step: 'nodes', label: [steps.nodes], field: 'nodes' }],
     nodesField('access.user', nodes.user),
@@ -65,10 +66,12 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     networkField('endpoint.port', endpoint, network.port),
     // the field is only shown if there are several CNI plugins
     ...(networkChoices.length > 1 ? [networkField('podNetwork', network.podNetwork)] : []),
+    // the parent CA
     networkField('parent', network.parent),
     networkField('volumes', network.applications),
     networkField('nfsExport', network.applications),
     networkField('addressPool', network.applications),
+    // YAML for the settings without a field
     networkField('more', network.more),
     networkField('backup.interval', network.backup, network.interval),
     networkField('backup.retention', network.backup, network.retention),
@@ -93,6 +96,7 @@ export const isSetting = (name: string): boolean => {
   return /^[A-Za-z.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, first) || Object.hasOwn(nodeSpec.shape, first));
 };
 
+/** A draft without extra YAML (`more`), so that `locateField` finds a setting's own field. */
 const noMergedSettings = { all: undefined, rows: [{ key: '', more: undefined }] };
 
 /** Finds a setting by its path in the draft or in the spec; undefined for any other name. */

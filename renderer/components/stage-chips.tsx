@@ -27,6 +27,7 @@ export function StageChips({
   const { stage: stages, laterRun, verdicts, wasHealthy, neverChecked } = useMessages(welcomeMessages);
   const language = useLanguage();
   const now = useNow(health !== undefined);
+  // a `condition` (such as shut down or a paused upgrade) replaces the health; 'deleted' only until the next deployment starts
   if (condition && (condition.kind !== 'deleted' || stage === 'draft'))
     return (
       <span className={condition.kind === 'shut-down' || condition.kind === 'deleted' ? 'chip' : 'chip warn'}>

@@ -14,6 +14,7 @@ export function SupportButton() {
   const store = useClusterStore();
   const [opened, setOpened] = useState(false);
   const [hideAddresses, setHideAddresses] = useState(false);
+  // `missing` counts the unreachable hosts, whose logs are not in the support bundle
   const [created, setCreated] = useState<{ readonly path: string; readonly missing: number } | undefined>(undefined);
   const create = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;

@@ -76,6 +76,7 @@ const en = {
     same: 'the same',
     other: 'different',
     rotated: 'renewed on the node',
+    // the workspace has no copy to compare with
     'not-kept': 'made on the node',
     missing: 'missing',
     unreadable: 'not a certificate',

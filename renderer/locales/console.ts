@@ -16,6 +16,7 @@ const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
 };
 
 const en = {
+  // the sidebar's accessible name
   rail: 'Pages of the cluster',
   settings: 'Settings',
   settingsPages: {

@@ -16,6 +16,7 @@ const en = {
   overview: 'Overview',
   help: 'Help',
   savedAsDraft: 'Saved as a draft',
+  // the sidebar's accessible names
   rail: 'Steps of the deployment',
   surveyRail: 'Steps of the survey',
   stepState: { todo: '', done: 'done', attention: 'needs attention', busy: 'in progress', paused: 'paused', unknown: 'unknown' },

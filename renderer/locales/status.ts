@@ -5,6 +5,7 @@ import { dictionary } from './dictionary.ts';
 /** The meaning of a cluster state, and what can be done next. */
 type StateExplanation = readonly [means: string, next: string];
 
+/** 'standing' means running and 'silent' unresponsive; 'begun' and 'founded' are stages of an unfinished deployment. */
 const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   absent: [
     'Every host answered, and none has any part of this cluster.',

@@ -3,6 +3,7 @@ import type { Route, StepName } from './route.ts';
 
 /** The section of the handbook for each page that is not in `consolePages`. */
 export const helpTopics: Readonly<Record<StepName | 'overview' | 'make-package' | 'practice' | 'open', HelpTopic>> = {
+  // 'package' selects the bundle, and 'make-package' builds one
   package: ['installing', 'choose-the-bundle'],
   nodes: ['installing', 'enter-the-nodes'],
   network: ['installing', 'configure-the-cluster'],

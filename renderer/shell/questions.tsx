@@ -8,7 +8,9 @@ import { useCluster } from '../store/use-cluster.tsx';
 import { useLongList } from '../components/long-list.tsx';
 import { Prose } from '../components/prose.tsx';
 
+/** A request to accept an unknown SSH host key. `ask` holds a question's content. */
 type Trust = Question & { readonly ask: { readonly kind: 'trust' } };
+/** The prompts of a keyboard-interactive SSH login. */
 type Prompts = Question & { readonly ask: { readonly kind: 'prompts' } };
 const isTrust = (question: Question): question is Trust => question.ask.kind === 'trust';
 const isPrompts = (question: Question): question is Prompts => question.ask.kind === 'prompts';
@@ -42,14 +44,14 @@ const batchWaitMs = 4000;
 /** Counts the connecting hosts that may still present a key; 0 once no new key has arrived for a while. */
 function useStillConnecting(questions: readonly Trust[]): number {
   const hosts = useCluster((state) => state.hosts);
-  const [waited, setWaited] = useState(-1);
+  const [countAtTimeout, setCountAtTimeout] = useState(-1);
   useEffect(() => {
-    const timer = setTimeout(() => setWaited(questions.length), batchWaitMs);
+    const timer = setTimeout(() => setCountAtTimeout(questions.length), batchWaitMs);
     return () => clearTimeout(timer);
   }, [questions.length]);
   const promptedHosts = new Set(questions.map(({ host }) => host));
   const connectingCount = [...hosts].filter(([name, { state }]) => state === 'connecting' && !promptedHosts.has(name)).length;
-  return waited === questions.length ? 0 : connectingCount;
+  return countAtTimeout === questions.length ? 0 : connectingCount;
 }
 
 function Fingerprints({ pending }: { readonly pending: readonly Trust[] }) {

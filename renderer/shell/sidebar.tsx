@@ -38,6 +38,7 @@ export function Sidebar(props: Props) {
   );
 }
 
+/** The wizard steps listed under Settings; 'package' selects the bundle. */
 const settings = ['network', 'nodes', 'package', 'checks', 'confirm'] as const;
 
 function ConsolePages(props: Props) {

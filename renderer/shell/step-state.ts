@@ -36,6 +36,7 @@ export function stepState(step: StepName, cluster: WizardState): StepState {
 
 function deriveState(step: StepName, cluster: WizardState): StepState {
   switch (step) {
+    // the step that selects the bundle
     case 'package':
       return bundleState(cluster);
     case 'nodes':
@@ -97,8 +98,8 @@ function nodesState({ draft, hosts, surveying, summary }: WizardState): StepStat
 function networkState({ draft, storedSecrets, summary }: WizardState): StepState {
   if (endpointAddress(draft) === '') return 'todo';
   const draftSpec = cachedSpec(draft);
-  const places = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.locations) : [];
-  return places.some(isNetworkScreenField) || findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length > 0
+  const errorLocations = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.locations) : [];
+  return errorLocations.some(isNetworkScreenField) || findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length > 0
     ? 'attention'
     : 'done';
 }

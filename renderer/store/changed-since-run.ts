@@ -12,6 +12,7 @@ export function hasChangedSinceRun({
   bundle,
   summary: { run },
 }: Pick<ClusterState, 'draft' | 'bundle' | 'summary'>): boolean {
+  // the request of an unsuccessful deployment: the revision of its `settings`, and the digest of its bundle's `manifest`
   const runRequest = run?.ordered;
   if (runRequest === undefined || bundle.state !== 'open') return false;
   const { settings, manifest } = runRequest;

@@ -128,6 +128,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
   const draft = await engine['clusters.draft']({ dir }, signal);
   const store = createClusterStore(engine, summary, draft, signal);
   store.setState({ record: await loadRecord(engine, summary, signal) });
+  // `hosts.seen` returns the stored facts of the latest survey
   if (draft.purpose === 'survey')
     await engine['hosts.seen']({ dir }, signal).then(
       (surveyedBefore) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, surveyedBefore) }),

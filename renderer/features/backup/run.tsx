@@ -18,6 +18,7 @@ function SavedBackup({ run: { backup } }: { readonly run: RunName }) {
   );
   const created = backups.state === 'answered' ? backups.answer.find(({ name }) => name === backup) : undefined;
   if (created === undefined) return null;
+  // `tested` means that the backup passed a test restore
   return (
     <p className="banner ok" role="status">
       <span>

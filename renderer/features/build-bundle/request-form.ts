@@ -8,11 +8,12 @@ import { pinKernelPackages } from '../../../shared/bundle/os-packages.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import type { Arch } from '../../../shared/model/scalars.ts';
 
-/** The form fields for a system whose packages are included. */
+/** The form fields for an operating system whose packages are included. */
 export interface SystemForm {
   readonly system: string;
   /** One per line. */
   readonly repositories: string;
+  /** The path of the file with the repositories' OpenPGP keys. */
   readonly keys: string;
   /** One per line. */
   readonly isoSums: string;
@@ -26,6 +27,7 @@ export interface RequestForm {
   readonly kubernetes: string;
   /** The version to upgrade from; empty for a bundle that only deploys. */
   readonly from: string;
+  /** The CNI plugin; 'manifest' is a custom one, whose manifest is among `files`. */
   readonly network: BundleRequest['network'];
   readonly registry: boolean;
   readonly addOns: NonNullable<BundleRequest['addOns']>;
@@ -33,6 +35,7 @@ export interface RequestForm {
   /** The path of the output file. */
   readonly out: string;
   readonly split: keyof typeof splitSizes;
+  /** The path of the signing key; empty for an unsigned bundle. */
   readonly key: string;
   readonly mirrors: string;
   /** Checksums of binaries. */

@@ -121,6 +121,7 @@ function Contents({ manifest }: { readonly manifest: BundleManifest }) {
   const { parts } = manifest;
   const binaries = parts.filter((part) => part.kind === 'binary');
   const images = parts.filter((part) => part.kind === 'image');
+  // the CNI plugins in the bundle, recognised by their first image or by their `published` manifest file
   const networks = networkChoices.flatMap(({ name, images: [first], published }) => [
     ...images
       .filter((image) => repositoryOf(image.name) === first?.repository)

@@ -15,6 +15,7 @@ export function AcceptDialog({ group, close }: { readonly group: IdenticalFindin
   const messages = useMessages(wizardMessages);
   const edit = useEdit();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.digest : undefined));
+  // the name of the person who accepts the finding
   const [by, setBy] = useState('');
   const [reason, setReason] = useState('');
   const [customer, setCustomer] = useState('');

@@ -52,6 +52,7 @@ export function Checks() {
   const [fixing, setFixing] = useState(false);
   const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
+  // `missingHosts` are the unchecked hosts that the deployment needs
   const { findings, uncheckedHosts, missingHosts, details } = useMemo(
     () => (spec === undefined ? noFindings : runPreflightChecks(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],

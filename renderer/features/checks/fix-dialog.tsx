@@ -85,6 +85,7 @@ type Messages = typeof checksMessages.en;
 function DraftFixTable({ fixes }: { readonly fixes: readonly DraftFix[] }) {
   const messages = useMessages(checksMessages);
   const { visibleRows, filter, showMore } = useLongList(fixes, { limit: fixes.length });
+  // a fix changes the setting `what` from the value `from` to the value `to`
   const formatValue = ({ what }: DraftFix, value: string) => (value === '' ? messages.none : valueLabel(messages, what, value));
   return (
     <>

@@ -94,6 +94,7 @@ export function EraseKeysDialog({ dir, status: { handedOver }, close }: VaultDia
   const messages = useMessages(clusterMessages);
   const { name } = useCluster((state) => state.summary);
   const [confirmation, setConfirmation] = useState('');
+  // `vault.forget` erases the keys; `handedOver` lists the copies that were made for new owners
   const erase = useAction(async (engine, signal) => {
     await engine['vault.forget']({ dir, confirmed: confirmation.trim() }, signal);
     close();

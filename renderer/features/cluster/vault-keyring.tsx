@@ -14,6 +14,7 @@ interface VaultSystemProps {
 /** Lets the operating system's keyring unlock an encrypted vault in addition to its passphrase, and revokes that. */
 export function VaultKeyringButton({ dir, status: { state, system, protectors }, onChanged }: VaultSystemProps) {
   const messages = useMessages(clusterMessages);
+  // `system` is the id of this machine's keyring, if any; `protectors` are the ids of those that can unlock the vault
   const trusted = system !== undefined && protectors.includes(system);
   const trust = useAction(async (engine, signal) => {
     await engine['vault.trustSystem']({ dir, trusted: !trusted }, signal);

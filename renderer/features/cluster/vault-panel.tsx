@@ -14,6 +14,7 @@ import { EraseKeysDialog, HandOverDialog, PassphraseDialog, type VaultDialogProp
 import { VaultKeyringButton } from './vault-keyring.tsx';
 
 type Status = Output<'vault.status'>;
+/** 'hand-over' copies the workspace for a new owner; 'forget' erases the keys. */
 type Dialog = 'passphrase' | 'unlock' | 'hand-over' | 'forget';
 
 const dialogs: Readonly<Record<Dialog, (props: VaultDialogProps) => ReactNode>> = {
@@ -47,6 +48,7 @@ function Vault({ dir, status, refetch }: { readonly dir: string; readonly status
   const messages = useMessages(clusterMessages);
   const language = useLanguage();
   const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
+  // 'plain' means unencrypted; `secrets` is a count; `protectors` are the keyrings that can also unlock the vault
   const { state, secrets, protectors, handedOver, erased } = status;
   const lock = useAction(async (engine, signal) => {
     await engine['vault.lock']({ dir }, signal);

@@ -8,6 +8,7 @@ import { useOpenDialog } from '../../store/use-cluster.tsx';
 export function CleanRemovedHostsButton({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
   const openDialog = useOpenDialog();
+  // 'cluster.left-before': the host still has this cluster's files, because it was unreachable when its node was removed
   const nodes = problems.flatMap(({ code, host }) => (code === 'cluster.left-before' ? (host ?? []) : []));
   const request = { operation: 'reset', nodes } as const;
   if (nodes.length === 0) return null;

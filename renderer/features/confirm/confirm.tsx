@@ -98,6 +98,7 @@ function PlanPreview() {
     async function* (engine, signal) {
       // the engine takes the bundle from the saved draft
       await store.getState().flush();
+      // `piecesOnly`: the last item does not repeat what was already streamed in chunks
       const input = { dir, spec: specText, accepted: [...accepted], language, piecesOnly: true };
       yield* assemblePlan(engine['plans.preview'](input, signal));
     },

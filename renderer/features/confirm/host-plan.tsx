@@ -26,6 +26,7 @@ export function HostPlan({ hosts }: { readonly hosts: NonEmptyGroup<HostSteps> }
   const [first] = hosts;
   const [selectedHost, setSelectedHost] = useState(names[0] ?? '');
   const steps = hosts.find(([{ host }]) => host === selectedHost) ?? first;
+  // a `satisfied` step is already up to date
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const satisfiedSteps = steps.filter(({ satisfied }) => satisfied);
   const [impact] = changesByHost(steps, language);

@@ -21,6 +21,7 @@ export const PlanSummary = memo(function PlanSummary({
 }) {
   const messages = useMessages(wizardMessages);
   const handoverLabels = useMessages(handoverMessages);
+  // a `satisfied` step is already up to date
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const masters = nodes.filter(({ roles }) => roles.includes('master')).length;
   const minutes = Math.max(1, Math.round(estimateDuration(pendingSteps) / 60_000));

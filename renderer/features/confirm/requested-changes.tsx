@@ -15,6 +15,7 @@ function settingLabel(path: string, language: Language): string {
   if (path === 'hardening') return networkMessages[language].hardening;
   const setting = findSetting(path, language);
   const isNested = /^(labels|applications)/.test(path);
+  // 'more' is the YAML field for settings without a field of their own
   return setting === undefined || setting.field === 'more' || isNested ? path : setting.label.join(' › ');
 }
 
@@ -46,7 +47,9 @@ export function RequestedChanges({ changes }: { readonly changes: readonly Pendi
   if (changes.length === 0) return null;
   const toCells = (change: PendingChange): readonly [what: string, before: string, after: string, refused?: string] => {
     if (change.kind === 'add-node') return [messages.addNode(change.node), '–', `${change.roles.join(', ')} · ${change.address}`];
+    // 'missing-row': a node of the cluster was deleted from the node table, which does not remove it
     if (change.kind === 'missing-row') return [messages.missingRow(change.node), change.node, '–', messages.removeInstead];
+    // `was` is the applied value and `wanted` the requested one, both as JSON
     const { path, node, was, wanted, applicable } = change;
     const what = `${settingLabel(path, language)}${node === undefined ? '' : ` · ${node}`}`;
     const cells = [what, formatValue(path, was, language), formatValue(path, wanted, language)] as const;

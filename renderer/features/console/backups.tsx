@@ -66,6 +66,7 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const applied = useCluster(({ record }) => record?.spec.backup);
+  // `unknown` lists the masters whose scheduled backups could not be read
   const { latest, unknown, overdue } = scheduled ?? {};
   return (
     <Panel
@@ -116,6 +117,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   const isOlderMinor = (version: string): boolean => minorOf(version) < currentMinor;
   const hasActions = mayRestore || backups.some(({ kubernetes }) => isOlderMinor(kubernetes));
+  // a `tested` backup passed a test restore; a `former` one is from a cluster that was since deleted or recreated
   return (
     <TablePanel
       title={messages.saved}

@@ -121,6 +121,7 @@ function MemberCells({ member }: { readonly member: MemberStatus }) {
       </>
     );
   const { dbSize, dbSizeInUse, quota } = member;
+  // `member.leads` is true for the etcd leader
   return (
     <>
       <td>{member.leads ? messages.leader : ''}</td>

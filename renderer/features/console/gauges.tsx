@@ -12,6 +12,7 @@ import { statusPageMessages } from '../../locales/status.ts';
 
 /** Summary cards: Ready nodes, the latest backup, the next certificate to expire, and the fullest etcd disk. */
 export function Gauges({ status }: { readonly status: ClusterStatus }) {
+  // `at` is when the status was read; `expires` is the next certificate to expire; `scheduled` has the masters' own backups
   const { at, expires, etcdDisks, hosts, nodes, scheduled } = status;
   const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
   const messages = useMessages(statusPageMessages);

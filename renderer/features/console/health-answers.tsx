@@ -14,6 +14,7 @@ import { StatusLabel } from './status-label.tsx';
  * rows.
  */
 export function HealthAnswers({ health, status }: { readonly health: HealthReport; readonly status: ClusterStatus }) {
+  // `tolerates` is how many masters may fail; `reboots` says for each host whether it recovers from a reboot (`comesBack`)
   const { works, masters, tolerates, reboots } = health;
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();

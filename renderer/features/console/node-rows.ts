@@ -2,6 +2,7 @@ import { faultsByHost, lostHosts } from '../../../shared/cluster/advice.ts';
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
 import { type ClusterStatus, type HostStatus, deriveDisplayState } from '../../../shared/cluster/status.ts';
 
+/** 'foreign' means that the host belongs to another cluster. */
 export type NodeState = 'ready' | 'not-ready' | 'unreachable' | 'not-joined' | 'foreign' | 'stopped' | 'unknown';
 
 /** A host together with its Node object. */

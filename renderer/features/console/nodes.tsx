@@ -30,6 +30,7 @@ export function NodeStatus() {
         <span className="buttons">
           <OperationButton
             disabled={isDown}
+            // a reboot request with no `nodes` reboots all of them
             buildRequest={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}
           >
             {messages.nodes.rebootAll}

@@ -51,6 +51,7 @@ export function Overview() {
       ]}
     />
   );
+  // link to the wizard's first step: the survey, or the choice of the bundle ('package')
   if (!hasDeploymentStarted(summary))
     return (
       <Screen
@@ -141,6 +142,7 @@ function StatusPanels({ status }: { readonly status: ClusterStatus }) {
       ? `${record.spec.endpoint.address}:${record.spec.endpoint.port}`
       : `${normalizeInput(draft.endpoint.address)}:${normalizeInput(draft.endpoint.port) || '6443'}`,
   );
+  // 'absent' means that no host has any part of the cluster
   const { kind } = status.state;
   const isShutDown = deriveDisplayState(status) === 'shut-down';
   const findings = !isShutDown && <Findings findings={status.health?.findings ?? []} />;

@@ -14,6 +14,7 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 /** A row lists at most this many nodes by name. */
 const maxListedHosts = 3;
 
+/** Whether a TLS listener was unreachable (no `protocol`), or accepts outdated protocols or ciphers. */
 const isWeak = ({ protocol, old: outdated }: ScannedListener): boolean => protocol === undefined || outdated.length > 0;
 
 /** Compares the nodes with the CIS benchmark, and lists what differs. */

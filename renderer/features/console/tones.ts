@@ -22,9 +22,12 @@ const tones: Readonly<Record<DisplayState, Tone>> = {
   'upgrade-paused': 'warn',
   'replacement-unfinished': 'warn',
   degraded: 'warn',
+  // the API servers refuse the masters' credentials
   'locked-out': 'bad',
   silent: 'bad',
+  // the masters belong to different clusters, or etcd's data is older than before
   split: 'bad',
+  // some hosts belong to another cluster
   foreign: 'bad',
 };
 

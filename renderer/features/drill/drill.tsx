@@ -41,6 +41,7 @@ export function Drill() {
   );
 }
 
+/** The optional last fault, which affects a whole host. For 'unplug' the operator cuts its power. */
 const hostFaults = ['none', 'reboot', 'unplug'] as const;
 
 function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly disabled: boolean }) {

@@ -25,8 +25,9 @@ export function Handbook() {
   const chapters = useMemo(() => loadChapters(language), [language]);
   const [query, setQuery] = useState('');
   const deferredQuery = useDeferredValue(query.trim());
-  // Results stay until the URL changes, including by the back button. The query is kept for the next search.
+  // The URL at which the search started: results stay until it changes, including by the back button. The query is kept.
   const [searchedAt, setSearchedAt] = useState<string | undefined>(undefined);
+  // incremented to scroll to the current section again
   const [scrollRequest, setScrollRequest] = useState(0);
   const handleNavigate = (target: string) => {
     setSearchedAt(undefined);

@@ -31,10 +31,10 @@ export function ExportForm({ dir, onExported }: { readonly dir: string; readonly
   });
   const needsPassphrase = includeKeys && passphrase === '';
   const isMismatch = passphrase !== confirmation;
-  const fault = passphrase === '' ? undefined : validateExportPassphrase(passphrase);
+  const passphraseError = passphrase === '' ? undefined : validateExportPassphrase(passphrase);
   const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    if (!needsPassphrase && !isMismatch && fault === undefined) exportZip.run();
+    if (!needsPassphrase && !isMismatch && passphraseError === undefined) exportZip.run();
   };
   return (
     <Panel title={messages.exportTitle}>
@@ -52,7 +52,7 @@ export function ExportForm({ dir, onExported }: { readonly dir: string; readonly
           required={includeKeys}
           autoComplete="new-password"
           value={passphrase}
-          error={fault && explainForUi(problem('export.passphrase', { fault }), language).expected}
+          error={passphraseError && explainForUi(problem('export.passphrase', { fault: passphraseError }), language).expected}
           onChange={(event) => setPassphrase(event.currentTarget.value)}
         />
         {passphrase !== '' && (
@@ -71,7 +71,7 @@ export function ExportForm({ dir, onExported }: { readonly dir: string; readonly
             type="submit"
             variant="default"
             loading={exportZip.busy}
-            disabled={needsPassphrase || isMismatch || fault !== undefined}
+            disabled={needsPassphrase || isMismatch || passphraseError !== undefined}
           >
             {messages.doExport}
           </Button>

@@ -10,7 +10,7 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 
-/** The add-ons, each with its one field of the draft. */
+/** The add-ons with one setting each: its `field` in the draft, its labels (`words`) and its default (`usual`). */
 const addOns = [
   { choice: localPath, field: 'volumes', words: localPath.fields['path'], usual: localPath.schema.shape.path.parse(undefined) },
   { choice: nfs, field: 'nfsExport', words: nfs.fields['export'], usual: '' },
@@ -22,6 +22,7 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
   const messages = useMessages(networkMessages);
   const language = useLanguage();
   const bundle = useCluster((state) => state.bundle);
+  // applications are the bundle's own manifests and charts
   const { applications: selected = [] } = draft;
   const bundledApplications = bundle.state === 'open' ? listBundledApplications(bundle.manifest) : [];
   const bundledAddOns = bundle.state === 'open' ? listBundledAddOns(bundle.manifest) : [];

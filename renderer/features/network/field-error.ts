@@ -54,6 +54,7 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
         param('component'),
       );
     case 'spec.directory-unfit': {
+      // the directory is emptied on reboot ('volatile'), belongs to the OS ('system'), or overlaps another data directory
       const reason = param('why');
       return reason === 'volatile' || reason === 'system' || reason === 'shared'
         ? messages.unfit[reason]

@@ -3,8 +3,11 @@ import type { Format } from '../../../shared/model/format.ts';
 
 /** Common mistakes in a typed value that can be explained better than by its expected format. */
 export type InputMistake =
+  // a URL scheme, path or port around an address
   | { readonly kind: 'extra-part'; readonly part: string }
+  // 'numbers' is a malformed IPv4 address; 'whole-disk' is the path `/`; 'dots' is a path with `.` or `..`
   | { readonly kind: 'ipv6' | 'no-prefix' | 'numbers' | 'capitals' | 'characters' | 'relative' | 'whole-disk' | 'dots' }
+  // a CIDR with host bits set, or a port range with the larger number first
   | { readonly kind: 'host-bits' | 'reversed'; readonly suggestion: string };
 
 /** Finds a common mistake in a value; undefined if there is none, so that the expected format is shown instead. */

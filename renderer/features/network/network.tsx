@@ -43,6 +43,7 @@ import { Hardening } from './hardening.tsx';
 import { CniPlugin } from './cni-plugin.tsx';
 import { endpointHostsKey } from '../../../shared/spec/endpoint-hosts.ts';
 
+/** 'host' keeps each host's own time settings; 'servers' means NTP servers. */
 const timeSources = ['host', 'servers', 'first-master'] as const;
 
 /** The screen for the endpoint, the networks, the directories and the time, with a diagram and checks while typing. */

@@ -19,6 +19,7 @@ import { PemFileButton, readPemFile } from './pem-file-button.tsx';
 import { useStoredSecrets } from '../../store/use-stored-secrets.ts';
 
 const kinds = registryDraft.shape.kind.options;
+/** How the registry is verified: with the hosts' trust store ('hosts'), with its own CA ('ca'), or not at all (plain HTTP). */
 const trusts = registryDraft.shape.trust.options;
 
 /** The props of a registry section: those of the form, the registry, and a function that updates it. */

@@ -16,6 +16,7 @@ export function useImmutableFieldProps(): (fieldPath: string) => ImmutableFieldP
   const isDeployed = useCluster(({ summary }) => summary.stands);
   return (fieldPath) => {
     const rule = findChangePolicy({ path: pathOfField(fieldPath), node: undefined });
+    // 'not-yet': Barque does not support changing this setting on an existing cluster
     return rule === 'never' || rule === 'not-yet'
       ? { description: messages.immutable, ...(isDeployed && { classNames: { input: 'fixed' } }) }
       : {};

@@ -8,6 +8,7 @@ import type { FieldProblems } from './field-problems.ts';
 import { SecretInput } from './secret-input.tsx';
 
 const authMethods = ['password', 'key', 'agent', 'keyboard-interactive'] as const;
+/** How to become root; 'none' if the user is root already. */
 const becomeMethods = ['none', 'sudo', 'su'] as const;
 type Auth = (typeof authMethods)[number];
 

@@ -21,6 +21,7 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
   const language = useLanguage();
   const host = useCluster((state) => state.hosts.get(name));
   if (host === undefined) return null;
+  // 'ssh.credential-refused': the login was not tried, because another host has refused the same credentials
   const loginSkipped = host.state === 'failed' ? host.problems.find((one) => one.code === 'ssh.credential-refused') : undefined;
   if (loginSkipped !== undefined)
     return (

@@ -44,6 +44,7 @@ export function NodeTable({
   const [invalidRoles, setInvalidRoles] = useState<readonly string[]>([]);
   // a link may lead to a column that is not shown
   const isWide = wide || cursor.at.column >= basicColumnCount;
+  // `survives` is the number of master failures that the cluster tolerates
   const quorum = draftQuorum(draft);
   const add = ({ nodes: rows, access, bastion, settings }: Imported) => {
     change((previous) => [...previous, ...rows]);

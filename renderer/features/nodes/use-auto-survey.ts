@@ -22,14 +22,15 @@ export function useAutoSurvey(
   const surveying = useCluster((state) => state.surveying);
   // The hosts of a deployed cluster are only contacted on request.
   const isNew = useCluster((state) => state.summary.run === undefined);
-  const ready = isNew && !surveying ? findConnectableNodes(nodes, hosts, errors, requiredSecrets, storedSecrets).join('\n') : '';
+  const connectableNames =
+    isNew && !surveying ? findConnectableNodes(nodes, hosts, errors, requiredSecrets, storedSecrets).join('\n') : '';
   const surveyRef = useRef(survey);
   useEffect(() => {
     surveyRef.current = survey;
   });
   useEffect(() => {
-    if (ready === '') return undefined;
-    const timer = setTimeout(() => surveyRef.current(ready.split('\n')), debounceMs);
+    if (connectableNames === '') return undefined;
+    const timer = setTimeout(() => surveyRef.current(connectableNames.split('\n')), debounceMs);
     return () => clearTimeout(timer);
-  }, [ready, nodes]);
+  }, [connectableNames, nodes]);
 }

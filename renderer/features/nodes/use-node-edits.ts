@@ -6,7 +6,7 @@ type Nodes = readonly NodeDraft[];
 /** The number of changes that can be undone. */
 const maxUndoSteps = 200;
 
-/** The rows of the table, and changes that can be undone. */
+/** The rows of the node table, with functions to edit them and to undo edits. */
 export interface NodeEdits {
   readonly nodes: Nodes;
   readonly change: (to: (nodes: Nodes) => Nodes) => void;

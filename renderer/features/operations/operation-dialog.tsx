@@ -42,6 +42,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const [activity, setActivity] = useState<keyof typeof messages.activities>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const [confirmation, setConfirmation] = useState('');
+  // the engine's calls take the operation's request as `order`
   const preview = useStream(
     `${attempt} ${JSON.stringify(request)}`,
     (engine, signal) => engine['operations.preview']({ dir, order: request }, signal),
@@ -62,6 +63,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const language = useLanguage();
   const { title, lead, confirm: confirmLabel } = operationDialogText(request, language);
   const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
+  // a field is a checkbox; one with `overrides` is a button instead, offered after a refusal with one of those problem codes
   const { fields = [], isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
   const values: Readonly<Record<string, unknown>> = request;
   const refusals = preview.state === 'failed' ? preview.problems.map(({ code }) => code) : [];

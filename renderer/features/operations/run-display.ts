@@ -5,6 +5,7 @@ export type NamedRun = RunName & { readonly operation: RunOperation };
 
 /** Infers a run's operation from the title of its first step: Barque's first release did not store the operation. */
 export function inferOperation(firstStep = ''): RunOperation {
+  // `unnamedRuns` lists the first-step titles that identify an operation; 'default' takes all other runs
   const found =
     allOperations.find(({ display }) => typeof display?.unnamedRuns === 'object' && display.unnamedRuns.includes(firstStep)) ??
     allOperations.find(({ display }) => display?.unnamedRuns === 'default');

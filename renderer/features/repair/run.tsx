@@ -8,7 +8,7 @@ import { repairDialogMessages } from './words.ts';
 
 export const repairRun: RunExtension = { FailureActions: RepairAgain };
 
-/** A repair plans from the hosts alone, so it is previewed and run again instead of resumed. */
+/** A repair is planned only from the hosts' current state, so it is previewed and run again instead of resumed. */
 function RepairAgain() {
   const messages = useMessages(repairDialogMessages);
   const { next } = useMessages(consoleMessages);

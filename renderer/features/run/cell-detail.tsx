@@ -24,6 +24,7 @@ export function CellDetail({
   const steps = stepsOf(state, cell.phase, cell.host);
   const active = steps.filter(({ status }) => status === 'running' || status === 'failed');
   const step = active[0] ?? steps.findLast(({ status }) => status !== 'waiting') ?? steps[0];
+  // 'satisfied' means that the step was already up to date
   const done = steps.filter(({ status }) => status === 'changed' || status === 'satisfied').length;
   return (
     <div className="cell-detail" id="cell-detail">

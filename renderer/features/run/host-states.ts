@@ -1,6 +1,7 @@
 import type { RunState, StepStatus } from '../../../shared/operations/run/state.ts';
 import type { DrawnState } from '../../../shared/reports/topology/cluster.ts';
 
+/** In order of precedence: a host shows the first state that any of its steps has. */
 const rank: readonly DrawnState[] = ['bad', 'busy', 'planned', 'good'];
 const stateByStatus: Readonly<Record<StepStatus, DrawnState>> = {
   failed: 'bad',

@@ -42,7 +42,7 @@ export const Matrix = memo(function Matrix({
   const messages = useMessages(runPageMessages);
   const language = useLanguage();
   const scroller = useRef<HTMLDivElement>(null);
-  const [movedTo, setFocus] = useState<Position | undefined>(undefined);
+  const [focusedCell, setFocus] = useState<Position | undefined>(undefined);
   const [hovered, setHovered] = useState<Position | undefined>(undefined);
   const state = useStore(store);
   const { phases, hosts } = state;
@@ -51,8 +51,8 @@ export const Matrix = memo(function Matrix({
     () => hosts.map((_, index) => index).filter((index) => filter === '' || hosts[index]?.includes(filter)),
     [hosts, filter],
   );
-  // Until the operator moves, the selected cell is described; a failed cell is selected automatically.
-  const position = movedTo ?? findPosition(selected);
+  // Until the operator moves the focus, the detail line describes the selected cell; a failed cell is selected automatically.
+  const position = focusedCell ?? findPosition(selected);
   // the filter may have hidden the row
   const focus = { ...position, row: Math.max(0, Math.min(position.row, hostIndexes.length - 1)) };
   const { rows, updateRows } = useVirtualRows(scroller, rowHeight);

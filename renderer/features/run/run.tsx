@@ -111,6 +111,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const control = useAction(async (engine, signal, call: 'runs.pause' | 'runs.continue' | 'runs.cancel') => {
     await engine[call]({ dir, run }, signal);
   });
+  // remembered for a second attempt: after a `*.not-named` problem, the operator confirms by typing the cluster's name
   const [resumeOptions, setResumeOptions] = useState<ResumeOptions>({});
   const resume = useAction(async (engine, _signal, skip: readonly string[], options: ResumeOptions = {}) => {
     const input = { ...(skip.length > 0 && { skip: [...skip] }), ...options };

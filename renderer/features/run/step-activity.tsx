@@ -50,6 +50,7 @@ export function StepProgress({
 }) {
   const messages = useMessages(runPageMessages);
   const language = useLanguage();
+  // `changing` names the resource that is being applied; `since` is when the current activity started
   const { progress, waitingFor, changing, lastOutput, since, lastEventAt } = step;
   const typicalMs = typicalStepMs(step.title);
   const expectedMs = typicalMs === undefined ? undefined : typicalMs / speed;

@@ -37,6 +37,7 @@ export function useRun(dir: string, run: string): FollowedRun {
   const [paused, setPaused] = useState(false);
   const [activity, setActivity] = useState<FollowedRun['activity']>(undefined);
   useEffect(() => () => queue.stop(), [queue]);
+  // `withEarlier` includes the steps that earlier attempts have finished
   const stream = useStream(
     `${dir} ${run}`,
     (engine, signal) => engine['runs.follow']({ dir, run, withEarlier: true }, signal),

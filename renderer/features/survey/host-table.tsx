@@ -100,7 +100,9 @@ const tones: Readonly<Record<PotentialConflict['what'], string>> = {
   runtime: 'warn',
   selinux: 'warn',
   swap: '',
+  // the host belongs to another cluster
   cluster: 'bad',
+  // files of an earlier installation
   leftovers: 'bad',
 };
 

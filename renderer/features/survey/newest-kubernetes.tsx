@@ -5,13 +5,14 @@ import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { surveyPageMessages } from '../../locales/survey.ts';
 
-/** More reasons are shown as a number. */
+/** The maximum number of reasons listed; the rest are only counted. */
 const maxReasons = 4;
 
 /** The newest version for all hosts, and what prevents a newer one. */
 export function NewestKubernetes({ newest: { version, next } }: { readonly newest: NewestSupported }) {
   const messages = useMessages(surveyPageMessages);
   const { limit } = surveyMessages[useLanguage()];
+  // `next` is the next newer minor version, with the host requirements that rule it out
   const limits = next?.blockers ?? [];
   return (
     <Panel title={messages.kubernetes}>

@@ -58,6 +58,7 @@ export function Survey() {
     edit((previous) => ({ ...previous, purpose: undefined }));
     forgetHosts([...hosts.keys()]);
     void flush().then(refresh);
+    // 'package' is the step that selects the bundle
     goTo({ page: 'cluster', dir, step: 'package' });
   };
   const cards = groupIdenticalFindings(survey.findings, []);

@@ -10,7 +10,7 @@ import { verifyPanelMessages } from './words.ts';
 
 export const verifyRun: RunExtension = { restart: (engine, input, signal) => engine['runs.verify'](input, signal) };
 
-/** Starts a run with every test of the cluster, which finds more than its status shows. */
+/** Starts a run of all health checks, which is more thorough than the polled status. */
 export function VerifyPanel() {
   const messages = useMessages(verifyPanelMessages);
   const store = useClusterStore();

@@ -37,6 +37,7 @@ export function Practice() {
   const start = useAction(async (engine, signal) => {
     const input = { masters: Number(masters), workers: Number(workers), speed: Number(speed) };
     const { dir } = await engine['practice.start'](input, signal);
+    // 'package' is the step that selects the bundle
     goTo({ page: 'cluster', dir, step: 'package' });
   });
   return (

@@ -20,6 +20,7 @@ export function continueRoute({ dir, stage, stands: isDeployed, condition }: Clu
     case 'survey':
       return { page: 'cluster', dir, step: 'survey' };
     case 'draft':
+      // 'package' is the step that selects the bundle
       return { page: 'cluster', dir, step: 'package' };
     case 'finished':
       return { page: 'cluster', dir };
@@ -147,6 +148,7 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
 /** The table cells with the results of the last health check. */
 function HealthCells({ health }: Pick<ClusterSummary, 'health'>) {
   const language = useLanguage();
+  // `backedUp` is the time of the last backup, and `expires` that of the next certificate expiry
   const { version, nodes, backedUp, expires } = health ?? {};
   const cells = [
     version,

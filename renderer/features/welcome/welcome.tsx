@@ -16,6 +16,7 @@ const refreshMs = 5000;
 /** The first screen: unfinished work, starting a deployment or practice, and the existing clusters. */
 export function Welcome() {
   const route = useRoute();
+  // a bundle that was opened with the application; a new cluster starts at the step that selects one ('package')
   const bundle = route.page === 'welcome' ? route.bundle : undefined;
   const messages = useMessages(welcomeMessages);
   const [listing, refetch] = useCall('clusters', (engine, signal) => engine['clusters.list']({}, signal));
