@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { arch } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
 
-/** The contents and warnings (`doubts`) of a bundle build, for the UI and for `--json`. */
+/** The contents and warnings (`doubts`) of a bundle build, for the UI and for `--json`. `unread` means charts that failed to render. */
 export const buildSummary = z.strictObject({
   contents: z
     .array(

@@ -109,12 +109,15 @@ export function findMissingPackages(
   const missing = [...platforms.values()].flatMap((host) => {
     const available = indexPackages(manifest, host);
     const bundledNames = [...new Set([...available.values()].map(({ name }) => name))];
-    return [
-      ...requestedPackageNames(manifest, choices, host),
-      ...selectOsPackages(manifest, choices, host).flatMap(({ needs = [] }) => needs),
-    ]
-      .filter((name) => !available.has(name))
-      .map((name) => ({ package: name, system: systemId(host), arch: host.arch, held: bundledNames }));
+    return (
+      [
+        ...requestedPackageNames(manifest, choices, host),
+        ...selectOsPackages(manifest, choices, host).flatMap(({ needs = [] }) => needs),
+      ]
+        .filter((name) => !available.has(name))
+        // `held`: the packages that the bundle does contain
+        .map((name) => ({ package: name, system: systemId(host), arch: host.arch, held: bundledNames }))
+    );
   });
   const distinct = new Map(missing.map((one) => [`${one.package} ${one.system} ${one.arch}`, one]));
   return [...distinct.values()].map((params) => problem('doctor.package-missing', params));

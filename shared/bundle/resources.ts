@@ -47,6 +47,7 @@ export const imagesResource = (bundle: BundleManifest, arch: Arch, names: readon
 /** The preflight checks normally report this first (preflight/bundle.ts); this covers plans that are built without them. */
 function throwPartMissing(bundle: BundleManifest, arch: Arch, part: string): never {
   const available = bundle.parts.map((p) => `${p.name} (${p.arch})`);
+  // `held`: the parts that the bundle does contain
   throw new ProblemError(problem('bundle.part-missing', { part, arch, held: available }));
 }
 

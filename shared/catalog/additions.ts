@@ -3,7 +3,7 @@ import data from './additions.json' with { type: 'json' };
 import { removal } from './removals.ts';
 
 /**
- * The feature gates, admission plugins and flags that a minor version's binaries are the first to list in their help. The first
+ * The feature gates, admission plugins and flags that each minor version adds, according to its `--help` output. The first
  * entry includes all older names. An entry has the same fields as one of removals.ts.
  */
 export const addition = removal.pick({ minor: true, gates: true, admissionPlugins: true, flags: true });

@@ -37,6 +37,7 @@ export function findVersionBlockers(
   release: Pick<Release, 'kernel' | 'cgroup'>,
   hosts: readonly HostCapabilities[],
 ): VersionBlocker[] {
+  // `onOlderKernel`: whether kubeadm refuses a kernel below the minimum, or only warns
   const { least: minKernel, below: onOlderKernel } = release.kernel;
   const oldest = onOlderKernel === 'refused' ? minKernel : oldestTolerated;
   return hosts.flatMap(({ name: host, kernel, cgroup }): VersionBlocker[] => [
@@ -62,9 +63,9 @@ export function findNewestSupported(
 }
 
 /** Whether a kernel is older than major.minor. An unreadable version counts as older, to be safe. */
-export function isOlderThan(kernel: string, least: string): boolean {
+export function isOlderThan(kernel: string, minimum: string): boolean {
   const [, major, minor] = /^(\d{1,4})\.(\d{1,4})/.exec(kernel)?.map(Number) ?? [];
-  const [leastMajor = 0, leastMinor = 0] = least.split('.').map(Number);
+  const [minMajor = 0, minMinor = 0] = minimum.split('.').map(Number);
   if (major === undefined || minor === undefined) return true;
-  return major < leastMajor || (major === leastMajor && minor < leastMinor);
+  return major < minMajor || (major === minMajor && minor < minMinor);
 }

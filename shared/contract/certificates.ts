@@ -8,6 +8,7 @@ import { host, path } from './scalars.ts';
 
 /** A certificate as it was found on a node or in the workspace (shared/cluster/certificates/inventory.ts explains the fields). */
 export const foundCertificate = z.strictObject({
+  // the node that stores it
   host: host.optional().describe('absent for one in the workspace'),
   path: z.string(),
   name: z.string().optional().describe('what the workspace calls the certificate that belongs there'),

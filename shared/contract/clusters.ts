@@ -20,6 +20,7 @@ export type Stage = z.infer<typeof stage>;
 /** A summary of a cluster's last health check. Values that it could not observe are absent. */
 export const lastCheck = z.strictObject({
   at: z.number().describe('milliseconds since the epoch'),
+  /** The overall health. */
   verdict: healthReport.shape.verdict,
   nodes: z.strictObject({ ready: z.int(), all: z.int() }).optional(),
   version: z.string().max(100).optional().describe('the oldest version of Kubernetes among the nodes'),
@@ -80,6 +81,7 @@ const savedBackup = z.strictObject({
   kubernetes: z.string(),
   nodes: z.int(),
   tested: z.boolean().describe('whether a test restore has served it'),
+  /** Whether the backup belongs to an earlier cluster of this workspace. */
   former: z.boolean().describe('whether it is of a cluster that was deleted or created anew'),
 });
 export type SavedBackup = z.infer<typeof savedBackup>;

@@ -8,6 +8,7 @@ import { host, nothing, path } from './scalars.ts';
 export const question = z.strictObject({
   id: z.string(),
   host,
+  /** The content of the prompt. */
   ask: z.discriminatedUnion('kind', [
     /** First connection: confirm the host key's fingerprint. */
     z.strictObject({ kind: z.literal('trust'), address: z.string(), fingerprint: z.string() }),

@@ -43,6 +43,7 @@ export const operations = {
     z.strictObject({
       dir: path,
       node: host,
+      /** The replacement host. */
       by: newHost,
       skipBackup: removeNodeRequest.shape.skipBackup,
     }),

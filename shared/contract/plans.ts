@@ -25,6 +25,7 @@ export const plannedStep = z.strictObject({
 });
 export type PlannedStep = z.infer<typeof plannedStep>;
 
+/** A result of a preflight check; `check` is the check's id. */
 export const finding = z.strictObject({
   check: z.string(),
   severity: z.enum(['warning', 'blocker']),

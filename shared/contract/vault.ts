@@ -17,6 +17,7 @@ export const vault = {
       system: z.string().optional(),
       /** `at` is ISO 8601, `by` is `user@machine`. */
       handedOver: z.array(z.strictObject({ at: z.string(), by: z.string(), to: z.string(), secrets: z.int() })),
+      /** When and by whom the keys were erased, with the numbers of secrets and files. */
       erased: z.strictObject({ at: z.string(), by: z.string(), secrets: z.int(), files: z.int() }).optional(),
     }),
   ),

@@ -22,6 +22,7 @@ const id = z.int().min(0);
 
 /** Messages from the UI. Only their envelope is checked here: `input` is checked with the schema of its `name`. */
 export const fromRenderer = z.discriminatedUnion('type', [
+  /** Opens a request: the call or stream `name`. */
   z.strictObject({ type: z.literal('ask'), id, name: z.string().max(64), input: z.unknown() }),
   /** Acknowledges one item of a stream, so that one more may be sent. */
   z.strictObject({ type: z.literal('took'), id }),

@@ -16,6 +16,7 @@ export const auditSpace: Check = {
       ? []
       : masters.flatMap(({ name, identity, facts }) => {
           const mount = findMount(auditLog.directory, facts.mounts);
+          // only existing nodes have a recorded identity
           const isExistingNode = identity !== undefined;
           const hasLog = isExistingNode && applied?.hardening === 'strict';
           if (hasLog || mount === undefined || mount.freeBytes >= needed * gb) return [];

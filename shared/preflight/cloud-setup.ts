@@ -15,6 +15,7 @@ export const cloudSetup: HostCheck = {
   run: ({ nodes }) =>
     nodes.flatMap(({ name: host, identity, facts: { present: existingPaths } }) => {
       const units = links.filter((link) => existingPaths.includes(link)).map((link) => link.slice(link.lastIndexOf('/') + 1));
+      // only existing nodes have a recorded identity
       const isNewNode = identity === undefined;
       return isNewNode && units.length > 0 ? [warning(problem('check.cloud-setup', { units }, { host }))] : [];
     }),

@@ -7,6 +7,7 @@ const maxPairs = 50;
 
 const listFlows = (gaps: readonly Gap[]) => [...new Set(gaps.map(({ flow }) => flow))];
 
+/** Formats node pairs as `a → b`. A gap is a failed or untested connection; `found` is a wrongly resolved address. */
 function formatPairs(gaps: readonly Gap[]): string[] {
   const all = [
     ...new Set(gaps.flatMap(({ from, to, found }) => to.map((one) => `${from} → ${one}${found ? ` (${found})` : ''}`))),
@@ -16,6 +17,7 @@ function formatPairs(gaps: readonly Gap[]): string[] {
 
 function failureFinding(flow: string, between: readonly string[]) {
   const [kind, size] = flow.split(' ');
+  // a node's host name resolves to a wrong address
   if (kind === 'name') return warning(problem('check.name-elsewhere', { between }));
   if (kind === 'MTU') return warning(problem('check.large-packets', { bytes: Number(size), between }));
   // the other protocols are answered by ICMP, which some networks drop

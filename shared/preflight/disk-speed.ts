@@ -13,6 +13,7 @@ export const diskSpeed: HostCheck = {
   name: { en: "Speed of etcd's disk", zh: 'etcd 磁盘速度' },
   run: ({ masters }) =>
     masters.flatMap(({ name: host, storage, facts: { syncMs: ms = 0 } }) =>
+      // `syncMs`: the mean latency of a synced write; `mostMs`: its limit
       ms > maxSyncMs ? [warning(problem('check.slow-disk', { path: storage.etcd, ms, mostMs: maxSyncMs }, { host }))] : [],
     ),
 };

@@ -34,6 +34,7 @@ export const hostnames: HostCheck = {
         .filter((node) => !isValidHostname(node.hostname))
         .map((node) => refusal(problem('check.hostname-invalid', { hostname: node.hostname }, { host: node.name }))),
       ...nodes
+        // only existing nodes have a recorded identity
         .filter((node) => node.identity === undefined && isValidHostname(node.hostname) && !duplicateNodes.has(node))
         .flatMap((node) => {
           const by = findNameConflict(site, node);

@@ -10,6 +10,7 @@ export const iptables: HostCheck = {
   run: ({ nodes }) =>
     nodes.flatMap(({ name: host, facts }) => {
       if (facts.iptables === undefined) return [];
+      // `hiddenDrops`: the number of DROP rules and policies in the other back end
       const { version, backEnd: used, hiddenDrops: drops } = facts.iptables;
       const other = used === 'nft' ? 'legacy' : 'nft';
       return [

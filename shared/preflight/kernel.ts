@@ -18,8 +18,10 @@ export const kernel: HostCheck = {
   run: (site) => {
     const { spec, cluster, nodes } = site;
     const { version: kubernetes } = spec.kubernetes;
+    // `least`: kubeadm's minimum kernel version; `below`: whether it refuses an older one or warns
     const rule = findRelease(kubernetes)?.kernel;
     const hosts = nodes.map(({ name, facts }) => ({ name, kernel: facts.kernel, cgroup: facts.cgroup }));
+    // the newest Kubernetes version that all hosts can run; `-` if there is none
     const newest = findNewestSupported(effectiveCapabilities(spec, hosts)).version ?? '-';
     const checkVersion = (node: SiteNode) => {
       const found = node.facts.kernel;

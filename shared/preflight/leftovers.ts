@@ -34,6 +34,7 @@ export const leftovers: HostCheck = {
   needs: { paths: [...leftoverPaths, ...etcdKeys], data: (storage) => [...dataPaths(storage), ...prunedPaths(storage)] },
   run: ({ cluster, nodes, spec, members }) =>
     nodes.flatMap((node) => {
+      // `facts.cluster`: the cluster uid in the host's marker file; `facts.present`: the probed paths that exist
       if (node.facts.cluster === cluster) {
         // a host with this cluster's uid that is not a member was unreachable when it was removed, so it was not cleaned up
         const paths = members?.has(node.name) === false ? leftoverPaths.filter((path) => node.facts.present.includes(path)) : [];

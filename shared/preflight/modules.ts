@@ -31,6 +31,7 @@ export const modules: HostCheck = {
       const { kernel } = facts;
       const modulesPackage = kernelModulesPackage(facts);
       const packages = modulesPackage === undefined ? defaultPackages.map((name) => `${name}-${kernel}`) : [modulesPackage];
+      // the entry to add to the spec's `packages`
       const choice = modulesPackage === undefined ? {} : { choice: `${systemId(facts)}/${modulesPackage}` };
       return [refusal(problem('check.modules', { missing, kernel, packages, ...choice }, { host }))];
     }),

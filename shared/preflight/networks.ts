@@ -50,6 +50,7 @@ export const networks: HostCheck = {
       ).map(blocker),
     ),
   fix: (problems, { network }, facts) => {
+    // suggests the first candidate subnet that overlaps nothing
     const hostSubnets = [...facts.values()].flatMap(({ cards: nics }) =>
       nics.flatMap(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
     );

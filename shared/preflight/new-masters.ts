@@ -14,6 +14,7 @@ export const newMasters: Check = {
     if (joining.length === 0) return [];
     return [
       ...(masters.length - joining.length === 1 ? [warning(problem('check.second-master', {}))] : []),
+      // the new masters must be added to the external load balancer
       ...(balancer === undefined
         ? []
         : [warning(problem('check.balancer-to-tell', { masters: joining.map(({ nodeAddress }) => nodeAddress), balancer }))]),

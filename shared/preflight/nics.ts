@@ -14,6 +14,7 @@ export const nics: HostCheck = {
             'check.node-address',
             {
               address: node.nodeAddress,
+              // `card`: the NIC that the spec names; `cards`: the host's NICs
               card: node.interface ?? '',
               cards: node.facts.cards.flatMap((nic) => nic.addresses.map((a) => `${nic.name} ${a.address}/${a.prefix}`)),
             },

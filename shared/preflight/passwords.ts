@@ -1,7 +1,8 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-const leastDays = 14;
+/** Warn if fewer days than this remain. */
+const minDays = 14;
 
 /** Warns if the password of the SSH user or of root is about to expire. */
 export const passwords: HostCheck = {
@@ -10,7 +11,7 @@ export const passwords: HostCheck = {
   run: ({ nodes }) =>
     nodes.flatMap(({ name: host, facts: { expiring = [] } }) =>
       expiring
-        .filter(({ days }) => days < leastDays)
-        .map((one) => warning(problem('check.password-expires', { ...one, leastDays }, { host }))),
+        .filter(({ days }) => days < minDays)
+        .map((one) => warning(problem('check.password-expires', { ...one, leastDays: minDays }, { host }))),
     ),
 };

@@ -25,6 +25,7 @@ export const podRoutes: HostCheck = {
     const isFirewallUnmanaged = spec.firewall === 'leave';
     const rejecting = nodes.filter(({ facts }) => isFirewallUnmanaged && facts.firewalls.includes('firewalld'));
     return [
+      // `always`: the CNI has no overlay to fall back on between subnets
       ...(routed === 'always' && spansSubnets
         ? [
             refusal(

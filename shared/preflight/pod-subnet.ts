@@ -19,6 +19,7 @@ export const podSubnet: Check = {
     const { file } = plugin;
     // the bundle check reports a missing or invalid manifest
     if (checkManifest({ bundle }, { file, changes: () => [] }).length > 0) return [];
+    // `at`: where the manifest has the CIDR; `use`: an IP pool, or Flannel's network
     return findPodRanges(readManifestObjects(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
       const mismatch = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });
       if (use === 'pool') return covers(subnet, cidr) ? [] : [blocker(mismatch)];

@@ -11,9 +11,13 @@ const severity: Readonly<Record<Exclude<RegistryAnswer['outcome'], 'served'>, ty
   {
     unreachable: blocker,
     untrusted: blocker,
+    // the credentials were rejected
     login: blocker,
+    // the project does not exist
     project: blocker,
+    // the account may not push
     denied: warning,
+    // the pulled image differs from the pushed one
     corrupt: blocker,
     // the registry was not tested
     'not-asked': warning,

@@ -14,6 +14,7 @@ export const requirements: HostCheck = {
       return [
         ...(isNew ? checkVersionRequirements(component, spec.kubernetes.version).map((unmet) => severity(unmet)) : []),
         ...nodes
+          // only existing nodes have a recorded identity
           .filter(({ identity }) => isNew || identity === undefined)
           .flatMap(({ name, facts }) => checkHostRequirements(component, { ...facts, name }))
           .map(refusal),

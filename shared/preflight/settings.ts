@@ -30,6 +30,7 @@ export const settings: Check = {
       // while the backend changes, pods on different nodes cannot reach each other
       ...(changed.has('network.plugin.backend') ? [warning(problem('check.pods-apart', {}))] : []),
       ...(changed.has('network.plugin.port') ? checkVxlanPort(site) : []),
+      // the new validity applies only from the next renewal
       ...(changed.has('certificates.validity.leaves') ? [warning(problem('check.validity-later', { days: leaves }))] : []),
     ];
   },
@@ -44,6 +45,7 @@ function checkVxlanPort({ spec, nodes, previousSpecs }: Site): ReturnType<Check[
   return [
     warning(problem('check.vxlan-port-changes', { port })),
     ...nodes
+      // only existing nodes have a recorded identity
       .filter(({ identity }) => identity !== undefined && !wasUsedByCni)
       .filter(({ facts }) => facts.listeners.some((one) => one.protocol === 'udp' && one.port === port))
       .map(({ name: host }) => refusal(problem('check.port-taken', taken, { host }))),

@@ -13,6 +13,7 @@ export const time: Check = {
   needs: { paths: timePaths },
   appliesTo: ({ spec }) => spec.time.source !== 'host',
   run: ({ spec, bundle, nodes, bootstrapMaster }) => {
+    // `host`: the hosts keep their own time configuration
     if (spec.time.source === 'host') return [];
     const { source } = spec.time;
     return (

@@ -17,6 +17,7 @@ export const vxlan: HostCheck = {
   run: ({ spec, nodes }) => {
     const { vxlanPort } = resolveNetwork(spec.network.plugin);
     if (vxlanPort === undefined) return [];
+    // only existing nodes have a recorded identity
     const newNodes = nodes.filter(({ identity }) => identity === undefined);
     const { kind: network } = spec.network.plugin;
     return [

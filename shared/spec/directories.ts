@@ -29,12 +29,12 @@ export function checkDataDirectories(spec: ClusterSpec): Problem[] {
 }
 
 function checkLocation([path, directory]: DirectorySetting): Problem[] {
-  const why = isWithinAny(directory, volatileDirectories)
+  const reason = isWithinAny(directory, volatileDirectories)
     ? 'volatile'
     : isWithinAny(directory, systemDirectories)
       ? 'system'
       : undefined;
-  return why === undefined ? [] : [problem('spec.directory-unfit', { path, directory, why })];
+  return reason === undefined ? [] : [problem('spec.directory-unfit', { path, directory, why: reason })];
 }
 
 /** Reports the configured directories that equal, contain or are inside another data directory of the node. */

@@ -34,7 +34,7 @@ export const endpointHostAddresses = (spec: HostsSetting): string[] => listedEnd
 /** A host's name in steps, problems and the status. */
 export const endpointHostName = (kind: EndpointId, address: string): string => `${kind}-${address.replaceAll('.', '-')}`;
 
-/** The declaration of a host, by its name: a status has no spec, and a former host may belong to an earlier kind of endpoint. */
+/** Finds a host's declaration by its name prefix: callers may have no spec, and a removed host may belong to an earlier endpoint kind. */
 export const declarationOfHost = (name: string): DeclaredHosts =>
   declaredHosts.find(({ kind }) => name.startsWith(`${kind}-`)) ?? declaredHosts[0];
 

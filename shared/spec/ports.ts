@@ -2,6 +2,7 @@ import { resolveApplication, resolveEndpoint, resolveNetwork, resolveRegistry } 
 import type { Clients, Port } from '../components/component.ts';
 import type { ClusterSpec, Role } from './cluster-spec.ts';
 
+// `who`: the sources that connect to a port; `why`: its purpose, shown to users
 const apiClients: Clients = {
   who: ['anybody'],
   why: { en: 'the Kubernetes API: nodes, pods and kubectl', zh: 'Kubernetes API：节点、Pod 与 kubectl' },

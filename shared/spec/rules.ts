@@ -310,6 +310,7 @@ function checkAutoRenewal({ kubernetes: { version }, certificates, hardening }: 
   );
 }
 
+/** With stacked etcd, every master must use the cluster-wide data directory (`others`). */
 function checkStackedEtcdPath(spec: ClusterSpec): Problem[] {
   if (spec.etcd.topology !== 'stacked') return [];
   const others = resolveStorage(spec).etcd;

@@ -1,7 +1,8 @@
 import { digest } from '../../model/scalars.ts';
 import type { Capability, Relation, RepositoryPackage } from './resolve.ts';
 
-// Facts: https://wiki.debian.org/DebianRepository/Format, deb822(5), Debian Policy 7.1
+// Parses the metadata of Debian repositories.
+// References: https://wiki.debian.org/DebianRepository/Format, deb822(5), Debian Policy 7.1
 
 /** Parses deb822 paragraphs; a line that begins with a space continues the previous field. */
 function* parseParagraphs(text: string): Generator<ReadonlyMap<string, string>> {

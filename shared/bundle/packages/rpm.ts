@@ -4,7 +4,8 @@ import { digest } from '../../model/scalars.ts';
 import { isSafeRelativePath } from './debian.ts';
 import type { Capability, Relation, RepositoryPackage } from './resolve.ts';
 
-// Facts: createrepo_c's repomd.xml and primary.xml, https://rpm-software-management.github.io/rpm/manual/dependencies.html
+// Parses the metadata of RPM repositories.
+// References: createrepo_c's repomd.xml and primary.xml, https://rpm-software-management.github.io/rpm/manual/dependencies.html
 
 /**
  * A parser that gives repeated and single elements in the same form; attribute names begin with `@`, and only XML's own entities

@@ -38,6 +38,7 @@ export const bundleApplicationProblems = {
       remedies: ['更正该行或其附近的内容', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
     }),
   }),
+  // `most`: the size limit in bytes
   'build.manifest-too-large': kind<{ path: string; size: number; most: number }>({
     retry: false,
     en: (p) => ({
@@ -56,6 +57,7 @@ export const bundleApplicationProblems = {
       remedies: ['单个文件过大时，请在 --- 处拆分；也可以改用 Helm chart', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
     }),
   }),
+  // `where`: the location of the error
   'build.chart-invalid': kind<{ path: string; where: string; reason: string }>({
     retry: false,
     en: (p) => ({
@@ -92,6 +94,7 @@ export const bundleApplicationProblems = {
       remedies: ['重命名其中一个文件', '同一个 chart 只提供一个版本'],
     }),
   }),
+  // a manifest or chart (`source`) mentions images outside its pod specs
   'build.image-candidates': kind<{ source: string; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -166,6 +169,7 @@ export const bundleApplicationProblems = {
       ],
     }),
   }),
+  // a chart's pods have imagePullPolicy: Always
   'build.chart-pulls': kind<{ chart: string; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -181,6 +185,7 @@ export const bundleApplicationProblems = {
       remedies: ['在配置中该 chart 的 values 里把拉取策略设为 IfNotPresent'],
     }),
   }),
+  // custom resources or ConfigMaps set imagePullPolicy: Always for an operator's pods
   'build.resource-pulls': kind<{ source: string; objects: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -241,6 +246,7 @@ export const bundleApplicationProblems = {
       remedies: ['把文件另存为 UTF-8，重新制作'],
     }),
   }),
+  // not treated as a manifest; `why` is `name` if only the file extension is wrong
   'build.plain-file': kind<{ file: string; why: string }>({
     retry: false,
     en: (p) => ({

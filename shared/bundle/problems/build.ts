@@ -67,6 +67,7 @@ export const bundleBuildProblems = {
       ],
     }),
   }),
+  // a binary from a plain HTTP mirror has no trusted checksum
   'build.mirror-unproven': kind<{ url: string; program: string; version: string; checksum?: string }>({
     retry: false,
     en: (p) => ({
@@ -94,6 +95,7 @@ export const bundleBuildProblems = {
       ],
     }),
   }),
+  // the catalogue pins no digest for these binaries
   'build.unpinned': kind<{ programs: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -226,6 +228,7 @@ export const bundleBuildProblems = {
       ],
     }),
   }),
+  // another build is in progress
   'build.going-on': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
@@ -256,6 +259,7 @@ export const bundleBuildProblems = {
       remedies: ['指定一个：deb 网址 发行版 组件...，rpm 网址，或 ISO 映像的路径（文件.iso）'],
     }),
   }),
+  // the repository string cannot be parsed
   'build.repository-unclear': kind<{ text: string }>({
     retry: false,
     en: (p) => ({
@@ -271,6 +275,7 @@ export const bundleBuildProblems = {
       remedies: ['按此格式填写，例如：deb https://deb.example.com/debian bookworm main'],
     }),
   }),
+  // an unexpected internal error
   'build.defect': kind<{ reason: string }>({
     retry: true,
     en: (p) => ({
@@ -286,6 +291,7 @@ export const bundleBuildProblems = {
       remedies: ['重试：已下载的内容会保留', '否则这是 Barque 的缺陷，请反馈'],
     }),
   }),
+  // authentication failed; `known` is `yes` if credentials are configured for the host
   'build.login': kind<{ host: string; known: string }>({
     retry: false,
     en: (p) => ({
@@ -341,6 +347,7 @@ export const bundleBuildProblems = {
       remedies: ['检查该地址提供的内容', mirrorRemedy.zh],
     }),
   }),
+  // `held`: the platforms that the image is published for
   'build.no-platform': kind<{ image: string; arch: string; held: readonly string[] }>({
     retry: false,
     en: (p) => ({

@@ -8,7 +8,7 @@ const copyAgain = {
   zh: '从制作处重新拷贝离线包，并比对两份拷贝',
 };
 
-/** Why something is not a bundle: the path is empty, a file is missing, or Barque did not write it. */
+/** Why something is not a bundle: the path is empty, a file is missing (`lacks`), or Barque did not write it (`foreign`). */
 export type NoBundle = 'nothing-there' | 'lacks' | 'foreign';
 const noBundleReasons = {
   'nothing-there': { en: 'there is nothing', zh: '不存在' },
@@ -42,6 +42,7 @@ export const bundleProblems = {
       remedies: [{ cli: '选择带入现场的文件或目录（命令行中为 --bundle）', window: '选择带入现场的文件或文件夹' }, copyAgain.zh],
     }),
   }),
+  // `lies`: some entries of `folder`; `others`: the number of entries that are not listed
   'bundle.missing': kind<{ path: string; folder: string; lies: readonly string[]; others: number }>({
     retry: true,
     en: (p) => ({
@@ -96,6 +97,7 @@ export const bundleProblems = {
       remedies: ['如果文件已分卷，请将所有分卷（.001、.002 等）放在同一目录', copyAgain.zh],
     }),
   }),
+  // `at`: the byte offset of the first unexpected content
   'bundle.not-canonical': kind<{ path: string; at: number }>({
     retry: false,
     en: (p) => ({
@@ -234,6 +236,7 @@ export const bundleProblems = {
       remedies: [copyAgain.zh, '如果再次出现，请更换存储介质'],
     }),
   }),
+  // a decompressed binary differs from its manifest entry
   'bundle.program-wrong': kind<{ path: string; part: string; expected: string; found: string }>({
     retry: false,
     en: (p) => ({
@@ -264,6 +267,7 @@ export const bundleProblems = {
       remedies: ['不要使用该离线包：其清单有误', '重新制作离线包'],
     }),
   }),
+  // `wanted`: the spec's Kubernetes version; `held`: the bundle's
   'bundle.version-missing': kind<{ wanted: string; held: string }>({
     retry: false,
     en: (p) => ({
@@ -279,6 +283,7 @@ export const bundleProblems = {
       remedies: [`将配置中的 kubernetes.version 改为 ${p.held}`, `使用为 ${p.wanted} 制作的离线包`],
     }),
   }),
+  // `held`: the parts that the bundle does contain
   'bundle.part-missing': kind<{ part: string; arch: string; held: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -294,6 +299,7 @@ export const bundleProblems = {
       remedies: [`重新制作离线包，并包含 ${p.arch} 架构的 ${p.part}`],
     }),
   }),
+  // a Kubernetes manifest is missing; `held`: those that the bundle does contain
   'bundle.manifest-lacking': kind<{ file: string; held: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -312,6 +318,7 @@ export const bundleProblems = {
       remedies: ['如为 Pod 网络或附加组件，请重新制作包含它的离线包', `如为自备清单，请在制作离线包时加入文件 ${p.file}`],
     }),
   }),
+  // a Kubernetes manifest cannot be patched; `lacks`: the missing object or field
   'bundle.manifest-unfit': kind<{ file: string; lacks: string }>({
     retry: false,
     en: (p) => ({

@@ -56,6 +56,7 @@ export const repositoryProblems = {
       remedies: ['将其 SHA-256 与发布值比对', '重新下载或拷贝'],
     }),
   }),
+  // the ISO image cannot be verified; `lacks`: the missing signed metadata
   'build.iso-unproven': kind<{ path: string; lacks: string }>({
     retry: false,
     en: (p) => ({
@@ -81,6 +82,7 @@ export const repositoryProblems = {
       ],
     }),
   }),
+  // checksum mismatch; `given`: the number of checksums that were supplied
   'build.iso-other': kind<{ path: string; found: string; given: number }>({
     retry: false,
     en: (p) => ({
@@ -111,6 +113,7 @@ export const repositoryProblems = {
       remedies: ['请使用 DVD 映像，而不是网络安装介质'],
     }),
   }),
+  // a file is missing from the ISO image
   'build.iso-lacks': kind<{ path: string; file: string }>({
     retry: false,
     en: (p) => ({

@@ -45,6 +45,7 @@ export const bundleSignatureProblems = {
       ],
     }),
   }),
+  // `keys`: the bundle's signers; `trusted`: the number of trusted keys
   'bundle.untrusted': kind<{ path: string; keys: readonly string[]; trusted: number }>({
     retry: false,
     en: (p) => ({

@@ -6,7 +6,7 @@ import type { SiteNode, SurveyedSite } from '../../cluster/site.ts';
 /** One connectivity test from a node to another. */
 export interface Attempt {
   readonly kind: Flow['protocol'] | 'mtu' | 'name';
-  /** The port, the size or the name; empty for an IP protocol. */
+  /** The port, the packet size (`mtu`) or the host name to resolve (`name`); empty for an IP protocol such as VRRP. */
   readonly what: string;
   readonly to: SiteNode;
 }

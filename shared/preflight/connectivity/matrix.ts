@@ -40,6 +40,7 @@ export function buildConnectivityMatrix({ nodes, gaps }: ConnectivityCheck, lang
     const seconds = Math.round(from.clockMs / 100) / 10;
     return { from: from.name, cells, clock: `${seconds > 0 ? '+' : ''}${seconds.toFixed(1)} s` };
   });
+  // `found`: the wrong address that a host name resolved to
   const formatResult = ({ outcome, found }: Gap) =>
     outcome !== 'failed'
       ? labels.notTried(notTriedReasons[outcome][language])

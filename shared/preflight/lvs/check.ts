@@ -45,6 +45,7 @@ export const lvsCheck: Check = {
   },
 };
 
+/** Reports a director that belongs to another cluster, is a Kubernetes node, or already has IPVS services. */
 function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHost): Problem[] {
   const { facts, probeOutput: table = '', name: host } = director;
   if (facts.cluster !== undefined && facts.cluster !== cluster)
@@ -59,6 +60,7 @@ function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHo
   return hasOtherServices ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];
 }
 
+/** Reports missing prerequisites. `probeOutput` is the host's IPVS table; undefined without the ip_vs module. */
 function checkRequirements({ facts: { programs, systemd }, probeOutput, name: host }: EndpointHost): Problem[] {
   const requirements: readonly (readonly [DirectorNeed, boolean])[] = [
     ['systemd', systemd],

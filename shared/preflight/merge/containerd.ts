@@ -28,8 +28,9 @@ function pathInVersion3(key: string): string {
   return mergePath(['containerd', 'plugins', plugin, key]);
 }
 
-const ignored = (keys: Keys, instead: string): Fault => ({
-  problem: problem('check.merge-containerd', { path: mergePath(['containerd', ...keys]), instead }),
+/** A warning about a key that containerd ignores. @param correctPath the correct path; empty if there is none */
+const ignoredKeyFault = (keys: Keys, correctPath: string): Fault => ({
+  problem: problem('check.merge-containerd', { path: mergePath(['containerd', ...keys]), instead: correctPath }),
   isFatal: false,
 });
 
@@ -39,11 +40,11 @@ function findMisplacedKeys(plugin: string, settings: Json): Fault[] {
   return nonNullEntries(settings).flatMap(([key, value]) => {
     const keys = ['plugins', plugin, key];
     const moved = key === 'containerd' ? nonNullEntries(value).filter(([inner]) => imageKeys.test(inner)) : [];
-    const inner = moved.map(([name]) => ignored([...keys, name], pathInVersion3(name)));
+    const inner = moved.map(([name]) => ignoredKeyFault([...keys, name], pathInVersion3(name)));
     const isKnown = key === 'sandbox_image' || key === 'containerd' || imageKeys.test(key) || serverKeys.test(key);
     const isElsewhere = (isVersion2Plugin || isKnown) && pathInVersion3(key) !== mergePath(['containerd', ...keys]);
     const hasMore = key !== 'containerd' || moved.length < nonNullEntries(value).length;
-    return [...inner, ...(isElsewhere && hasMore ? [ignored(keys, pathInVersion3(key))] : [])];
+    return [...inner, ...(isElsewhere && hasMore ? [ignoredKeyFault(keys, pathInVersion3(key))] : [])];
   });
 }
 
@@ -53,10 +54,10 @@ export function containerdFaults(subject: MergeInput): Fault[] {
   const unknownKeys = nonNullEntries(overrides).filter(([key]) => !topLevel.test(key));
   const pluginFaults = nonNullEntries(overrides['plugins']).flatMap(([plugin, settings]) => {
     if (['cri', serverPlugin, imagesPlugin, runtimePlugin].includes(plugin)) return findMisplacedKeys(plugin, settings);
-    return plugin.includes('.') ? [] : [ignored(['plugins', plugin], '')];
+    return plugin.includes('.') ? [] : [ignoredKeyFault(['plugins', plugin], '')];
   });
   return [
-    ...unknownKeys.map(([key]) => ignored([key], '')),
+    ...unknownKeys.map(([key]) => ignoredKeyFault([key], '')),
     ...pluginFaults,
     ...disabledCri(overrides),
     ...cgroupDriverFaults(subject),

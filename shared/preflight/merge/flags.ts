@@ -103,12 +103,14 @@ export function flagFaults({ spec }: MergeInput): Fault[] {
 
 const history: readonly Removal[] = [earlyRemovals, ...removals];
 
-function removed(kind: MergeOption, name: string, configPath: string, since: number): Fault {
+/** A fatal fault for an option that Kubernetes has removed; `instead` is its replacement, if any. */
+function removedOptionFault(kind: MergeOption, name: string, configPath: string, since: number): Fault {
   const found = { path: `merge.kubeadm.${configPath}`, kind, name, version: `1.${since}`, instead: successors.get(name) ?? '' };
   return { problem: problem('check.merge-removed', found), isFatal: true };
 }
 
-function unknown(kind: MergeOption, name: string, configPath: string, version: number, instead = ''): Fault {
+/** A warning about an option that the catalogue does not list. @param instead a similar valid name */
+function unknownOptionFault(kind: MergeOption, name: string, configPath: string, version: number, instead = ''): Fault {
   const found = { path: `merge.kubeadm.${configPath}`, kind, name: name.slice(0, 80), version: `1.${version}`, instead };
   return { problem: problem('check.merge-unknown', found), isFatal: false };
 }
@@ -116,10 +118,10 @@ function unknown(kind: MergeOption, name: string, configPath: string, version: n
 function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: string, version: number): Fault[] {
   const past = history.filter((entry) => entry.minor <= version);
   const removal = past.find((entry) => namesIn(entry).includes(name));
-  if (removal) return [removed(kind, name, configPath, removal.minor)];
+  if (removal) return [removedOptionFault(kind, name, configPath, removal.minor)];
   const opposite = /^(true|t|1)$/i.test(value) ? 'false' : /^(false|f|0)$/i.test(value) ? 'true' : undefined;
   const lock = opposite && past.find(({ lockedGates }) => lockedGates[opposite].includes(name));
-  if (lock) return [removed('locked-gate', name, configPath, lock.minor)];
+  if (lock) return [removedOptionFault('locked-gate', name, configPath, lock.minor)];
   const added = additions.find((entry) => namesIn(entry).includes(name));
   // the help lists no gate that is generally available, and the additions may end before the removals
   const isMentioned = history.some((entry) =>
@@ -127,7 +129,7 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: st
   );
   if (added ? added.minor <= Math.max(version, earlyRemovals.minor) : isMentioned) return [];
   const similar = added ? undefined : findNearestWord(name, additions.flatMap(namesIn));
-  return [unknown(kind, name, configPath, version, similar)];
+  return [unknownOptionFault(kind, name, configPath, version, similar)];
 }
 
 /** kubeadm has its own feature gates, and fails on those of Kubernetes, which older guides put there. */
@@ -138,9 +140,9 @@ function kubeadmGateFaults(spec: ClusterSpec): Fault[] {
   const isKubernetesGate = (name: string): boolean => [...history, ...additions].some(({ gates }) => gates.includes(name));
   return entriesAt(spec, configPath).flatMap(([name]): Fault[] => {
     const removal = history.find((entry) => entry.minor <= minor(spec) && entry.kubeadmGates.includes(name));
-    if (removal) return [removed('gate', name, configPath, removal.minor)];
+    if (removal) return [removedOptionFault('gate', name, configPath, removal.minor)];
     if (isKubeadmGate(name)) return [];
-    if (!isKubernetesGate(name)) return [unknown('gate', name, configPath, minor(spec))];
+    if (!isKubernetesGate(name)) return [unknownOptionFault('gate', name, configPath, minor(spec))];
     return [{ problem: problem('check.merge-foreign-gate', { path: `merge.kubeadm.${configPath}`, name }), isFatal: true }];
   });
 }

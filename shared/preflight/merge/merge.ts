@@ -49,6 +49,7 @@ export const merge: Check = {
     return findFaults(input).map((fault) => {
       if (!fault.isFatal) return warning(fault.problem);
       if (!inUse.has(faultKey(fault))) return refusal(fault.problem);
+      // downgraded to a warning: the cluster already runs with this setting
       return warning({ ...fault.problem, params: { ...fault.problem.params, applied: 'yes' } });
     });
   },

@@ -24,6 +24,7 @@ interface OwnedKey {
   readonly required?: boolean;
 }
 
+/** Declares a managed key below `merge.kubeadm`. @param settings spec paths, separated by spaces */
 const kubeadm = (
   path: string,
   settings: string,

@@ -7,7 +7,10 @@ import { minor } from '../../templates/kubeadm.ts';
 import { type Fault, type Keys, mergePath, type MergeInput } from './fault.ts';
 import { addedFields, documents, type Fields, kinds, replacedFields, type Scalar, type Shape } from './fields.ts';
 
-/** Unknown fields, which kubeadm drops, and values of the wrong type, on which it fails. */
+/**
+ * Finds unknown fields, which kubeadm drops, and values of the wrong type, on which it fails. A problem's `instead` is the path that
+ * was probably meant.
+ */
 export function shapeFaults({ spec }: MergeInput): Fault[] {
   const overrides = new Map(Object.entries(spec.merge.kubeadm));
   return Object.entries(documents).flatMap(([name, fields]) => {

@@ -2,6 +2,7 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Warnings about the number of masters and about changes to an existing cluster. */
 export const clusterChangeProblems = {
+  // `survives`: the number of member failures that etcd tolerates
   'check.quorum': kind<{ members: number; survives: number }>({
     retry: false,
     en: (p) => ({
@@ -32,6 +33,7 @@ export const clusterChangeProblems = {
       remedies: ['一次加入两台 master：有三个成员时，集群可容忍一台故障'],
     }),
   }),
+  // the external load balancer needs the new masters as backends
   'check.balancer-to-tell': kind<{ masters: readonly string[]; balancer: string }>({
     retry: false,
     en: (p) => ({
@@ -62,6 +64,7 @@ export const clusterChangeProblems = {
       remedies: ['有三台 master 时，API 始终可用'],
     }),
   }),
+  // cross-node pod traffic is interrupted while the CNI backend changes
   'check.pods-apart': kind<Record<string, never>>({
     retry: false,
     en: () => ({
@@ -92,6 +95,7 @@ export const clusterChangeProblems = {
       remedies: [`请先在不由 Barque 管理的防火墙和安全组中放行所有节点之间的 UDP ${p.port}`],
     }),
   }),
+  // a changed validity applies only from the next renewal
   'check.validity-later': kind<{ days: number }>({
     retry: false,
     en: (p) => ({
@@ -112,6 +116,7 @@ export const clusterChangeProblems = {
       remedies: [{ cli: '`barque certs renew` 会逐台 master 更换证书', window: '在“证书”页面续期证书：会逐台 master 更换' }],
     }),
   }),
+  // drift: required sysctls were disabled, or swap was enabled again
   'check.settings-undone': kind<{ settings: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -135,6 +140,7 @@ export const clusterChangeProblems = {
       ],
     }),
   }),
+  // drift: installed binaries were deleted
   'check.programs-gone': kind<{ paths: readonly string[] }>({
     retry: true,
     en: (p) => ({

@@ -16,6 +16,7 @@ export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = 
 
 /** Connectivity problems between nodes. */
 export const connectionProblems = {
+  // `flow`: a protocol and port, such as `TCP 2379`; `between`: node pairs, as `a → b`
   'check.connections': kind<{ flow: string; between: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -59,6 +60,7 @@ export const connectionProblems = {
       remedies: ['如果节点之间有防火墙或安全组，请其管理人员确认已放行这些连接'],
     }),
   }),
+  // a node's host name resolves to a wrong address
   'check.name-elsewhere': kind<{ between: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -76,6 +78,7 @@ export const connectionProblems = {
       remedies: ['在箭头左侧的节点上更正 /etc/hosts 中的记录；如果 /etc/nsswitch.conf 优先查询 DNS，则更正 DNS 记录'],
     }),
   }),
+  // the path MTU is smaller than the NIC's MTU
   'check.large-packets': kind<{ bytes: number; between: readonly string[] }>({
     retry: true,
     en: (p) => ({

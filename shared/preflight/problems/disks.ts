@@ -86,6 +86,7 @@ export const diskProblems = {
       ],
     }),
   }),
+  // XFS without d_type support, which overlayfs needs
   'check.file-types': kind<{ path: string; mount: string }>({
     retry: false,
     en: (p) => ({
@@ -108,6 +109,7 @@ export const diskProblems = {
       ],
     }),
   }),
+  // `ms`: the mean latency of a synced write; `mostMs`: its limit
   'check.slow-disk': kind<{ path: string; ms: number; mostMs: number }>({
     retry: true,
     en: (p) => ({

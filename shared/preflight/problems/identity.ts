@@ -35,6 +35,7 @@ export const identityProblems = {
       remedies: ['为该节点另设主机名（`hostname`），由 Barque 修改'],
     }),
   }),
+  // `by`: the spec path or the service that already uses the name
   'check.hostname-taken': kind<{ hostname: string; by: string }>({
     retry: false,
     en: (p) => ({
@@ -178,6 +179,7 @@ export const identityProblems = {
       remedies: ['如已不需要，请删除该文件：/etc/sysconfig/kubelet（Debian 和 Ubuntu 为 /etc/default/kubelet）'],
     }),
   }),
+  // practice mode uses simulated hosts and a bundle of empty binaries
   'check.practice': kind<{ bundle: 'practice' | 'real' }>({
     retry: false,
     en: (p) => ({

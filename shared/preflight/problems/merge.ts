@@ -45,8 +45,9 @@ const types = {
   },
 };
 
-/** Problems with the overrides in the spec's `merge`. */
+/** Problems with the overrides in the spec's `merge`. `instead` is a suggested name or path; empty if there is none. */
 export const mergeSettingProblems = {
+  // an override of a key that Barque manages; `settings`: the spec settings to use for it
   'check.merge-owned': kind<Refusable & { settings: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -72,6 +73,7 @@ export const mergeSettingProblems = {
       ],
     }),
   }),
+  // `other`: the path of the other component's driver setting
   'check.merge-cgroup-driver': kind<Refusable & { other: string }>({
     retry: false,
     en: (p) => ({
@@ -108,6 +110,7 @@ export const mergeSettingProblems = {
       remedies: [`从 \`${p.path}\` 中删除 ${p.name}${p.instead && `，改用 \`${p.instead}\``}`, ...ifApplied.zh(p)],
     }),
   }),
+  // a Kubernetes feature gate in kubeadm's own `featureGates`
   'check.merge-foreign-gate': kind<Refusable & { name: string }>({
     retry: false,
     en: (p) => ({
@@ -181,6 +184,7 @@ export const mergeSettingProblems = {
       remedies: [p.instead ? `是否应为 \`${p.instead}\`？` : '对照此版本的配置参考文档，检查拼写和缩进'],
     }),
   }),
+  // settings are under the wrong kubeadm configuration kind
   'check.merge-document': kind<{ path: string; kind: string; instead: string }>({
     retry: false,
     en: (p) => ({

@@ -8,6 +8,7 @@ const dropIn = `${unitPath(layout.containerdUnit)}.d/proxy.conf`;
 
 /** Problems with a host's network: NICs, subnets, routes, the VIP, ports, firewalls and proxies. */
 export const networkProblems = {
+  // `card`: the NIC that the spec names, or empty; `cards`: the host's NICs with their addresses
   'check.node-address': kind<{ address: string; card: string; cards: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -40,6 +41,7 @@ export const networkProblems = {
       remedies: ['将所有节点设为相同且交换机支持的 MTU'],
     }),
   }),
+  // `which`: `podSubnet` or `serviceSubnet`; `card`: the NIC in the overlapping subnet
   'check.network-overlap': kind<{ which: string; network: string; card: string; address: string }>({
     retry: false,
     en: (p) => ({
@@ -133,6 +135,7 @@ export const networkProblems = {
       remedies: ['为 API 地址另选地址（`endpoint.address`）'],
     }),
   }),
+  // `card`: the host's NIC; `network`: its subnet
   'check.vip-outside': kind<{ address: string; network: string; card: string }>({
     retry: false,
     en: (p) => ({
@@ -214,6 +217,7 @@ export const networkProblems = {
       remedies: ['删除 `merge.kubeadm.kubeProxy.mode`', '如果防火墙已允许 Pod 访问 Service 地址，也可接受此项'],
     }),
   }),
+  // `used`, `other`: the active and the inactive back end (nft or legacy); `drops`: the DROP rules in the latter
   'check.iptables-mixed': kind<{ used: string; other: string; drops: number }>({
     retry: true,
     en: (p) => ({
@@ -244,6 +248,7 @@ export const networkProblems = {
       remedies: ['升级 iptables 软件包'],
     }),
   }),
+  // `systemd`, `login`: the proxy variables in systemd's environment and in the login shell's
   'check.proxy': kind<{ systemd: readonly string[]; login: readonly string[]; noProxy: string }>({
     retry: false,
     en: (p) => ({

@@ -2,6 +2,7 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Problems that keep the CNI from working. */
 export const podNetworkProblems = {
+  // `own`: the name of this cluster's CNI configuration file
   'check.cni-configuration': kind<{ files: readonly string[]; own: string }>({
     retry: true,
     en: (p) => ({
@@ -17,6 +18,7 @@ export const podNetworkProblems = {
       remedies: ['如果主机上不再需要它，请移到其他目录，然后重新检查'],
     }),
   }),
+  // network interfaces that an earlier CNI left behind
   'check.old-cards': kind<{ cards: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -32,6 +34,7 @@ export const podNetworkProblems = {
       remedies: ['如果主机上不再使用，请删除，然后重新检查'],
     }),
   }),
+  // `at`: where the manifest has the CIDR
   'check.manifest-pod-subnet': kind<{ file: string; at: string; found: string; podSubnet: string }>({
     retry: false,
     en: (p) => ({
@@ -50,6 +53,7 @@ export const podNetworkProblems = {
       remedies: [`将 \`network.podSubnet\` 设为 ${p.found}`, `或将清单中的网段改为 ${p.podSubnet}，然后重新制作离线包`],
     }),
   }),
+  // `named`: the CNI's namespace in the spec
   'check.network-namespace': kind<{ file: string; found: readonly string[]; named: string }>({
     retry: false,
     en: (p) => ({
@@ -65,6 +69,7 @@ export const podNetworkProblems = {
       remedies: ['将 `network.plugin.namespace` 设为清单中的命名空间'],
     }),
   }),
+  // a routed CNI (no overlay) with nodes in several subnets
   'check.pods-beyond-networks': kind<{ networks: readonly string[] }>({
     retry: false,
     en: (p) => ({

@@ -1,6 +1,6 @@
 import { kind, list } from '../../problems/define.ts';
 
-/** Unusual validity periods. */
+/** Unusual validity periods of a CA (`authority`) or a leaf certificate. `outlives`: the leaf would outlive its CA. */
 export type ValidityFault = 'authority-long' | 'authority-short' | 'leaf-long' | 'leaf-short' | 'outlives';
 
 const validities: Record<ValidityFault, { en: string; zh: string }> = {
@@ -69,6 +69,7 @@ export const securityProblems = {
       ],
     }),
   }),
+  // `days`: the days left; `leastDays`: the warning threshold
   'check.password-expires': kind<{ user: string; days: number; leastDays: number }>({
     retry: true,
     en: (p) => ({

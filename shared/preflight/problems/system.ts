@@ -4,6 +4,7 @@ import { kind, list } from '../../problems/define.ts';
 const hasOtherMinor = ({ kubernetes, newest }: { kubernetes: string; newest: string }): boolean =>
   newest !== '-' && newest.split('.')[1] !== kubernetes.split('.')[1];
 
+/** A Kubernetes version (`found`) and the supported range, from `needs` to `max`. */
 type Range = { found: string; needs: string; max?: string };
 const formatRange = ({ needs, max }: Range): string => (max === undefined ? `${needs} or newer` : `${needs} to ${max}`);
 const formatRangeZh = ({ needs, max }: Range): string => (max === undefined ? `${needs} 或更高版本` : `${needs} 至 ${max}`);
@@ -149,6 +150,7 @@ export const systemProblems = {
       ],
     }),
   }),
+  // Barque is untested on this operating system
   'check.unproven': kind<{ os: string }>({
     retry: false,
     en: (p) => ({
@@ -164,6 +166,7 @@ export const systemProblems = {
       remedies: ['先在几台使用相同系统的备用主机上部署'],
     }),
   }),
+  // `newest`: the newest Kubernetes that all hosts can run, or `-`; `below`: how kubeadm treats a kernel older than `needs`
   'check.kernel': kind<{ found: string; needs: string; kubernetes: string; newest: string; below: 'refused' | 'warned' }>({
     retry: false,
     en: (p) => ({
@@ -208,6 +211,7 @@ export const systemProblems = {
       remedies: ['安装发行版的标准内核并重启'],
     }),
   }),
+  // `choice`: the entry to add to the spec's `packages`
   'check.modules': kind<{ missing: readonly string[]; kernel: string; packages: readonly string[]; choice?: string }>({
     retry: true,
     en: (p) => ({
@@ -303,6 +307,7 @@ export const systemProblems = {
       remedies: ['改用符合要求的 Kubernetes 版本', '或改用 Flannel，它支持所有版本'],
     }),
   }),
+  // `outside`: whether the add-on fails outside its version range, or is only unsupported
   'check.application-version': kind<Range & { application: string; outside?: 'fails' | 'unsupported' }>({
     retry: false,
     en: (p) => ({
@@ -348,6 +353,7 @@ export const systemProblems = {
       remedies: ['升级操作系统，或不使用该组件'],
     }),
   }),
+  // `found`, `needs`: x86-64 microarchitecture levels
   'check.component-cpu': kind<{ group: 'network' | 'add-on'; component: string; found: number; needs: number }>({
     retry: false,
     en: (p) => ({

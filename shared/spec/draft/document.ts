@@ -75,6 +75,7 @@ const buildBackup = (backup: Draft['backup']): JsonObject =>
     ? {}
     : { ...text('interval', backup.interval), ...number('retention', backup.retention) };
 
+/** A converted row of the node table: its columns as spec settings (`typed`), and its parsed extra YAML (`more`). */
 interface Row {
   readonly typed: JsonObject;
   readonly more: Json | undefined;

@@ -114,7 +114,7 @@ export const acceptance = z.strictObject({
 });
 export type Acceptance = z.infer<typeof acceptance>;
 
-/** The fields with editors of their own, and those that the format requires or groups. */
+/** The draft fields that are declared by hand. The others are generated from the spec's schema (`settingFields`). */
 const namedFields = {
   schema: z.literal('barque-draft/v1'),
   name: typed,

@@ -1,6 +1,6 @@
 import type { LocalizedText } from '../../model/language.ts';
 
-/** The assumptions that an import makes where the list gives no role or name. */
+/** The assumptions that an import makes where the imported list of nodes gives no role or name. */
 export const assumptions = {
   'role-from-name': { en: 'role taken from the host’s name', zh: '角色根据主机名推断' },
   worker: { en: 'no role in the list: taken as a worker', zh: '清单中未写角色：按 worker 处理' },

@@ -6,7 +6,7 @@ import type { SkippedItem } from './skipped.ts';
 
 export type Roles = NodeDraft['roles'];
 
-/** A host's login in an imported list. Its secrets are never stored in a draft. */
+/** A host's login in an imported list of nodes. Its secrets are never stored in a draft. */
 export interface FoundLogin {
   readonly user?: string | undefined;
   readonly password?: string | undefined;

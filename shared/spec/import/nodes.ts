@@ -76,9 +76,9 @@ export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: r
 /** The result for a file of a known kind that contains no nodes. */
 export function rejectedImport(
   kind: FileKind | undefined,
-  why: Problem = problem('import.refused', { kind: kind ?? 'document' }),
+  rejection: Problem = problem('import.refused', { kind: kind ?? 'document' }),
 ): Imported {
-  return { kind, nodes: [], secrets: [], settings: [], assumed: [], skipped: [], problems: [why] };
+  return { kind, nodes: [], secrets: [], settings: [], assumed: [], skipped: [], problems: [rejection] };
 }
 
 /** Detects the format of a text that is not a Barque spec; undefined if unknown. */
@@ -123,6 +123,7 @@ const isListOfHosts = (document: unknown): boolean => {
   return values.length > 1 && values.every((value) => /^\d{1,3}(\.\d{1,3}){3}(\s|$)/.test(asString(value) ?? ''));
 };
 
+/** A detected file format; `read` is the parsed content, absent if the format is rejected. */
 interface Recognised {
   readonly kind: FileKind;
   readonly read?: FormatResult | undefined;

@@ -88,6 +88,7 @@ export const importProblems = {
       remedies: ['请更正；在此之前该节点按 worker 处理'],
     }),
   }),
+  // `why`: the range is malformed (`form`), too long (`many`), or differs in length from another in its row (`counts`)
   'import.range': kind<{ at: string; found: string; why: 'form' | 'many' | 'counts'; limit: number }>({
     retry: false,
     en: (p) => ({

@@ -2,7 +2,7 @@ import { backup, keyAlgorithm } from '../cluster-spec.ts';
 import type { ClusterField, FoundHost, FoundSetting } from './found.ts';
 import { skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
 
-/** The settings of a list in the form of the draft's fields, at most one for each field. */
+/** The cluster settings of an imported file in the form of the draft's fields, at most one for each field. */
 export interface ResolvedSettings {
   readonly settings: readonly FoundSetting[];
   readonly skipped: readonly SkippedItem[];

@@ -77,13 +77,14 @@ export const skippedKinds = {
   sheet: { en: 'sheet', zh: '工作表' },
 } as const satisfies Record<string, LocalizedText>;
 
-/** Something in a list that was not imported. It has the name, and never the value. */
+/** An item of a node list that was not imported: its kind (`what`), name and skip reason (`why`). Never its value, which may be secret. */
 export interface SkippedItem {
   readonly what: keyof typeof skippedKinds;
   readonly name: string;
   readonly why: SkipReason;
 }
 
+/** The problem codes that explain some of the skip reasons. */
 const codes: Partial<Record<SkipReason, ProblemCode>> = {
   'not-understood': 'import.not-understood',
   'key-file': 'import.key-file',

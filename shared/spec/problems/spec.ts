@@ -251,6 +251,7 @@ export const specProblems = {
       remedies: [`为 ${p.network} 选用其他网段`],
     }),
   }),
+  // a load balancer address pool (`range`) overlaps the setting at the path `other`
   'spec.pool-taken': kind<{ path: string; range: string; other: string; value: string }>({
     retry: false,
     en: (p) => ({
@@ -266,6 +267,7 @@ export const specProblems = {
       remedies: [`在 ${p.path} 中改用其他地址`],
     }),
   }),
+  // `largest`, `smallest`: the prefix lengths of the largest and the smallest allowed network
   'spec.network-size': kind<{ path: string; cidr: string; largest: number; smallest: number; why: 'nodes' | 'services' }>({
     retry: false,
     en: (p) => ({
@@ -370,6 +372,7 @@ export const specProblems = {
       remedies: ['关闭 `certificates.autoRenew`，改为按时续期或选择更长的有效期'],
     }),
   }),
+  // `path`: this master's etcd directory; `others`: the cluster-wide one
   'spec.stacked-etcd-path': kind<{ node: string; path: string; others: string }>({
     retry: false,
     en: (p) => ({

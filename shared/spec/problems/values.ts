@@ -72,6 +72,7 @@ export const specValueProblems = {
       remedies: [`删除 \`${p.path}:\` 一行，或填写其内容`],
     }),
   }),
+  // the file has another format, such as an Ansible inventory
   'spec.other-tool': kind<{ kind: FileKind }>({
     retry: false,
     en: ({ kind }) => ({
@@ -125,6 +126,7 @@ export const specValueProblems = {
       remedies: [p.supported ? `新建集群请选择 ${p.supported}` : '新建集群请使用更新版本的 Barque'],
     }),
   }),
+  // an override in `merge` contradicts the spec's own `settings`
   'spec.merge-differs': kind<{ path: string; settings: readonly string[] }>({
     retry: false,
     en: (p) => ({

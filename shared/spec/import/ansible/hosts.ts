@@ -73,6 +73,7 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     ...readConnection(name),
     roles,
     assumed: assumed.get(name),
+    // the position in the file, for error messages
     at: inventory.hosts.get(name)?.at ?? name,
   }));
   const listedBastions = bastions.map((name): FoundBastion => {
@@ -85,6 +86,7 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     inventory.belongsToCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
   const settings = readSettings(allVariables(inventory, isClusterGroup), skipped, usedVariables);
   for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(skippedItem('variable', name, 'unused'));
+  // the nodes that the inventory reaches without its bastion
   const direct = proxiedHosts.size > 0 ? [...nodes.keys()].filter((name) => !proxiedHosts.has(name)) : [];
   return {
     kind: detectKind(inventory, all),
@@ -96,7 +98,7 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
   };
 }
 
-/** Reads the settings of variables without hosts: a file of group_vars. */
+/** Reads cluster settings from a group_vars file, which has no hosts. */
 export function readVariableSettings(variables: ReadonlyMap<string, unknown>): FormatResult {
   const skipped: SkippedItem[] = [];
   const usedVariables = new Set<string>();

@@ -39,6 +39,7 @@ function areLogin({ text: user }: Cell, { text: password }: Cell, hasName: boole
   return isPassword && /^[a-z]+$/.test(user) && /[^a-z]/.test(password);
 }
 
+/** The cells of a row, split around its addresses. */
 interface Parts {
   readonly addresses: readonly Word[];
   /** The words before the first address. */
