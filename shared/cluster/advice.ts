@@ -53,6 +53,7 @@ export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): Readonl
 /** The recommended actions, most urgent first. Pure. */
 export function recommendActions(status: ClusterStatus): Advice[] {
   const { at, state, condition, hosts, nodes = [], expires, scheduled } = status;
+  // `silent`: the cluster is unresponsive; `locked-out`: it rejects the masters' credentials
   const displayState = deriveDisplayState(status);
   if (displayState === 'shut-down') return [{ kind: 'start', nodes: [] }];
   const isUp = isWorking(state);

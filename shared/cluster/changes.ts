@@ -131,6 +131,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   const singleMaster = state.kind === 'silent' ? findBrokenSingleMaster(observed, record) : undefined;
   const unreachable = singleMaster ? [singleMaster] : state.kind === 'degraded' ? state.away : [];
   const isCausedByUnfinishedRun = onNodes.length > 0 && mayBeCausedByUnfinishedRun(unreachable, record);
+  // `how` is why a node is unavailable: `emptied` is a wiped host, `api-silent` an unresponsive API server
   const brokenMasters = isCausedByUnfinishedRun
     ? unreachable.filter(({ host }) => isApiServerDown(observed, record, host)).map(({ host }) => host)
     : [];
@@ -145,6 +146,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       startedMembers: new Set(started),
       settings: new Set(settings),
       brokenMasters: new Set(brokenMasters),
+      // the record stores skipped steps as `left`
       skippedSteps: new Set(record.left),
     },
     refused: [
@@ -153,7 +155,8 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
       ...(masters.length > 0 && unreachable.length > 0
-        ? [problem('cluster.master-waits', { nodes: masters, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
+        ? // masters cannot join while nodes are unavailable
+          [problem('cluster.master-waits', { nodes: masters, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
         : []),
       ...refuseUncleanedHosts(observed, record),
       ...differences.flatMap((difference) => refuseIfImmutable(difference, findChangePolicy(difference))),
@@ -197,6 +200,7 @@ export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Diffe
     return wanted !== undefined && wanted !== JSON.stringify(recordedHostname);
   });
 
+// by change policy, what the operator can do instead; `not-yet`: this version cannot apply the change
 const workarounds = { never: 'new-cluster', 'not-yet': 'change-back', rejoin: 'rejoin' } as const;
 
 const refuseIfImmutable = (difference: Difference, how: ChangePolicy): Problem[] =>

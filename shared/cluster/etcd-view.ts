@@ -38,7 +38,7 @@ export function parseEtcdView(statusOutput: string, membersOutput: string): Etcd
     ...(dbSizeInUse !== undefined && { dbSizeInUse }),
     ...(dbSizeQuota > 0 && { quota: dbSizeQuota }),
     ...(alarms.length > 0 && { alarms }),
-    leads: leader === header.member_id,
+    leads: leader === header.member_id, // this member is the leader
     hasLeader: leader !== '0',
     learner: isLearner,
     ...(members && { members }),

@@ -8,6 +8,7 @@ import type { ClusterRecord } from './record.ts';
  * data keeps its recorded values, so that another version of Barque does not change it.
  */
 export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | undefined): ClusterSpec {
+  // `preparing`: `kubeadm init` has not started
   const recorded = record === undefined || record.stage === 'preparing' ? undefined : record.spec;
   const hardening = spec.hardening ?? (recorded ? recorded.hardening : defaultHardening);
   const quota = spec.etcd.quota ?? (recorded ? recorded.etcd.quota : defaultEtcdQuota);

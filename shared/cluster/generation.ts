@@ -145,6 +145,7 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
   const applied = newest ? undefined : findSpecAppliedElsewhere(record, replicas, observed);
   const nodes = unrecordedNodes(record, observed);
   if (!newest && !applied && (nodes.length === 0 || !hasNoVersionData(record, replicas))) return [];
+  // `own`: this workspace's generation; `generation` and `by`: the newest one on the masters, and its author
   const params = {
     ...{ own: generationOf(record)?.number ?? 0, generation: newest?.number ?? 0, by: newest?.by ?? '' },
     ...{ nodes, settings: applied ? settingsChanged(record.spec, applied) : [] },

@@ -26,6 +26,7 @@ export type HealthFinding = z.infer<typeof healthFinding>;
 export const controlPlaneParts = ['quorum', 'api-server', 'endpoint', 'scheduler', 'controller-manager', 'dns'] as const;
 export type ControlPlanePart = (typeof controlPlaneParts)[number];
 
+/** The effect of losing one master. `lacks`: the components that would be unavailable. */
 export const masterLoss = z.strictObject({
   host: hostText(),
   survives: answer.describe('whether the cluster would work without this master'),

@@ -48,7 +48,9 @@ export function findChangePolicy({ path, node }: Pick<Difference, 'path' | 'node
     const prefix = keys.slice(0, length).join('.');
     const mutability = (node === undefined ? clusterRules : nodeRules).get(prefix);
     if (mutability === undefined) continue;
+    // `operators-own`: no existing node depends on it; `not-yet`: this version cannot change it; `never`: immutable
     if (mutability === 'operators-own' || mutability === 'not-yet' || mutability === 'never') return mutability;
+    // `{ with }` names the setting whose steps apply this one
     const applied = typeof mutability === 'object' ? mutability.with : prefix;
     if (!isMutableSetting(applied)) throw new Error(`${prefix} is applied with ${applied}, which no apply changes`);
     return applied;

@@ -19,6 +19,7 @@ export const nodeDetails = z.strictObject({
   events: truncatedArray(
     maxItems,
     z.strictObject({
+      /** When it last occurred, in ms since the epoch. */
       at: z.number().optional(),
       isWarning: z.boolean(),
       reason: hostText(),

@@ -45,6 +45,7 @@ export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): Pend
     ...changedSettings(spec, record).flatMap((difference): PendingChange[] => {
       const { path, node, was, wanted: value } = difference;
       const mutability = findChangePolicy(difference);
+      // no existing node depends on the setting
       if (mutability === 'operators-own') return [];
       const relativePath = node === undefined ? path : path.slice(`nodes.${node}.`.length);
       return [{ kind: 'setting', path: relativePath, node, was, wanted: value, applicable: isMutableSetting(mutability) }];

@@ -59,6 +59,7 @@ export const clusterRecord = z.strictObject({
   restore: z.strictObject({ ordered: z.string().max(40), revision: lastSeen.shape.revision }).optional(),
   /** When a renewal last began or ended, in ms since the epoch. Other copies of the workspace have older certificates. */
   renewedAt: z.int().optional(),
+  /** The cluster's uid and etcd revision when it was last observed. */
   seen: lastSeen.optional(),
 });
 export type ClusterRecord = z.infer<typeof clusterRecord>;

@@ -113,6 +113,7 @@ export function assembleSurveyedSite(
   facts: ReadonlyMap<string, HostFacts>,
   record?: ClusterRecord,
 ): SurveyedSite {
+  // the record's stage is `preparing` before `kubeadm init`, and `standing` once the deployment has finished
   const isDeployed = record?.stage === 'standing';
   const rows = record === undefined || record.stage === 'preparing' ? spec.nodes : inRecordedOrder(spec.nodes, record);
   const nodes = rows.map((node) => {

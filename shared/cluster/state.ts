@@ -105,6 +105,7 @@ function findDisagreements(hosts: readonly HostView[], record: ClusterRecord | u
   const sets = new Set(members.map(({ ids }) => ids));
   const revisions = hosts.flatMap(({ etcd }) => (etcd?.hasLeader ? [BigInt(etcd.revision)] : []));
   const highest = revisions.reduce((a, b) => (a > b ? a : b), 0n);
+  // the kube-system uid and etcd revision that were last recorded
   const lastObserved = record?.seen;
   return [
     ...(uids.size > 1 ? views.map(({ host, api }) => `${host}: kube-system ${api.uid}`) : []),

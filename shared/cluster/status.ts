@@ -54,6 +54,7 @@ export const memberStatus = z.discriminatedUnion('state', [
     host: hostText(),
     /** `healthy`: a voter with a quorum and no alarm. `joining`: a learner that is still catching up. */
     state: z.enum(['healthy', 'unhealthy', 'joining']),
+    /** Whether it is the leader. */
     leads: z.boolean(),
     version: hostText(),
     revision: hostText(),
@@ -258,6 +259,7 @@ function buildScheduleStatus(
 function hostOwnership(uid: string, view: HostView | undefined): HostStatus['belongs'] {
   if (view === undefined) return 'unknown';
   if (isForeignHost(uid, view)) return 'elsewhere';
+  // `mark` is the uid in the host's cluster marker file
   return view.mark === uid ? 'here' : 'nowhere';
 }
 

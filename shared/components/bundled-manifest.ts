@@ -146,12 +146,14 @@ const parseCache = new WeakMap<
   { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: PodRequirements }
 >();
 
+// the manifest does not contain an object or field that is required
 const unfit = (file: string, missing: string) => new ProblemError(problem('bundle.manifest-unfit', { file, lacks: missing }));
 
 /** @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
 function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: PodRequirements } {
   const files = parts.filter((part) => part.kind === 'file').filter((part) => part.text !== undefined);
   const part = files.find(({ name }) => name === file);
+  // the bundle has no such manifest; `held` lists those that it has
   if (part?.text === undefined)
     throw new ProblemError(problem('bundle.manifest-lacking', { file, held: files.map(({ name }) => name) }));
   const cached = parseCache.get(part);

@@ -67,8 +67,9 @@ export interface Port {
 
 /** The remote clients of a port, and their purpose. Firewalls are opened for them. */
 export interface Clients {
-  /** `pods` are those on the host itself: what pods send to other hosts has the address of their node. */
+  /** The senders. `pods` means local pods only: pod traffic to other hosts has its node's source address. */
   readonly who: readonly ('masters' | 'nodes' | 'pods' | 'anybody')[];
+  /** The purpose of the traffic. */
   readonly why: LocalizedText;
 }
 

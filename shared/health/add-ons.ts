@@ -31,6 +31,7 @@ export function networkDaemonSet({ network }: ClusterSpec): string | undefined {
   return daemonSet === undefined ? undefined : `daemonset/${daemonSet}`;
 }
 
+/** The nodes with a Ready CoreDNS pod; `any` if the cluster does not use kubeadm's CoreDNS. */
 export function dnsHosts({ spec, workloads, working }: AddOnEvidence): ControlPlane['dns'] {
   if (!listKubeadmAddOns(spec).includes(coreDns)) return 'any';
   return workloads === undefined
@@ -51,6 +52,7 @@ export function addOnFindings(evidence: AddOnEvidence): Diagnosis[] {
   ];
 }
 
+// a finding's first argument is its category: `works` is current availability
 const missingAddOn = (object: string): Diagnosis =>
   critical('works', problem('health.add-on-missing', { object }), { fix: { kind: 'add-on', object } });
 

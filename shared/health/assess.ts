@@ -57,6 +57,7 @@ export function assessHealth(evidence: Evidence): Assessment {
   const { status, record } = evidence;
   const displayState = deriveDisplayState(status);
   const diverged = findDivergedMaster(evidence);
+  // `locked-out`: credentials are rejected; `foreign`: hosts belong to another cluster; `split`: the masters disagree
   const isAbnormal =
     displayState === 'shut-down' ||
     displayState === 'locked-out' ||
@@ -73,6 +74,7 @@ export function assessHealth(evidence: Evidence): Assessment {
   const sorted = diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
   const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
   const comesBack = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
+  // `question` is a finding's category: `works` (availability), `redundancy`, `reboot` or `upkeep` (maintenance)
   const availabilityFindings = sorted.filter(({ question, severity }) => question === 'works' && severity !== 'advice');
   const masters = record.nodes.filter(({ master }) => master);
   return {
@@ -196,6 +198,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ...membershipFindings(evidence, new Set(examined.map(({ node }) => node.name)), components, apiNodes && objects),
     ...clockFindings(nodes),
     ...apiFindings(evidence, plane, apiNodes !== undefined),
+    // etcd members that are not masters of this cluster
     ...unknownMembers.map(({ id, name, peerAddresses }) =>
       warning(
         'redundancy',
@@ -218,6 +221,7 @@ function assessMaster(
   object: KubeNode | undefined,
 ): MasterParts {
   const { pods = [], virtualService } = resolveEndpoint(record.spec.endpoint);
+  // `away` lists the unavailable nodes; `emptied` is a wiped host
   const isEmptied =
     status.state.kind === 'degraded' && status.state.away.some((one) => one.host === host && one.how === 'emptied');
   const works = (component: string): Answer =>
@@ -229,7 +233,7 @@ function assessMaster(
   const forwarder = pods.find(({ forwards }) => forwards);
   return {
     host,
-    votes: works('etcd'),
+    votes: works('etcd'), // its member counts towards quorum
     apiServer: works('kube-apiserver'),
     scheduler: works('kube-scheduler'),
     controllerManager: works('kube-controller-manager'),

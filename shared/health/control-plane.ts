@@ -65,6 +65,7 @@ export function componentFindings(
   components: Components,
   others: readonly Diagnosis[],
 ): Diagnosis[] {
+  // a consumer is the systemd unit or static pod that runs a component
   const isExplained = (consumer: string): boolean =>
     others.some(({ problem: { code, params } }) => {
       if (code === 'health.etcd-member-damaged') return consumer === etcdUnitOrPod(spec, node.layout);

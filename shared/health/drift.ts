@@ -76,6 +76,7 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
     if (how === undefined || (how === 'missing' && !required && !(path in entries))) return [];
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markers.upgrade)) return [];
+    // `user`: the unit or static pod that cannot start without the file
     const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : consumer });
     const fix = { kind: 'file', file, reason: 'lost' } as const;
     return [

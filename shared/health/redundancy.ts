@@ -52,6 +52,7 @@ export const assessMasterLosses = (plane: ControlPlane): MasterLoss[] =>
   plane.masters.map(({ host }) => {
     const parts = componentsWithout(plane, [host]);
     const survives = allOf(Object.values(parts));
+    // `lacks`: the components that would be lost, or whose state is unknown
     return { host, survives, lacks: survives === 'yes' ? [] : controlPlaneParts.filter((part) => parts[part] === survives) };
   });
 

@@ -196,6 +196,7 @@ function skippableFiles(spec: ClusterSpec): TrackedFile[] {
 }
 
 function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
+  // `on` is the certificate's location on a node; it is stored as two files (`pair`), one (`bundle`), or in a kubeconfig
   if (leaf.on === undefined) return [];
   const { storage } = leaf.on;
   const path = storage.as === 'pair' ? storage.certificate : storage.path;

@@ -21,5 +21,5 @@ export const missedConnection = z.strictObject({
 });
 export type MissedConnection = z.infer<typeof missedConnection>;
 
-/** The result of a host's connectivity check. `as`: its address and its expected inbound flows at the time. */
+/** The result of a host's connectivity check. `as`: the inputs of the check (the host's address and expected inbound flows). */
 export const connectivityResult = z.strictObject({ as: text, missed: z.array(missedConnection) });

@@ -1,28 +1,28 @@
 /** The names of versioned file schemas, and the newest version of each that this release can read. */
 const supportedVersions: Readonly<Record<string, number>> = {
-  'barque-application': 1,
+  'barque-application': 1, // the app's settings and recent list
   'barque-backup': 3,
   'barque-baseline': 1,
   'barque-bundle': 1,
-  'barque-checks': 1,
+  'barque-checks': 1, // saved preflight results
   'barque-cluster-record': 2,
   'barque-draft': 1,
-  'barque-evicted': 1,
-  'barque-handed-over': 1,
+  'barque-evicted': 1, // Ready replicas before a drain, in a Node annotation
+  'barque-handed-over': 1, // a workspace's handover marker
   'barque-health': 1,
-  'barque-intent': 1,
+  'barque-intent': 1, // a deployment request of earlier releases
   'barque-inventory': 1,
-  'barque-keys': 1,
-  'barque-making': 2,
+  'barque-keys': 1, // records of key handovers and erasures
+  'barque-making': 2, // a bundle build
   'barque-node-identity': 1,
-  'barque-owner': 1,
-  'barque-practice': 2,
-  'barque-practice-host': 2,
+  'barque-owner': 1, // the person who renews the certificates
+  'barque-practice': 2, // a simulated cluster
+  'barque-practice-host': 2, // a simulated host
   'barque-project': 1,
   'barque-renewal': 1,
   'barque-run': 4,
   'barque-scan': 1,
-  'barque-seen-hosts': 1,
+  'barque-seen-hosts': 1, // the results of a host survey
   'barque-signature': 1,
   'barque-vault': 1,
   'barque-workspace': 1,

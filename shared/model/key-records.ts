@@ -18,7 +18,9 @@ export type HandoverRecord = z.infer<typeof handoverRecord>;
 
 /** The schema of an `ErasureRecord`. */
 export const erasureRecord = z.strictObject({
+  /** ISO 8601. */
   at: z.string(),
+  /** `user@machine`. */
   by: z.string(),
   /** The names of the secrets in the vault. */
   secrets: z.array(z.string()),

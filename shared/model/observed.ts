@@ -34,6 +34,7 @@ export const etcdView = z.strictObject({
   quota: z.number().int().min(1).optional(),
   /** The active alarms of the whole etcd; absent if there are none. */
   alarms: z.array(etcdAlarm).optional(),
+  /** Whether it is the leader. */
   leads: z.boolean(),
   /** Whether it knows a leader; without one it has no quorum. */
   hasLeader: z.boolean(),

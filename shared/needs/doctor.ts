@@ -62,6 +62,7 @@ function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch)
   return expectedTags.flatMap(([repository, tag]) => {
     const bundled = findImage(manifest, repository, arch)?.name;
     if (tag === undefined || bundled === undefined || bundled === `${repository}:${tag}`) return [];
+    // `held`: what the bundle contains
     return [problem('doctor.image-tag', { wanted: `${repository}:${tag}`, held: bundled, arch })];
   });
 }
@@ -92,6 +93,7 @@ function checkHostSupport(spec: ClusterSpec, hosts: readonly InventoryHost[]): P
   const capabilities = effectiveCapabilities(spec, hosts);
   const newest = findNewestSupported(capabilities).version ?? '-';
   const firstMaster = spec.nodes.find(({ roles }) => roles.includes('master'))?.name;
+  // `of`: the unmet requirement; `newest`: the newest Kubernetes version that all hosts support
   return findVersionBlockers(release, capabilities)
     .filter(
       ({ requirement, host }) => requirement !== 'kernel' || !ignoresVerification(spec, host === firstMaster ? 'init' : 'join'),

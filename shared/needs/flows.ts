@@ -12,6 +12,7 @@ export type Flow = { readonly clients: Clients } & (
 
 /** All traffic that hosts of a role must be able to receive. @param sshPort where the host's sshd listens */
 export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): readonly Flow[] {
+  // in `clients`, `who` are the senders and `why` is the purpose; `mutualTrust` is root SSH between nodes
   const { time, mutualTrust, endpoint, network } = spec;
   const ports = listeningPorts(role, spec).flatMap(({ protocol, port, clients }) =>
     clients ? [{ protocol, port, clients }] : [],

@@ -19,6 +19,7 @@ function checkCniManifest(bundle: BundleManifest, { endpoint, network }: Cluster
   const undeclaredNamespaces = listManifestPods(bundle, manifest).namespaces.filter(
     (name) => !['kube-system', ...namespaces].includes(name),
   );
+  // `named`: the namespace that the spec declares for the CNI
   return undeclaredNamespaces.length === 0
     ? []
     : [problem('check.network-namespace', { file, found: undeclaredNamespaces, named: namespaces[0] ?? 'kube-system' })];

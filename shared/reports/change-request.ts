@@ -9,6 +9,7 @@ import { explainForUi, type Problem } from '../problems/problem.ts';
 export interface PlannedChange {
   readonly operation: RunOperation;
   readonly cluster: string;
+  /** Whether the cluster is simulated. */
   readonly practice: boolean;
   readonly notes: readonly LocalizedText[];
   readonly warnings: readonly { readonly problem: Problem }[];

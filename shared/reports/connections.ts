@@ -19,6 +19,7 @@ export interface Connection {
   readonly protocol: 'tcp' | 'udp' | 'vrrp' | 'ipip';
   /** `6443` or `30000-32767`; VRRP is IP protocol 112 and has no ports. */
   readonly port: string;
+  /** The purpose of the traffic. */
   readonly why: LocalizedText;
 }
 

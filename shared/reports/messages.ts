@@ -29,6 +29,7 @@ interface ReportMessages {
   readonly runs: string;
   readonly run: (startTime: string, duration: string, outcome: string, executed: number, steps: number) => string;
   readonly outcome: Readonly<Record<RunState['status'], string>>;
+  /** For a host that a run excluded. */
   readonly leftOut: (reason: string) => string;
   /** For a run with a damaged journal. */
   readonly unreadable: string;
@@ -43,7 +44,9 @@ interface ReportMessages {
   readonly notTested: string;
   readonly skipped: string;
   readonly skippedNote: PerFrontEnd;
+  /** The column with the consequence of a skipped step. */
   readonly cost: string;
+  /** Shown if there are no open issues. */
   readonly noneAccepted: string;
   readonly skippedBy: string;
   readonly when: string;

@@ -27,6 +27,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Read the nameservers', 'Usable by pods, or replaced for them'],
     zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
   },
+  // NICs
   cards: {
     en: ['Read the addresses of the NICs', 'The node’s address is on its NIC'],
     zh: ['读取网卡地址', '节点地址位于指定网卡上'],
@@ -57,6 +58,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取主机自带的 kubelet 参数', '没有额外参数'],
   },
   'pod-network': { en: ['Look for CNI configurations and bridges', 'None in the way'], zh: ['查找 CNI 配置和网桥', '没有冲突'] },
+  // the spec's configuration overrides
   merge: {
     en: [
       'Compare the site’s own settings with the Kubernetes version and with what Barque manages',
@@ -96,6 +98,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Read the free space, if there is an audit log', 'Enough for all its files'],
     zh: ['启用审计日志时，读取可用空间', '足以保存全部日志'],
   },
+  // whether the operating system is a tested one
   proven: {
     en: ['Read the name and version of the system', 'Barque was tested on it'],
     zh: ['读取系统名称和版本', 'Barque 已在该系统上测试'],
@@ -153,6 +156,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['使用自有仓库时，推送并拉取镜像', '取回的镜像一致'],
   },
   certificates: { en: ['Read the validity that is set', 'A usual length'], zh: ['读取配置的有效期', '在常规范围内'] },
+  // simulated hosts need a simulated bundle
   practice: {
     en: ['Compare the kinds of hosts and bundle', 'Both real, or both simulated'],
     zh: ['比对主机与离线包的类型', '同为真实或同为演练'],

@@ -4,6 +4,7 @@ import { markdownCell } from '../model/text/markdown.ts';
 
 export interface ReadmeContent {
   readonly cluster: string;
+  /** Whether the cluster is simulated. */
   readonly practice?: boolean | undefined;
   readonly endpoint: string;
   /** Whether the export contains private keys. */

@@ -7,6 +7,7 @@ const en = {
   project: 'Project',
   cni: 'CNI plugin',
   renewals: 'Renewal dates',
+  // `what`: the kind of certificate; `then`: the consequence of its expiry
   renewalColumns: {
     what: 'Certificates',
     renewBy: 'Renew by',
@@ -36,12 +37,14 @@ const en = {
     latestRun: (operation: string, outcome: string) => `The latest run${operation && ` (${operation})`}: ${outcome}.`,
     unknownState: 'The present state of the cluster is unknown.',
     checkAgain: 'Remove the cause, and make this document again.',
+    // for test results from an earlier run
     foundThen: (at: string, found: string) => `at ${at}: ${found}`,
     passedThen: (at: string) => `passed at ${at}; not confirmed by the present health check`,
     notAccepted: 'not accepted',
     sentences: (all: readonly string[]) => all.map((one) => `${one}.`).join(' '),
   },
   findingColumns: { severity: 'Severity', host: 'Node', cause: 'Finding', consequence: 'Consequence', cure: 'What to do' },
+  // open issues: current findings, and preflight findings that the operator accepted
   openPoints: 'Open points',
   pointColumns: {
     finding: 'Finding',

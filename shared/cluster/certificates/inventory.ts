@@ -26,7 +26,8 @@ export function listCertificateLocations(cluster: LeafCluster): CertificateLocat
     const { storage } = placement;
     const path = storage.as === 'pair' ? storage.certificate : storage.path;
     const as = storage.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
-    // a kubelet without a serving certificate generates a self-signed one
+    // a kubelet without a serving certificate generates a self-signed one (signer `itself`)
+    // `pair`: certificate and key in two files; `bundle`: both in one file
     const signers: CertificateLocation['signers'] = group === 'kubelet' && storage.as === 'pair' ? [signer, 'itself'] : [signer];
     const rotates = storage.as === 'bundle' || isAutoRenewed(cluster.spec, { on: placement, group });
     return [{ host: placement.host, path, as, group, storedNames: [names.certificate], signers, rotates }];

@@ -2,6 +2,7 @@ import { kind } from '../../problems/define.ts';
 
 /** Problems with the certificates of a cluster: listing, renewing and exporting them. */
 export const certificateProblems = {
+  // `begun`: when the renewal started
   'certificates.renewal-unfinished': kind<{ begun: string }>({
     retry: false,
     en: (p) => ({

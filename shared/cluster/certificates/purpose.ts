@@ -20,7 +20,7 @@ const purposes = [
   ['registry', /^pki\.registry\..+$/],
   ['user', /^pki\.user\..+$/],
   ['admin', /^pki\.admin(\..+)?$/],
-  ['join', /^join\..+$/],
+  ['join', /^join\..+$/], // the credential with which a node joins
 ] as const;
 
 /** The purpose of the certificate that a workspace stores as `NAME.crt`; undefined for unknown names. */

@@ -17,6 +17,7 @@ export function parseNics(sections: Sections): Nic[] {
   const fromIp = parseIpAddrOutput(sections);
   // without iproute2 the kernel's own tables are used
   const addresses = fromIp.size > 0 ? fromIp : parseFibAddresses(sections, routes);
+  // the `cards` section has one line per NIC
   return sectionLines(sections, 'cards').flatMap((line): Nic[] => {
     const [name = '', flags = '', mtu = '', mac = '', state = '', driver = '-'] = line.split(' ').map(oneLine);
     const localAddresses = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
@@ -99,7 +100,7 @@ export function parseDefaultRoute(sections: Sections): HostFacts['defaultRoute']
   const [best] = parseRoutes(sections)
     .filter((r) => r.prefix === 0 && r.network === '0.0.0.0' && r.gateway !== '0.0.0.0')
     .sort((a, b) => a.metric - b.metric);
-  return best && { card: best.nic, gateway: best.gateway };
+  return best && { card: best.nic, gateway: best.gateway }; // `card` is the NIC
 }
 
 /** Listening sockets: TCP in state LISTEN (0A), and unconnected UDP (07). */

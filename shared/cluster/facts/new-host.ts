@@ -65,6 +65,7 @@ function daysLeft(lines: readonly string[], now: number): number {
 /** iptables before 1.8 has only one back end, and does not print its name. */
 function parseIptables(sections: Sections): Pick<HostFacts, 'iptables'> {
   const [, version, nft] = /^iptables v([\d.]{1,12})( \(nf_tables\))?/.exec(oneLine(sections.get('iptables'))) ?? [];
+  // DROP rules and policies in the other back end (legacy or nft), which this iptables does not list
   const hiddenDrops = wholeNumber(oneLine(sections.get('other-iptables')));
   return version === undefined ? {} : { iptables: { version, backEnd: nft === undefined ? 'legacy' : 'nft', hiddenDrops } };
 }

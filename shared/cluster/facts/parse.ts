@@ -56,13 +56,14 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     systemd: present.includes('/run/systemd/system'),
     selinux: parseSelinuxMode(sections, present),
     firewalls: detectFirewalls(sections),
-    cards: parseNics(sections),
+    cards: parseNics(sections), // the NICs
     ...(defaultRoute ? { defaultRoute } : {}),
     ...(sections.has('route') && { routes: routedNetworks(sections) }),
     ...(sections.has('resolver') && { resolver: parseResolver(sectionLines(sections, 'resolver')) }),
     ...(kubeletArguments !== '' && { kubeletArguments }),
     ...(sections.has('cni') && { cniConfigurations: sectionLines(sections, 'cni').map(oneLine) }),
     ...(sections.has('no-module') && { missingModules: sectionLines(sections, 'no-module').map(oneLine) }),
+    // sysctls that pod traffic needs and that are disabled
     ...(sections.has('switched-off') && { switchedOff: sectionLines(sections, 'switched-off').slice(0, 8).map(oneLine) }),
     ...(sections.has('sysctl-files') && {
       sysctlFiles: sectionLines(sections, 'sysctl-files')
@@ -80,6 +81,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     ...parseNewHostFacts(sections, query, clock.hostMs),
     ...parseLimits(sections),
     ...(cluster === '' ? {} : { cluster }),
+    // whether each queried address is already in use
     answering: parseAddressProbes(sections, query.addresses),
   };
 }
@@ -223,6 +225,7 @@ function parseMounts(sections: Sections): HostFacts['mounts'] {
       return [unescaped(path), { device, type, options: flags?.slice(0, 32) }];
     }),
   );
+  // the devices with an XFS that was formatted with ftype=0
   const withoutTypes = sectionLines(sections, 'no-file-types');
   return sectionLines(sections, 'space')
     .slice(1)

@@ -15,7 +15,8 @@ const hashes = z
 /** Checks that all members have the same hash and revision; empty if they do. */
 export function checkEtcdHashes(output: string): string[] {
   const found = hashes.safeParse(parseEtcdctlJson(output)).data;
-  if (found === undefined) return [unmet('etcd-silent')];
+  if (found === undefined) return [unmet('etcd-silent')]; // etcd did not answer
   const different = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
+  // the number of distinct hash and revision pairs
   return different.size === 1 ? [] : [unmet('etcd-differs', different.size)];
 }

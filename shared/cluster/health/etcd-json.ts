@@ -10,7 +10,7 @@ export const formatMemberId = (decimal: string): string => BigInt(decimal).toStr
 export function parseEtcdctlJson(output: string): unknown {
   const line = output.split('\n').find((one) => one.startsWith('[') || one.startsWith('{'));
   try {
-    // only after a key: the text of an alarm has a member's id too
+    // quotes only numbers that follow a JSON key: alarm messages contain member ids too
     return JSON.parse((line ?? 'null').replace(/(?<!\\)":\s*(\d{10,20})(?=[,}\s])/g, '":"$1"'));
   } catch {
     return null;

@@ -26,6 +26,7 @@ const statuses = z.array(status).max(50);
 /** A member, with its id in hexadecimal as etcdctl expects it. */
 export interface EtcdMemberState {
   readonly id: string;
+  /** Whether it is the leader. */
   readonly leads: boolean;
   readonly learner: boolean;
   /** The index of the last Raft log entry that it has applied. */

@@ -18,6 +18,7 @@ export interface Membership {
 /** How far a member has joined. */
 export type MemberStage = 'absent' | 'unstarted' | 'learner' | 'voter';
 
+/** A member and its desired stage (`wanted`); `listed` accepts any stage but `absent`. */
 type DesiredMember = Pick<EtcdMemberResource, 'member' | 'wanted'>;
 
 const findByAddress = (members: readonly EtcdMember[], address: string): EtcdMember | undefined =>
@@ -54,6 +55,7 @@ export function obstaclesToNewMember({ members, states }: Pick<Membership, 'memb
     .flatMap((member) => {
       const name = member.name === '' ? (member.peerAddresses[0] ?? member.id) : member.name;
       if (member.learner) return [unmet('etcd-other-learner', name)];
+      // `etcd-away`: the voter is unreachable or has no leader
       return states.some(({ id }) => id === member.id) ? [] : [unmet('etcd-away', name)];
     });
 }
@@ -83,9 +85,10 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
       return add();
     case 'unstarted':
       if (found === undefined) return add();
+      // `etcd-lives`: the old member is still running, so it must not be replaced
       return states.some(({ id }) => id === found.id) ? wait(unmet('etcd-lives', member.name)) : planRemoval(found, membership);
     case 'voter':
-      if (found === undefined) return wait(unmet('etcd-unlisted', member.name));
+      if (found === undefined) return wait(unmet('etcd-unlisted', member.name)); // it is not in the member list
       return found.name === ''
         ? wait(unmet('etcd-unstarted', member.name))
         : { kind: 'change', args: ['member', 'promote', found.id] };
@@ -96,12 +99,13 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
 
 /** Removes a member, unless the remaining voters would have no quorum. A learner is always removed. */
 function planRemoval(target: EtcdMember, { members, states, queriedId }: Membership): NextChange {
+  // `etcd-itself`: a member must be removed through another member
   if (target.id === queriedId) return wait(unmet('etcd-itself', target.name));
   const remainingVoters = members.filter(({ id, learner }) => id !== target.id && !learner);
   const responsive = remainingVoters.filter(({ id }) => states.some((state) => state.id === id));
   return target.learner || responsive.length > remainingVoters.length / 2
     ? { kind: 'change', args: ['member', 'remove', target.id] }
-    : wait(unmet('etcd-majority', `${responsive.length}/${remainingVoters.length}`));
+    : wait(unmet('etcd-majority', `${responsive.length}/${remainingVoters.length}`)); // the removal would lose quorum
 }
 
 /** A learner's progress as a percentage of the leader's applied index; undefined if either does not answer. */
@@ -109,5 +113,6 @@ export function formatLearnerProgress({ member }: DesiredMember, { members, stat
   const learner = states.find(({ id }) => id === findByAddress(members, member.address)?.id);
   const leader = states.find(({ leads }) => leads);
   if (learner === undefined || leader === undefined || leader.applied === 0) return undefined;
+  // `etcd-learns`: the learner is catching up
   return unmet('etcd-learns', `${member.name} ${Math.min(100, Math.floor((100 * learner.applied) / leader.applied))}%`);
 }

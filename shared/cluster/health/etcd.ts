@@ -42,7 +42,7 @@ export const parseEtcdHealth = (output: string): z.infer<typeof health> | undefi
  */
 export function checkEtcdHealthOutput(output: string, members: number, ignoreNospace = false): string[] {
   const found = parseEtcdHealth(output);
-  if (!found) return [unmet('etcd-silent')];
+  if (!found) return [unmet('etcd-silent')]; // etcd did not answer
   const reasons = found
     .filter((m) => !m.health)
     .flatMap(({ endpoint, error = '' }) => {
@@ -51,6 +51,7 @@ export function checkEtcdHealthOutput(output: string, members: number, ignoreNos
       return alarms.filter((alarm) => !ignoreNospace || alarm !== 'NOSPACE').map((alarm) => unmet('etcd-alarm', alarm));
     });
   const unhealthy = [...new Set(reasons)];
+  // `etcd-members`: the member count differs from the expected one
   return truncateReasons(
     found.length === members ? unhealthy : [...unhealthy, unmet('etcd-members', `${found.length}/${members}`)],
   );

@@ -1,6 +1,6 @@
 import { dump } from 'js-yaml';
 
-const testNamespace = 'barque-proof';
+const testNamespace = 'barque-proof'; // the namespace of the pod network test
 
 /** Prints the names of all namespaces. */
 export const namespacesQuery: readonly string[] = ['get', 'namespaces', '-o', 'name'];

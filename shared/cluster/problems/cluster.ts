@@ -3,6 +3,7 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Why an existing cluster cannot be changed: its state, or the change itself. */
 export const clusterProblems = {
+  // The cluster is unresponsive. Here and below, `said` is the evidence from the hosts.
   'cluster.silent': kind<{ said: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -31,6 +32,7 @@ export const clusterProblems = {
       ],
     }),
   }),
+  // The API servers reject the masters' credentials.
   'cluster.locked-out': kind<{ said: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -55,6 +57,7 @@ export const clusterProblems = {
       ],
     }),
   }),
+  // Split brain, or etcd's data was rolled back.
   'cluster.split': kind<{ said: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -111,6 +114,7 @@ export const clusterProblems = {
       ],
     }),
   }),
+  // A node's disk was wiped.
   'cluster.emptied': kind<Record<string, never>>({
     retry: false,
     en: () => ({
@@ -139,6 +143,7 @@ export const clusterProblems = {
       ],
     }),
   }),
+  // The master that ran `kubeadm init` was wiped. `others`: the nodes that have joined.
   'cluster.founder-lost': kind<{ others: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -157,6 +162,7 @@ export const clusterProblems = {
       remedies: ['如果是磁盘未挂载，请挂载后重新检查', '否则请重置这些主机，用新的工作区重新部署'],
     }),
   }),
+  // `away`: the unavailable nodes, each as `NAME REASON`.
   'cluster.degraded': kind<{ settings: readonly string[]; away: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -175,6 +181,7 @@ export const clusterProblems = {
       remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉设置更改后重新部署'],
     }),
   }),
+  // The etcd versions of the cluster (`runs`) and of the bundle differ.
   'cluster.other-etcd': kind<{ runs: string; bundle: string }>({
     retry: false,
     en: (p) => ({
@@ -190,6 +197,7 @@ export const clusterProblems = {
       remedies: [`用 etcd ${p.runs} 制作离线包，或使用部署该集群时的离线包`],
     }),
   }),
+  // `was`: the cluster's state when the plan was made; `is`: its state now.
   'cluster.changed-meanwhile': kind<{ was: string; is: string }>({
     retry: true,
     en: (p) => ({
@@ -223,6 +231,7 @@ export const clusterProblems = {
       remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
     }),
   }),
+  // A master is unresponsive during a certificate renewal.
   'cluster.master-silent': kind<Record<string, never>>({
     retry: true,
     en: () => ({
@@ -244,6 +253,7 @@ export const clusterProblems = {
       ],
     }),
   }),
+  // The cluster's state forbids the operation. `en` and `zh`: the operation's title.
   'cluster.not-now': kind<{ operation: string; state: string; en?: string; zh?: string }>({
     retry: true,
     en: (p) => ({

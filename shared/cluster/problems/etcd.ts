@@ -4,6 +4,7 @@ import { formatBinarySize, formatSize } from '../../model/text/size.ts';
 import { describeUnmet } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 
+/** The desired stage of an etcd member; `listed` is any stage but `absent`. */
 type Wanted = 'unstarted' | 'listed' | 'voter' | 'absent';
 const changeLabels: Readonly<Record<Language, Readonly<Record<Wanted, string>>>> = {
   en: { unstarted: 'added', listed: 'added', voter: 'promoted to a voter', absent: 'removed' },
@@ -102,6 +103,7 @@ export const etcdProblems = {
       remedies: ['设置更大的 `etcd: { quota: … }`', defragment.zh],
     }),
   }),
+  // A member is unavailable during a defragmentation.
   'etcd.member-away': kind<Record<string, never>>({
     retry: true,
     en: () => ({
@@ -120,6 +122,7 @@ export const etcdProblems = {
       remedies: ['恢复或替换该 master', '如果上次碎片整理被中断，请等待该成员整理完毕'],
     }),
   }),
+  // Not enough disk space.
   'etcd.no-room': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
@@ -150,6 +153,7 @@ export const etcdProblems = {
       remedies: ['选择允许 API 暂停的时间执行'],
     }),
   }),
+  // A membership change timed out. `amiss`: the conditions that were still unmet.
   'etcd.member-unchanged': kind<{ member: string; wanted: Wanted; amiss: readonly string[]; seconds: number }>({
     retry: true,
     en: (p) => ({

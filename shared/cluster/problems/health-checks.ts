@@ -18,6 +18,7 @@ const vxlanRemedies = {
 
 /** Problems found by the health checks of a deployed cluster. */
 export const healthCheckProblems = {
+  // A health check timed out. `proof`: its name; `amiss`: the conditions that were still unmet.
   'proof.failed': kind<{ proof: string; amiss: readonly string[]; seconds: number; vxlanPort?: number }>({
     retry: true,
     en: (p) => ({

@@ -3,6 +3,7 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Why a cluster's nodes cannot be reconciled with the spec. */
 export const membershipProblems = {
+  // A node's entry was deleted from the spec.
   'cluster.row-removed': kind<{ node: string }>({
     retry: false,
     en: (p) => ({
@@ -59,6 +60,7 @@ export const membershipProblems = {
       ],
     }),
   }),
+  // The host was removed earlier and never cleaned. `paths`: its leftover files.
   'cluster.left-before': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -99,6 +101,7 @@ export const membershipProblems = {
       remedies: [`先删除 ${p.node} 这一行并完成部署，然后重新加入并再次部署`],
     }),
   }),
+  // `nodes`: the masters that are to join; `away`: the unavailable nodes, each as `NAME REASON`.
   'cluster.master-waits': kind<{ nodes: readonly string[]; away: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -114,6 +117,7 @@ export const membershipProblems = {
       remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉新的 master 后重新部署'],
     }),
   }),
+  // `own`: the generation of this workspace's record; `generation` and `by`: the masters' one, and its author.
   'workspace.stale': kind<{ own: number; generation: number; by: string; nodes: readonly string[]; settings: readonly string[] }>(
     {
       retry: false,

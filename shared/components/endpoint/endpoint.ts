@@ -18,12 +18,13 @@ export interface VirtualService {
 /** A static pod of an endpoint. */
 export interface EndpointPod {
   readonly name: string;
+  /** The nodes that run it. */
   readonly on: 'masters' | 'workers';
   /** The files that it reads besides its manifest. */
   readonly files: readonly string[];
   /** A master takes the VIP only while this pod runs. */
   readonly holdsVip?: true;
-  /** With it a master serves the VIP through the others while its own API server is down. */
+  /** This pod forwards VIP traffic to the other masters while the local API server is down. */
   readonly forwards?: true;
 }
 

@@ -34,6 +34,7 @@ export interface ExtraHosts {
   readonly peerTraffic: readonly {
     readonly protocol: 'tcp' | 'udp' | 'vrrp';
     readonly port: string;
+    /** The purpose of the traffic. */
     readonly why: LocalizedText;
   }[];
   readonly problems: {

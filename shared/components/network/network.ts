@@ -35,7 +35,7 @@ export interface NetworkPart {
   readonly namespaces: readonly string[];
   /** The DaemonSet that runs it, in its first namespace or in kube-system; absent if that is not known. */
   readonly daemonSet?: string;
-  /** Its containers in kube-system that watch the API. After a restore they are restarted; those in its own namespaces all are. */
+  /** Its containers in kube-system that watch the API. A restore restarts these, and all in the CNI's own namespaces. */
   readonly apiWatchers?: readonly string[];
   readonly steps: StepPlanner;
   /** The manifest that it needs from the bundle; absent if Barque generates it. Its images are in the bundle too. */

@@ -123,6 +123,7 @@ export const clusterHealthProblems = {
       '先解决各 master 的其他问题；如果没有，请检查它们之间的 2379 和 2380 端口',
     ],
   ),
+  // `how`: the kind of damage; `quorum`: whether the other members still have one.
   'health.etcd-member-damaged': finding<{ how: EtcdDamage; quorum: 'kept' | 'lost' }>(
     (p) => [
       'The etcd member has no usable data or vote',
@@ -144,6 +145,7 @@ export const clusterHealthProblems = {
         : ['先恢复其他所有成员，之后即可通过修复重建此成员', '如果多数已永久丢失，请从备份恢复']),
     ],
   ),
+  // An unknown etcd member.
   'health.etcd-stranger': finding<{ member: string; id: string }>(
     (p) => [
       'etcd has a member that is not a master of this cluster',
@@ -246,6 +248,7 @@ export const clusterHealthProblems = {
       `检查其节点选择器和事件：\`kubectl -n ${p.namespace} describe daemonset ${p.daemonSet}\``,
     ],
   ),
+  // A single point of failure. `lacks`: the components that would be lost with this master.
   'health.single-point': finding<{ lacks: readonly string[] }>(
     (p) => [
       'The cluster would not survive the loss of this master',
@@ -274,6 +277,7 @@ export const clusterHealthProblems = {
       '将 master 增加到三台',
     ],
   ),
+  // The backends of an external load balancer cannot be checked.
   'health.balancer-unseen': finding<{ address: string }>(
     (p) => [
       'Barque cannot see the pool of the external load balancer',
@@ -316,6 +320,7 @@ export const clusterHealthProblems = {
       '在各 master 上查看 `journalctl -u barque-backup`',
     ],
   ),
+  // `obstacles`: what prevents automatic renewal in this cluster.
   'health.renewal-off': finding<{ obstacles: readonly string[] }>(
     (p) => [
       'Automatic renewal of certificates is off',

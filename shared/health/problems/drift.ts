@@ -8,6 +8,7 @@ const lossLabels = {
 
 /** Differences between a node and what Barque and kubeadm put there, and why a repair stops. */
 export const driftProblems = {
+  // `user`: the unit or static pod that needs the file; empty if there is none.
   'drift.file-lost': finding<{ path: string; how: keyof typeof lossLabels.en; user: string }>(
     (p) => [
       `A file is ${lossLabels.en[p.how]}`,
@@ -122,6 +123,7 @@ export const driftProblems = {
       ],
     }),
   }),
+  // An apply is refused until the cluster is repaired.
   'repair.first': finding(
     () => [
       'The cluster needs a repair first',
@@ -145,6 +147,7 @@ export const driftProblems = {
       '先解决这些问题，再重新修复',
     ],
   ),
+  // Here and below, `what` lists the items that are not repaired.
   'repair.risks-quorum': finding<{ what: readonly string[] }>(
     (p) => [
       'A repair is postponed, because another master is unavailable',

@@ -46,6 +46,7 @@ export const hostHealthProblems = {
       p.reason === 'login' ? '更正登录信息：密码、密钥或 sudo' : '在主机控制台上核对指纹，确认无误后再信任新密钥',
     ],
   ),
+  // `what`: the host, component or path that could not be checked.
   'health.not-observed': finding<{ what: string }>(
     (p) => [
       'A part of the health check got no usable answer',
@@ -55,6 +56,7 @@ export const hostHealthProblems = {
     ],
     (p) => ['部分健康检查未得到可用的应答', p.what, '其状态未知。', '请再次检查；如果持续出现，请查看主机的负载和磁盘'],
   ),
+  // The host's disk was wiped.
   'health.host-emptied': finding(
     () => [
       'The host has no trace of the cluster',
@@ -80,6 +82,7 @@ export const hostHealthProblems = {
     ],
     () => ['主机尚未加入集群', '它在集群配置中，但加入过程尚未完成。', '集群的节点数少于配置。', '请重新应用配置'],
   ),
+  // `where`: whether the name differs now, or only after the next boot.
   'health.host-renamed': finding<{ found: string; expected: string; where: 'now' | 'boot' }>(
     (p) => [
       p.where === 'now' ? 'The host was renamed' : 'The host will have another name after a reboot',

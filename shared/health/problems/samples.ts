@@ -5,6 +5,7 @@ const certificate = { path: '/etc/kubernetes/pki/apiserver.crt', until: '2027-01
 
 /** Samples of the findings of the health check, and of the problems of a repair. */
 export const healthSamples = {
+  // `user`: the unit or static pod that needs the file
   'drift.file-lost': [
     { path: manifest, how: 'missing', user: 'kube-scheduler' },
     { path: '/etc/barque/crictl.yaml', how: 'empty', user: '' },
@@ -19,6 +20,7 @@ export const healthSamples = {
   'drift.unit-disabled': [{ unit: 'kubelet.service', state: 'disabled' }],
   'drift.no-baseline': [{ hosts: ['m1', 'w1'] }],
   'drift.edit-overwritten': [{ path: '/var/lib/kubelet/config.yaml' }],
+  // an apply is refused until the cluster is repaired
   'repair.first': [{}],
   'repair.skips-host': [{ reasons: ['health.host-renamed'] }],
   'repair.risks-quorum': [{ what: ['/etc/etcd/etcd.env'] }],
@@ -29,7 +31,7 @@ export const healthSamples = {
   'health.host-unreachable': [{ node: 'other' }, { node: 'ready' }],
   'health.login-refused': [{ reason: 'login' }, { reason: 'host-key' }],
   'health.not-observed': [{ what: 'kube-system' }],
-  'health.host-emptied': [{}],
+  'health.host-emptied': [{}], // the host's disk was wiped
   'health.not-joined': [{}],
   'health.host-renamed': (['now', 'boot'] as const).map((where) => ({ found: 'app-07', expected: 'w1', where })),
   'health.address-gone': [{ expected: '10.0.0.21', found: ['10.0.0.77'] }],
@@ -67,7 +69,7 @@ export const healthSamples = {
     { how: 'damaged', quorum: 'kept' },
     { how: 'missing', quorum: 'lost' },
   ],
-  'health.etcd-stranger': [{ member: '10.0.0.19', id: '8e9e05c52164694d' }],
+  'health.etcd-stranger': [{ member: '10.0.0.19', id: '8e9e05c52164694d' }], // an unknown etcd member
   'health.add-on-missing': [{ object: 'daemonset/kube-proxy' }],
   'health.dns-scaled-down': [{}],
   'health.dns-down': [{}],
@@ -79,9 +81,9 @@ export const healthSamples = {
     reason,
   })),
   'health.daemon-absent': [{ namespace: 'kube-system', daemonSet: 'kube-proxy' }],
-  'health.single-point': [{ lacks: ['endpoint', 'scheduler'] }],
+  'health.single-point': [{ lacks: ['endpoint', 'scheduler'] }], // the components that would be lost with a master
   'health.few-masters': [{ masters: 1 }],
-  'health.balancer-unseen': [{ address: '10.0.0.5' }],
+  'health.balancer-unseen': [{ address: '10.0.0.5' }], // its backends cannot be checked
   'health.backups-off': [{}],
   'health.backup-overdue': [{}],
   'health.renewal-off': [{ obstacles: [] }, { obstacles: ['strict'] }],

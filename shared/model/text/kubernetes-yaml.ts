@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { parseYamlDocuments, ManifestError, type YamlDocument } from './yaml-documents.ts';
 
-// Facts: kubectl decodes a document with the unstructured scheme of k8s.io/apimachinery.
+// kubectl decodes a document with the unstructured scheme of k8s.io/apimachinery.
 
 const kubernetesObject = z.looseObject({
   apiVersion: z.string().min(1),

@@ -11,7 +11,7 @@ import {
   YAMLException,
 } from 'js-yaml';
 
-// Facts: kubectl and Helm split a file at its `---` lines and parse each part with sigs.k8s.io/yaml, which follows YAML 1.1. In
+// kubectl and Helm split a file at its `---` lines and parse each part with sigs.k8s.io/yaml, which follows YAML 1.1. In
 // its resolve.go, plain scalars go through Go's ParseInt with base 0.
 
 const integer = defineScalarTag<number>('tag:yaml.org,2002:int', {
@@ -38,7 +38,7 @@ const schema = CORE_SCHEMA.withTags(
   asText('tag:yaml.org,2002:value'),
 );
 
-/** A manifest cannot be parsed. The reason is in English; `because` translates it. */
+/** A manifest cannot be parsed. The reason is in English, and is translated where it is shown. */
 export class ManifestError extends Error {
   override readonly name = 'ManifestError';
   /** The first line is 1. */

@@ -47,6 +47,7 @@ export function drawTimeline(result: FaultResult, language: Language): Svg {
         text(x + 19, 20, msg.legend[kind], { fill: palette.muted }),
       ];
     }),
+    // `result.from`: the node that sent the probes
     text(plot.right + 12, 20, msg.sentFrom(result.from.slice(0, 12)), { fill: palette.muted }),
     span({ from: injectedAt, to: healedAt }, plot.top - 4, bottom - plot.top + 4, colours.fault),
     ...probes.flatMap((probe, index) => {

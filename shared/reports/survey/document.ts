@@ -21,7 +21,9 @@ export interface SurveyData {
   /** The workspace's uid. */
   readonly cluster: string;
   readonly nodes: Draft['nodes'];
+  /** The probe results, by host name. */
   readonly found: ReadonlyMap<string, ProbeResult>;
+  /** The newest Kubernetes version that all hosts support. */
   readonly newest: NewestSupported;
   readonly findings: readonly Finding[];
 }

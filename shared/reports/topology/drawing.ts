@@ -146,6 +146,7 @@ function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
       : [
           line(19, 'name', truncate(node.name, 16), { fill: palette.text, 'font-weight': 600 }),
           line(35, 'address', truncate(node.address, 19), { 'font-size': 11 }),
+          // `said` is the caption's CSS class
           ...(caption === '' ? [] : [line(50, 'said', caption, { 'font-size': 11 })]),
           svg(
             'title',

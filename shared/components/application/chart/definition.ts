@@ -89,5 +89,6 @@ export const chart = application({
 
 const listCharts = ({ parts }: BundleManifest) => parts.filter((part) => part.kind === 'chart');
 const findChart = (bundle: BundleManifest, name: string) => listCharts(bundle).find((part) => part.name === name);
+// `held`: the charts that the bundle contains
 const missingChartProblem = (bundle: BundleManifest, name: string): Problem =>
   problem('bundle.part-missing', { part: name, arch: 'any', held: listCharts(bundle).map((part) => part.name) });

@@ -97,6 +97,7 @@ export const keepalived = endpoint({
       advanced: true,
     },
   },
+  // removes the static pods from a host before the kubelet has run there
   leftovers: [keepalivedPaths.pod, ...Object.values(balancers).map(({ paths: [pod] }) => pod)].map((path) => ({
     kind: 'absent',
     path,

@@ -13,7 +13,7 @@ const requestsPerPoller = 6000;
 
 /**
  * Shell functions that keep one curl with one connection for each server. Starting curl and a TLS handshake every second would
- * take much of what an overloaded master has left, so a check itself starts no process: it reads the poller's latest result.
+ * use much of an overloaded master's remaining CPU, so a check itself starts no process: it reads the poller's latest result.
  * - The fragment repeats the URL, and is not sent.
  * - HTTP/1.1, because the API server closes HTTP/2 connections of anonymous clients after each request.
  * - A slow request is not aborted, which would close the connection. The age of the last success counts instead.

@@ -136,7 +136,7 @@ ${exitTracking && exitTracking.tracked}}
 /** The time limit for releasing the VIP, in seconds. It is longer than the renewal of one master takes. */
 export const vipReleaseSeconds = 600;
 
-/** Keepalived as a static pod, so the host needs no package for it. The image has keepalived, sh, date, sleep and curl. */
+/** Keepalived as a static pod, so the host needs no package for it. Its container image has keepalived, sh, date, sleep and curl. */
 export function keepalivedPod(image: string): string {
   return yaml({
     apiVersion: 'v1',

@@ -15,7 +15,7 @@ export const nginxFiles = {
   /** One line: its revision, then the addresses of the masters. */
   masters: `${directory}/nginx-masters`,
   pod: `${layout.staticPods}/${nginx.name}.yaml`,
-  /** The file that nginx.conf includes. The script replaces the name for each NGINX; that of an earlier Barque writes this file. */
+  /** The file that nginx.conf includes. The script substitutes another path for each NGINX; earlier releases' scripts write it. */
   servers: `${run}/nginx-servers.conf`,
   /** The revision of `masters` that the script is using. */
   revision: `${run}/nginx-revision`,
@@ -64,7 +64,7 @@ export function nginxMasters(masters: readonly Peer[]): Configuration {
  * - NGINX cannot wait for an address that another master has, so it runs only while this master has it. Until it has started, the master's own
  *   API server answers.
  * - Without NGINX Plus it only notices a master that accepts no connections, and not one that has lost its etcd. So the script polls
- *   each one's /readyz. If none is, the master's own API server gets the connections.
+ *   each one's /readyz. If none is ready, the master's own API server gets the connections.
  * - It cannot close the connections to one server, on which Kubernetes' clients would wait for 45 s. So each master that is ready has an NGINX of
  *   its own, which exits when that master fails. They share the port, and the kernel spreads the connections over them. Until a
  *   failure is noticed, new connections go to the other masters as backups.

@@ -35,6 +35,7 @@ export const directors: ExtraHosts = {
   problems: {
     count: (params) => problem('spec.directors', params),
     single: () => problem('check.one-director', {}),
+    // a simulated cluster cannot have directors
     practice: () => problem('check.director-practice', {}),
     missingBackends: (host, missing) => problem('health.director', { missing }, { host }),
   },

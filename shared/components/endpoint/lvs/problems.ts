@@ -36,6 +36,7 @@ export const lvsProblems = {
       '先解决这些 master 的问题；如果没有，请重新应用配置',
     ],
   ),
+  // `need`: the missing prerequisite.
   'check.director-lacks': kind<{ need: DirectorNeed }>({
     retry: false,
     en: (p) => ({
@@ -61,6 +62,7 @@ export const lvsProblems = {
       remedies: ['从系统安装介质安装缺少的软件', '或改用其他主机（`directors`）'],
     }),
   }),
+  // `by`: what already uses the host.
   'check.director-in-use': kind<{ by: 'kubernetes' | 'ipvs' }>({
     retry: false,
     en: (p) => ({
@@ -86,6 +88,7 @@ export const lvsProblems = {
       ],
     }),
   }),
+  // A practice cluster has simulated hosts.
   'check.director-practice': kind<Record<string, never>>({
     retry: false,
     en: () => ({

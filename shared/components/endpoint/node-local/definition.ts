@@ -84,6 +84,7 @@ export const nodeLocal = endpoint({
           // restart the kubelet: it joined directly through a master, and would stay connected to it
           { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [podFile] },
         ],
+        // applied again when masters are added or removed
         membership: { dependsOn: 'masters', resources: configResources },
       }));
     },

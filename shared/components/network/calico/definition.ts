@@ -109,7 +109,7 @@ export const keepCniPlugins = (daemonSet: string): ManifestChange =>
 
 /** The traces that Calico's agent leaves on a host. In clusters of earlier releases, its installer has also replaced common CNI plugins. */
 export const calicoTraces: readonly ClearedResource[] = [
-  // its own chains, and rules in others that it marks with a comment
+  // Calico's iptables chains, and its commented rules in other chains
   { kind: 'cleared', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
   {
     kind: 'cleared',

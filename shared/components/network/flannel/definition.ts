@@ -73,6 +73,7 @@ export const flannel = network({
       { kind: 'cleared', what: 'tree', of: [layout.cniBin, 'flannel'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
     ],
+    // removed before a restore gives the host another pod CIDR
     podCidrState: [
       { kind: 'cleared', what: 'cards', of: ['cni0'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },

@@ -82,6 +82,7 @@ export const manifest = network({
       { kind: 'cleared', what: 'cards', of: knownNics },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration] },
     ],
+    // removed before a restore gives the host another pod CIDR
     podCidrState: [{ kind: 'cleared', what: 'cards', of: ['cni0'] }],
     ...fromBundle(podNetwork, { file, changes: () => [] }),
   }),

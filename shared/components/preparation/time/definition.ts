@@ -19,7 +19,7 @@ export const time = preparation({
         }),
       }),
       z.strictObject({ source: z.literal('first-master') }),
-      z.strictObject({ source: z.literal('host') }),
+      z.strictObject({ source: z.literal('host') }), // each host keeps its own time settings
     ])
     .default({ source: 'host' }),
   step: {

@@ -54,6 +54,7 @@ export const cluster = registry({
   fields: { port: { label: { en: 'Port', zh: '端口' } } },
   images: [],
   steps: [install, verifyStep],
+  // removes the registry from a master when the spec no longer has it
   leftovers: [
     { kind: 'no-service', unit: layout.registryUnit },
     ...[binary, config, certificatePath, key, registryRoot].map((path) => ({ kind: 'absent', path }) as const),
