@@ -19,6 +19,7 @@ const optionsSchema = z.object({
   'new-passphrase': text,
   confirm: text,
   inventory: text,
+  /** The number of days within which an expiring certificate is flagged. */
   within: text,
   'verify-after': text,
   until: text,
@@ -50,6 +51,7 @@ const optionsSchema = z.object({
   'skip-drain': flag,
   keys: flag,
   notify: flag,
+  /** The hosts of the nodes to remove are permanently lost. */
   gone: flag,
   fetch: flag,
   'lose-pods': flag,

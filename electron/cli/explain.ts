@@ -34,9 +34,9 @@ export function formatProblem(problem: Problem, language: Language): string[] {
   const text = explain(problem, language);
   const msg = messages[language];
   const { path, line } = problem.params;
-  const where = problem.code.startsWith('spec.') && path !== undefined && typeof line === 'number' ? msg.line(line) : '';
+  const linePrefix = problem.code.startsWith('spec.') && path !== undefined && typeof line === 'number' ? msg.line(line) : '';
   return [
-    `${problem.host === undefined ? '' : `${problem.host}: `}${where}${text.what}  [${problem.code}]`,
+    `${problem.host === undefined ? '' : `${problem.host}: `}${linePrefix}${text.what}  [${problem.code}]`,
     ...formatCause(problem, language),
     ...(isNotice(problem)
       ? [text.found, text.expected]

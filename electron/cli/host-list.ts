@@ -22,6 +22,7 @@ export function importSummary({ nodes, settings, assumed, skipped }: Imported, l
   const table = (rows: readonly (readonly string[])[]): string[] => formatTable(rows).split('\n').filter(Boolean);
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
+  // one line per reason (`why`); `what` is the kind of a skipped item
   const skippedLines = [...new Set(skipped.map(({ why: reason }) => reason))].map((reason) => {
     const entries = skipped.filter((one) => one.why === reason);
     const names = entries.map(({ what, name }) => `${skippedKinds[what][language]} ${name}`);

@@ -59,6 +59,7 @@ export const jsonLines = {
         to: z.array(z.string()),
         protocol: z.enum(['tcp', 'udp', 'vrrp', 'ipip']),
         port: z.string().describe('a port or a range; empty for VRRP and IPIP (IP protocols 112 and 4)'),
+        // the purpose of the connection
         why: z.string(),
       }),
     ),
@@ -139,6 +140,7 @@ export const jsonLines = {
     type: z.literal('handed-over'),
     leftOut: z.array(z.string()).describe('backups that could not be opened'),
   }),
+  // the result of `barque vault forget`, which erases the keys
   forgotten: erasureRecord.extend({ type: z.literal('forgotten') }),
   'known-hosts': z.strictObject({
     type: z.literal('known-hosts'),

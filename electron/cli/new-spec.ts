@@ -175,6 +175,7 @@ function buildDraft(imported: Imported, console: Console): Draft {
     })),
   );
   const renamed = new Map(nodes.map(({ name }, i) => [name, finalNodes[i]?.name ?? name]));
+  // `assumed` lists the import's guesses; the reason `worker` means that a host without a role became a worker
   const promoted = new Set(nodes.slice(0, masters).map(({ name }) => name));
   const assumed = imported.assumed
     .map(({ why: reason, nodes: names }) => ({

@@ -44,7 +44,7 @@ export function buildSessionOptions(
     vaultCopy: args.vault,
     vault: vaultAccess(args, console, signal),
     secretsFile: args.secrets,
-    // the node that is this machine; never read from a file, whose author could then run commands here as root
+    // the node that Barque runs on; taken only from the command line, or a file's author could run commands here as root
     local: args.local,
     onFirstContact: (host, fingerprint) => confirmHostKey(args, console, signal, host, fingerprint),
     askSecret: console.interactive ? (name, abort) => console.secret(msg.secret(name), abort) : undefined,

@@ -48,6 +48,7 @@ export function buildStatusLine(
     ...(report && {
       health: { ...report, findings: report.findings.map((one) => ({ ...one, ...findingText(one.problem, language) })) },
     }),
+    // `belongs` says which cluster a host is in; `here` is this one
     hosts: hosts.map((host) => ({ ...host, ofThisCluster: host.belongs === 'here' })),
     nodes,
     etcd: etcd.map((member) => ({

@@ -25,7 +25,7 @@ const messages = {
     hosts: 'hosts',
     reachable: 'reachable',
     unreachable: 'UNREACHABLE',
-    // the keys of `belongs`, `members` and `apis` are the states in `barque status --json`
+    // the keys of `belongs`, `members` and `apis` are the states in `barque status --json`; `silent` means not responding
     belongs: { here: 'in this cluster', elsewhere: 'IN ANOTHER CLUSTER', nowhere: 'in no cluster', unknown: '' },
     nodes: 'Kubernetes nodes',
     noApiServer: 'no API server answers',
@@ -196,5 +196,6 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
   ].join('\n');
 }
 
+/** The version of an etcd member that answered, and a label if it is the leader (`leads`). */
 const memberDetails = (member: MemberStatus, leaderLabel: string): string[] =>
   'version' in member ? [member.version, member.leads ? leaderLabel : ''] : [];

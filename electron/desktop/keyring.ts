@@ -42,7 +42,7 @@ export async function detectKeyring(): Promise<string | undefined> {
   return backend === 'basic_text' || backend === 'unknown' ? undefined : 'secret-service';
 }
 
-/** Encrypts a key, or decrypts one that was encrypted here; undefined if that fails. Input and output are in base64. */
+/** Encrypts (`protect`) or decrypts (`recover`) a key; undefined if that fails. Input and output are in base64. */
 export async function callKeyring(action: 'protect' | 'recover', bytes: string): Promise<string | undefined> {
   try {
     if (action === 'protect') return (await keyring.encrypt(bytes)).toString('base64');

@@ -6,6 +6,7 @@ import { engineRequest, engineChannel } from '../desktop/channels.ts';
 // its presence tells the page that it runs in the desktop application
 contextBridge.exposeInMainWorld('barque', {});
 
+// the page requests a channel to the engine with this message
 window.addEventListener('message', ({ source, data }) => {
   if (source === window && data === 'barque-engine-wanted') ipcRenderer.send(engineRequest);
 });

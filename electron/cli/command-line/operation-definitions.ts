@@ -163,6 +163,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       );
       if (!success) throw invalidValueError('--fault', timedFaults.join(', '));
       const { reboot, unplug } = args;
+      // `ordered` is the time of the request
       return { operation: 'drill', ordered: now, faults, reboot, unplug, services: parseRollingOptions(args).services };
     }),
   ),
@@ -248,6 +249,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     operation(({ all, node }) => {
       if (all === node.length > 0) throw new UsageError({ en: '--node NODE or --all', zh: '请指定 --node 节点 或 --all' });
+      // `cluster` is filled in later with the name that the operator types to confirm
       return all ? { operation: 'reset', cluster: '' } : { operation: 'reset', nodes: node };
     }),
   ),

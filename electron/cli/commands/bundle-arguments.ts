@@ -11,12 +11,16 @@ export const bundleArguments = z.object({
   key: text,
   size: text,
   split: text,
+  /** The site's inventory file, written by `barque probe`. */
   for: text,
   kubernetes: text,
+  /** The Kubernetes version to upgrade from. */
   from: text,
+  /** The earlier bundle that a delta is relative to. */
   base: text,
   network: text,
   arch: text,
+  /** Verifies the decompressed binaries even if the signature is trusted. */
   programs: flag,
   registry: flag,
   /** Bundles only the user's own images, charts and files, without Kubernetes. */

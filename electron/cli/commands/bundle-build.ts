@@ -43,6 +43,7 @@ const messages = {
  */
 export async function build(args: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const msg = messages[console.language];
+  // `--for` names the site's inventory file
   const inventory = args.for === undefined ? undefined : await readInventory(args.for);
   const {
     kubernetes = defaultVersion,
@@ -84,6 +85,7 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     key: args.key,
   };
   const prepared = await prepareBuild(request);
+  // `--alone` builds a bundle without Kubernetes
   if (!args.alone) warnIfEndOfLife(console, kubernetes);
   let display = progressLine(msg.fetch, args.json, console);
   try {

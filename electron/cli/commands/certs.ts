@@ -23,6 +23,7 @@ interface Messages {
   readonly days: (days: number) => string;
   readonly inWorkspace: string;
   readonly signer: Readonly<Record<ParsedCertificate['signer'], string>>;
+  /** How a certificate on a node compares with the workspace's copy; `not-kept` means that there is no copy. */
   readonly match: Readonly<Record<Match, string>>;
   /** The suffix for a certificate whose validity period differs from the spec. */
   readonly length: Readonly<Record<ValidityMatch, string>>;

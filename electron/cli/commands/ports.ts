@@ -14,6 +14,7 @@ export const ports: Command = async ({ arguments: args, console }) => {
   if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
   if (args.json) {
     const addresses = (ends: readonly { readonly addresses: readonly string[] }[]) => ends.flatMap((end) => end.addresses);
+    // `why` is the purpose of a connection
     const connections = listConnections(spec).map(({ from, to, protocol, port, why }) => {
       return { from: addresses(from), to: addresses(to), protocol, port, why: why[language] };
     });

@@ -51,7 +51,7 @@ interface TerminalOptions {
   readonly speed?: number;
   readonly skipped?: readonly Skip[];
   readonly until?: Date | undefined;
-  /** The command has further runs, which `resume` would not start. */
+  /** Whether the command has further runs after this one, which `resume` would not start. */
   readonly hasMoreRuns?: boolean;
 }
 
@@ -77,6 +77,7 @@ export async function runInTerminal(
       progress.note(msg.connecting(session.spec.nodes.length));
     },
     missing: (hosts, timeoutMs) => progress.note(msg.missing(hosts, Math.ceil(timeoutMs / 60_000))),
+    // `leftOut` has the problems of the hosts that the run excludes
     planned: ({ deployment, leftOut = [], summary }) => {
       console.warnings(deployment.warnings);
       console.problems(leftOut);

@@ -10,6 +10,7 @@ import { buildBundle, prepareBuild } from '../use-cases/build-bundle.ts';
 import { verifyBundle } from '../use-cases/bundles.ts';
 import { Rate } from './rate.ts';
 
+/** The latest bundle build, as stored in `package-order.json`. */
 const storedBuild = z.strictObject({
   /** v2 adds the checksums of binaries to the request, and the build's summary. */
   schema: z.enum(['barque-making/v1', 'barque-making/v2']),
@@ -44,7 +45,7 @@ export class BundleBuilder {
     return this.#work;
   }
 
-  /** Starts a build. @throws {ProblemError} `build.going-on`, or whatever is wrong with the request */
+  /** Starts a build. @throws {ProblemError} `build.going-on` if one is in progress, or whatever is wrong with the request */
   async start(request: BundleRequest): Promise<void> {
     if (this.#progress?.state === inProgress)
       throw new ProblemError(problem('build.going-on', { path: this.#progress.order?.out ?? '' }));

@@ -56,6 +56,7 @@ export function bundleBuildCalls({
   };
 }
 
+/** Whether the build is in progress (`going-on`). */
 const isBuilding = ({ state }: BuildProgress): boolean => state === 'going-on';
 
 /** Yields the current state, then the latest changes, until the build ends. */

@@ -28,6 +28,7 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       await file.remember(workspace.dir);
       return clusterSummary(workspace, runs);
     },
+    // removes the cluster from the recent list; its workspace stays on disk
     'clusters.forget': async ({ dir }) => {
       await file.forget(dir);
       return {};
@@ -58,6 +59,7 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       (await workspaces.get(dir)).vault.lock();
       return {};
     },
+    // encrypts the vault or changes its passphrase; `from` is the current passphrase
     'vault.protect': async ({ dir, from, passphrase }, signal) => {
       await protectVault(await workspaces.get(dir), { passphrase, current: from }, signal);
       return {};

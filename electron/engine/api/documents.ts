@@ -12,6 +12,7 @@ export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents
     const { name, content } = await nodeTemplate(language);
     return { name, content: content.toString('base64') };
   },
+  // `which` is the kind of document
   'documents.wordTemplate': ({ which, language }) =>
     Promise.resolve({ name: `barque-${which}.docx`, content: wordTemplate(which, language).toString('base64') }),
   'documents.changeSheet': async ({ cluster, practice, steps, language, template }, signal) => {

@@ -15,6 +15,7 @@ async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string
   const workspace = await clusters.get(dir);
   try {
     const access = {
+      // no secrets from a `--secrets` file
       given: new Map<string, string>(),
       local: undefined,
       inProcess: await practiceHosts.ensureRunning(workspace),

@@ -9,12 +9,14 @@ import { progressStream } from './feed.ts';
 import { prepareConnections } from './operator.ts';
 
 export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof hosts> => ({
+  // connects to the hosts and gathers their facts
   'hosts.survey': ({ dir, spec, hosts: hostNames }, signal) =>
     progressStream<SurveyEvent>(async (put, abort) => {
       const workspace = await engine.clusters.get(dir);
       const access = { workspace, ...(await prepareConnections(engine, workspace, put, abort)) };
       await surveyHosts(access, { spec, hosts: hostNames }, (event) => put(toContractEvent(event)), abort);
     }, signal),
+  // the facts saved by the latest survey
   'hosts.seen': async ({ dir }) => readSeenHosts((await engine.clusters.get(dir)).dir),
   'questions.answer': ({ id, answers }) => {
     engine.questions.answer(id, answers);

@@ -29,6 +29,7 @@ export interface LiveRunOptions {
   readonly afterSuccess?: (() => Promise<unknown>) | undefined;
 }
 
+/** What a run is doing before its first step, as reported in `doing` events. */
 type PreparationStage = Extract<RunFollowEvent, { type: 'doing' }>['what'];
 
 /** A run in this process. It continues whether or not anybody watches. */
@@ -85,6 +86,7 @@ export class LiveRun {
       // the UI has already shown the plan and asked for confirmation
       {
         stage,
+        // some hosts are not reachable yet
         missing: () => stage('await-hosts'),
         verifyingBundle: () => stage('verify-bundle'),
         confirm: async () => {

@@ -57,6 +57,7 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
     const deployed = await verifyRequest(workspace);
     if (deployed === undefined) throw new ProblemError(problem('engine.no-package', {}));
     await readBundleVersion(deployed.bundle, signal);
+    // what the deployment of the new host needs after the removal
     const successor = { bundle: deployed.bundle, accepted: deployed.accepted, spec };
     // `leave` is the operation that removes nodes; `gone` marks the node as permanently lost
     const removal = { operation: 'leave', nodes: [node], gone: 'replaced', skipBackup, successor } satisfies OperationRequest;
@@ -73,6 +74,7 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
   'operations.rollBack': ({ dir, bundle, ...restoreFields }, signal) =>
     progressStream(async (put, abort) => {
       const access = await openClusterAccess(engine, dir, put, abort);
+      // stored in the request as `ordered`
       const requestedAt = formatBackupName(new Date());
       const { runs } = await planRollback(
         access,

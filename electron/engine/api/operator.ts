@@ -39,6 +39,7 @@ export function createUiOperator(
 ): Operator {
   const callbacks = { show: listeners.show, onClosed: listeners.onClosed ?? (() => undefined) };
   return {
+    // no secrets from a `--secrets` file
     given: new Map(),
     askSecret: undefined,
     local: undefined,

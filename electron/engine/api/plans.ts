@@ -45,6 +45,7 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
     const request = { operation: 'deploy', bundle: await requireBundlePath(workspace), accepted } as const;
     const { plan, steps, warnings } = await planRun(
       { ...(await prepareConnections(engine, workspace, put, signal)), workspace, spec, yaml, request },
+      // `doing` reports the current planning stage
       { stage: (what) => put({ type: 'doing', what }), blocked: (blockers) => put({ type: 'blocked', blockers: [...blockers] }) },
       signal,
     );
@@ -55,6 +56,7 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
       put({ type: 'steps', steps: steps.slice(offset, offset + chunkSize.steps) });
     for (const text of splitIntoChunks(markdown)) put({ type: 'runbook', format: 'markdown', text });
     for (const text of splitIntoChunks(shell)) put({ type: 'runbook', format: 'shell', text });
+    // with `piecesOnly` the client assembles the plan from the chunks above
     const fullPlan = input.piecesOnly ? { steps: [], markdown: '', shell: '' } : { steps, markdown, shell };
     put({ type: 'plan', warnings: [...warnings], ...fullPlan });
   };

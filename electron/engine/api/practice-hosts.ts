@@ -30,7 +30,8 @@ export class PracticeHostsRegistry {
   }
 
   /**
-   * Returns the practice hosts of an existing workspace, restarting them if needed. @throws {ProblemError} `engine.practice-over`
+   * Returns the practice hosts of an existing workspace, restarting them if needed.
+   * @throws {ProblemError} `engine.practice-over` if the simulated hosts no longer exist
    */
   async get(workspace: Workspace): Promise<PracticeHosts> {
     const hosts = await this.#restore(workspace);

@@ -33,6 +33,7 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
       (await getHosts(dir)).injectFault(host, fault);
       return {};
     },
+    // removes static pod manifests and disables a kubelet, for practising a repair
     'practice.damage': async ({ dir, masters, host }) => {
       const { onHost } = await getHosts(dir);
       for (const master of masters)

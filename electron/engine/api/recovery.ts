@@ -6,6 +6,7 @@ import { progressStream } from './feed.ts';
 import { openClusterAccess, prepareConnections } from './operator.ts';
 
 export const recoveryCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof recovery> => ({
+  // rebuilds a lost workspace from its cluster; `copy` is a copy of the lost vault
   'recovery.start': ({ dir, copy }, signal) =>
     progressStream<Output<'recovery.start'>>(async (put, abort) => {
       const workspace = await engine.clusters.get(dir);

@@ -17,6 +17,7 @@ export const repairCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
         enqueuePreview(engine, dir, abort, async () => {
           const access = await openClusterAccess(engine, dir, put, abort);
           const options = { ...access, request: await repairRequest(access.workspace, { discardEdits }) };
+          // `doing` reports the current planning stage
           const { steps, warnings, notes } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
           put({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
         }),

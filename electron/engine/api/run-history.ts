@@ -74,6 +74,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     created: cluster.created,
     practice: cluster.practice === true,
     stage: latest !== undefined && !isEnded ? stageOf(latest) : isDeployed ? 'finished' : await stageWithoutRuns(workspace),
+    // whether the cluster was ever fully deployed
     stands: isDeployed,
     ...(condition && { condition }),
     ...(health && { health }),
@@ -90,13 +91,14 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
             startedAt: latest.startedAt,
             ...(latest.outcome === undefined ? {} : { outcome: latest.outcome }),
             ...(runs.find(dir, latest.id)?.paused === true && { paused: true }),
+            // `ordered` holds the settings that the unfinished run was requested with
             ...(requestedSettings && { ordered: requestedSettings }),
           },
         }),
   };
 }
 
-/** The purpose of a workspace without runs. A damaged draft must not prevent the list from being shown. */
+/** The stage of a workspace without runs: the purpose of its draft. A damaged draft must not prevent the list from being shown. */
 async function stageWithoutRuns(workspace: Workspace): Promise<Stage> {
   const draft = await workspace.readDraft().catch(() => undefined);
   return draft?.purpose ?? 'draft';

@@ -89,6 +89,7 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
       );
       return beginRun(engine, workspace, { ...request, spec: yaml, skipped }, { timeoutFactor });
     },
+    // `withEarlier` adds the steps that earlier attempts of a resumed deployment finished
     'runs.follow': async function* ({ dir, run, withEarlier = false }, signal) {
       const journal = await resolveJournal(dir, run);
       const live = await findLiveRun(dir, run);
@@ -177,6 +178,7 @@ function* stateChanges(
   }
   if (live.preparationStage !== undefined && live.preparationStage !== sent.stage) {
     sent.stage = live.preparationStage;
+    // `doing` reports the current preparation stage
     yield { type: 'doing', what: live.preparationStage };
   }
   for (const question of live.openQuestions) {

@@ -47,6 +47,7 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
           if (watch.isStopped && watches.get(dir) === watch) watches.delete(dir);
         }
       }, signal),
+    // the details of one node; `via` is the master to query
     'status.node': ({ dir, node, via }, signal) =>
       progressStream<Output<'status.node'>>(async (put, abort) => {
         put({

@@ -9,6 +9,7 @@ import { prepareConnections } from './operator.ts';
 type SupportItem = Output<'support.make'>;
 
 export const supportCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof support> => ({
+  // creates a support bundle; the final `made` item has its path and size
   'support.make': ({ dir, hideAddresses }, signal) =>
     progressStream<SupportItem>(async (put, abort) => {
       const workspace = await engine.clusters.get(dir);

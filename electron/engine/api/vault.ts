@@ -15,6 +15,7 @@ export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Cal
       ...(erased && { erased: { ...erased, secrets: erased.secrets.length, files: erased.files.length } }),
     };
   },
+  // allows or forbids unlocking the vault with the operating system's keyring
   'vault.trustSystem': async ({ dir, trusted }) => {
     const { vault } = await clusters.get(dir);
     const system = systemProtector();
@@ -31,6 +32,7 @@ export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Cal
     const { record, leftOut } = await handOverKeys(await clusters.get(dir), { to, passphrase }, signal);
     return { to: record.to, secrets: record.secrets, leftOut: [...leftOut] };
   },
+  // erases the keys; `confirmed` is the cluster name that the operator typed
   'vault.forget': async ({ dir, confirmed }) => {
     const record = await eraseKeys(await clusters.get(dir), confirmed);
     return { secrets: record.secrets.length, files: record.files.length };

@@ -52,11 +52,11 @@ function listBinaries({ manifest }: Bundle, digests: ReadonlySet<string>): Binar
 }
 
 /** The digest of the installed file, or why the binary is invalid. */
-async function hashDecompressed({ installed }: BinaryPart, content: AsyncIterable<Buffer>, where: string): Promise<string> {
+async function hashDecompressed({ installed }: BinaryPart, content: AsyncIterable<Buffer>, bundlePath: string): Promise<string> {
   const hash = createHash('sha256');
   let size = 0;
   try {
-    for await (const chunk of gunzipped(content, where)) {
+    for await (const chunk of gunzipped(content, bundlePath)) {
       size += chunk.length;
       if (size > installed.size) return `> ${installed.size} bytes`;
       hash.update(chunk);

@@ -31,7 +31,7 @@ export type Outcome =
   /** The host neither accepted nor refused it: unreachable, or aborted. */
   | 'inconclusive';
 
-/** Permission to try a credential on one host. It ends with the first call of `settle`. */
+/** Permission to try a credential on one host. It expires with the first call of `settle`. */
 export interface Attempt {
   /** Whether this attempt had to wait for others. */
   readonly waited: boolean;

@@ -9,6 +9,7 @@ const reuseMs = 60_000;
 type Answers = Map<string, readonly string[]>;
 
 const firstProblem = (error: unknown): Problem | undefined => (error instanceof ProblemError ? error.problems[0] : undefined);
+/** Whether the login was rejected; `cut-off` means that the host disconnected after it received the credential. */
 const isRefusal = (error: unknown) => ['ssh.login-refused', 'ssh.login-cut-off'].includes(firstProblem(error)?.code ?? '');
 
 /**
@@ -23,6 +24,7 @@ export class OneTimeCodes {
   #refusedBy: string | undefined;
   #unreachable: Problem | undefined;
 
+  /** @param account the user name on the bastion */
   constructor(readonly account: string) {}
 
   /** @throws {ProblemError} `ssh.credential-refused` after a wrong code for another host, and the errors of `attempt` */

@@ -20,7 +20,9 @@ export class NeedsTerminal extends Error {
 export interface Escalation {
   readonly host: string;
   readonly user: string;
+  /** The method of becoming root. */
   readonly how: 'none' | 'sudo' | 'su';
+  /** The name of the secret that holds the password. */
   readonly secret: string;
   readonly password: string | undefined;
   readonly prompt: string;

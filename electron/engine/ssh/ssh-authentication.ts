@@ -165,7 +165,7 @@ export class Authentication {
     this.#attempt?.settle(outcome);
   }
 
-  /** The connection ended before the host answered. */
+  /** The error for a connection that ended after the credential was sent and before the host answered. */
   cutOff(): ProblemError {
     return this.#problem('ssh.login-cut-off');
   }

@@ -199,15 +199,15 @@ class LoginAttempt {
     const { hostKeys, onFirstContact } = this.deps;
     const { address, port } = this.to;
     const found = fingerprint(base64);
-    const where = { host: this.login.host };
+    const context = { host: this.login.host };
     const verdict = hostKeys.check(this.#hostId, type, base64);
     if (typeof verdict === 'object') {
       const params = { address, port, algorithm: type, pinned: verdict.changed, found };
-      throw new ProblemError(problem('ssh.host-key-changed', params, where));
+      throw new ProblemError(problem('ssh.host-key-changed', params, context));
     }
     if (verdict === 'known') return;
     if (!(await onFirstContact(this.login.host, found, address))) {
-      throw new ProblemError(problem('ssh.host-key-refused', { address, port, fingerprint: found }, where));
+      throw new ProblemError(problem('ssh.host-key-refused', { address, port, fingerprint: found }, context));
     }
     await hostKeys.pin(this.#hostId, type, base64);
   }
@@ -244,12 +244,14 @@ class LoginAttempt {
   #onClose(): void {
     this.#disconnected = true;
     if (this.#isWaiting) return;
+    // `turned-away`: sshd's rate limit rejected the connection
     if (this.#isRateLimited) this.#fail(unreachable(this.to, 'turned-away', extractEvidence(this.#greeting, 1)));
     else this.#fail(this.#authentication.sent ? this.#cutOff() : unreachable(this.to, 'closed'));
   }
 
   /** The connection ended after the credential was sent. */
   #cutOff(): ProblemError {
+    // `only-root`: the host is booting or shutting down, and rejects other users (pam_nologin)
     return this.#closedToUsers ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
   }
 

@@ -76,11 +76,11 @@ export class SshShell implements Shell {
 
   #refused(error: Error, terminal: boolean): ProblemError {
     if (!this.connection.open) return this.connection.lostError();
-    const where = { host: this.host, evidence: extractEvidence(error.message) };
+    const context = { host: this.host, evidence: extractEvidence(error.message) };
     // ssh2 has a reason only if the channel could not be opened: sshd's MaxSessions.
-    if ('reason' in error) return new ProblemError(problem('ssh.no-more-sessions', { open: this.#sessions }, where));
+    if ('reason' in error) return new ProblemError(problem('ssh.no-more-sessions', { open: this.#sessions }, context));
     const request = terminal && /terminal/.test(error.message) ? 'terminal' : 'command';
-    return new ProblemError(problem('ssh.request-refused', { request }, where));
+    return new ProblemError(problem('ssh.request-refused', { request }, context));
   }
 }
 

@@ -32,7 +32,10 @@ async function latestShutdown(workspace: Workspace): Promise<{ readonly run: str
   return undefined;
 }
 
-/** Records that a cluster runs again. It starts when its hosts boot, without a run, and its next outage must not be reported as the shutdown. */
+/**
+ * Records that a cluster is running again after a shutdown. It restarts by itself when its hosts boot, so without this marker
+ * its next outage would be reported as that shutdown.
+ */
 export async function recordClusterRestarted(workspace: Workspace): Promise<void> {
   const shutdown = await latestShutdown(workspace);
   if (shutdown) await markStartedAgain(workspace, shutdown.run);

@@ -52,6 +52,7 @@ export function checkSummary(status: ClusterStatus): LastCheck | undefined {
   const { at, health, hosts, nodes, expires, scheduled } = status;
   if (health === undefined) return undefined;
   const version = findUpstreamSupport(status)?.version;
+  // the time of the latest backup; 0 without one
   const backedUp = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
   return {
     at,

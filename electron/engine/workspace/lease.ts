@@ -45,7 +45,8 @@ export async function isInProgress(dir: string, run: string): Promise<boolean> {
 }
 
 /**
- * @param by `others`: work of this process does not count, since it shares its vault
+ * Throws if the workspace's lease is held.
+ * @param by whose lease counts; `others` ignores this process, whose tasks share one vault object
  * @throws {ProblemError} `workspace.held` if a process works with the workspace
  */
 export async function refuseIfLocked(dir: string, by: 'anybody' | 'others' = 'anybody'): Promise<void> {

@@ -16,8 +16,8 @@ export function parseSpecOrThrow(yaml: string, origin: SpecOrigin = 'stored'): C
 }
 
 /**
- * Refuses a spec that is given for a workspace if it breaks a rule that a later release added, unless the stored spec breaks that rule too: a cluster of an
- * earlier release can still be operated with its own spec.
+ * Applies the validation rules that newer Barque releases added. Violations that the workspace's stored spec has too are
+ * tolerated, so that a cluster of an earlier release can still be operated with its own spec.
  * @throws {ProblemError} `spec.*`
  */
 export async function admitSpec(spec: ClusterSpec, workspace?: Pick<Workspace, 'readSpec'>): Promise<ClusterSpec> {

@@ -64,6 +64,7 @@ const listImages = ({ images, mentions }: Source, bundled: ReadonlySet<string>):
 
 /** A chart lists its images, because only Helm can read it; a manifest is read again at the site. */
 export const toBundlePart = (source: Source, bundled: ReadonlySet<string>): BundlePart =>
+  // `unread` is the reason why a chart could not be rendered
   source.part.kind === 'chart' && source.unread === undefined
     ? { ...source.part, images: listImages(source, bundled) }
     : source.part;

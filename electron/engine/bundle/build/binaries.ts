@@ -82,6 +82,7 @@ async function expectedDigest(
   const pinned = isLoopbackUrl(url) ? undefined : pinnedDigest(source);
   if (pinned !== undefined) return pinned;
   const isPlainHttp = checksums.protocol === 'http:' && !isLoopbackUrl(checksums);
+  // `mirror-unproven`: no trusted checksum authenticates a download over plain HTTP
   const unverifiedError = new ProblemError(
     problem('build.mirror-unproven', { url: redactUrl(url), program: component.name, version, checksum }),
   );
@@ -121,14 +122,14 @@ const packedRecord = z.record(z.string(), z.strictObject({ raw: blobSchema, blob
 async function extractBinaries(
   cache: Cache,
   download: CachedBlob,
-  wanted: Readonly<Record<string, string>>,
-  where: string,
+  fileNames: Readonly<Record<string, string>>,
+  sourceUrl: string,
 ): Promise<PackedBinary[]> {
-  return await compressCached(cache, download, Object.keys(wanted), async () => {
-    const names = new Map(Object.entries(wanted).map(([name, file]) => [file, name]));
+  return await compressCached(cache, download, Object.keys(fileNames), async () => {
+    const names = new Map(Object.entries(fileNames).map(([name, file]) => [file, name]));
     const found: [string, CachedBlob][] = [];
-    const archive = gunzipped(cache.read(download.digest), where);
-    for await (const { name: path, content } of untar(archive, where)) {
+    const archive = gunzipped(cache.read(download.digest), sourceUrl);
+    for await (const { name: path, content } of untar(archive, sourceUrl)) {
       const file = path.slice(path.lastIndexOf('/') + 1);
       const name = names.get(file);
       if (name === undefined) continue;
@@ -137,7 +138,7 @@ async function extractBinaries(
       if (names.size === 0) break;
     }
     if (names.size > 0)
-      throw new ProblemError(problem('build.malformed', { url: where, reason: `it lacks ${[...names.keys()].join(', ')}` }));
+      throw new ProblemError(problem('build.malformed', { url: sourceUrl, reason: `it lacks ${[...names.keys()].join(', ')}` }));
     return found;
   });
 }

@@ -200,6 +200,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   const manifest = documents.get('barque.json') ?? Buffer.alloc(0);
   if (options.key) documents.set('barque.json.sig', withSignature(manifest, undefined, options.key, options.out));
   const listed = indexBlobs(bundleManifest.parse(JSON.parse(manifest.toString('utf8'))));
+  // `fault` describes an inconsistency in the manifest
   if ('fault' in listed) throw new Error(listed.fault);
   const files = await writeBundle(
     options.out,
@@ -234,6 +235,7 @@ function checkManifestSize(parts: readonly BundlePart[]): void {
   const size = Buffer.byteLength(JSON.stringify(parts));
   const maxSize = maxDocumentBytes - 4 * 1024 ** 2;
   const path = parts.flatMap((part) => ('text' in part ? [part.name] : [])).join(' + ');
+  // `most` is the size limit
   if (size > maxSize) throw new ProblemError(problem('build.manifest-too-large', { path, size, most: maxSize }));
 }
 

@@ -64,6 +64,7 @@ export async function chartImages(
     .map(({ image }) => image);
   const alwaysPullingResources = findAlwaysPullObjects(objects);
   const { namespace } = rendered;
+  // `chart-pulls` and `resource-pulls` warn of pods and custom resources with `imagePullPolicy: Always`
   const warnings = [
     ...(namespace === 'default' ? [] : [problem('build.chart-namespace', { chart: name, namespace })]),
     ...(pinned.length > 0
@@ -79,6 +80,7 @@ export async function chartImages(
   return { images, mentions, kinds: findKindsWithImageFields(objects), warnings };
 }
 
+/** Helm's output, or the reason why Helm could not be started (`unread`). */
 type Rendered = { readonly text: string; readonly namespace: string } | { readonly unread: string };
 
 /** Some charts refuse the namespace `default`, and the namespace that the site will use is not known at build time. */
@@ -115,7 +117,7 @@ async function render(chart: string, namespace: string, kubernetes: string, sign
     const { message, stderr, code } = failure.parse(error);
     if (code === 'ENOENT') return { unread: message };
     const evidence = extractEvidence(stderr || message, 30);
-    // warnings come first
+    // Helm prints its warnings before the error
     const reason = evidence.find((line) => line.startsWith('Error:')) ?? evidence[0] ?? '';
     throw new ProblemError(problem('build.chart-invalid', { path: chart, where: 'helm template', reason }, { evidence }));
   }

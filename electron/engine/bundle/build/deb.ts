@@ -7,18 +7,21 @@ import { unxz } from './xz.ts';
 
 const magic = '!<arch>\n';
 const headerSize = 60;
-/** The largest decompressed size in bytes: no package for the image is larger. */
+/** The largest decompressed size in bytes: no package for the Keepalived image is larger. */
 const maxUnpackedBytes = 256 * 1024 ** 2;
 
 /**
  * The regular files of a Debian package, by their paths from its root, in the package's order. Their modes are ignored.
- * @param where the name of the source, for errors
+ * @param sourceName the name of the source, for errors
  * @throws {ProblemError} `build.malformed`
  */
-export async function* debFiles(deb: Buffer, where: string): AsyncGenerator<{ readonly path: string; readonly content: Buffer }> {
+export async function* debFiles(
+  deb: Buffer,
+  sourceName: string,
+): AsyncGenerator<{ readonly path: string; readonly content: Buffer }> {
   const data = findArMember(deb, 'data.tar.xz');
-  if (!data) throw malformed(where, 'no Debian package with data.tar.xz');
-  for await (const { name, content } of untar(decompressed(data, where), where)) {
+  if (!data) throw malformed(sourceName, 'no Debian package with data.tar.xz');
+  for await (const { name, content } of untar(decompressed(data, sourceName), sourceName)) {
     yield { path: name.replace(/^\.?\//, ''), content: await buffer(content) };
   }
 }
@@ -38,11 +41,11 @@ function findArMember(archive: Buffer, wanted: string): Buffer | undefined {
   return undefined;
 }
 
-async function* decompressed(data: Buffer, where: string): AsyncGenerator<Buffer, undefined> {
+async function* decompressed(data: Buffer, sourceName: string): AsyncGenerator<Buffer, undefined> {
   try {
     yield await unxz(data, maxUnpackedBytes);
   } catch (error) {
-    throw error instanceof SyntaxError ? malformed(where, error.message) : error;
+    throw error instanceof SyntaxError ? malformed(sourceName, error.message) : error;
   }
 }
 

@@ -2,7 +2,7 @@ import { pipeline, Readable, type Transform } from 'node:stream';
 import { createGunzip, createGzip } from 'node:zlib';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
-async function* through(
+async function* pipeThrough(
   source: AsyncIterable<Buffer> | Iterable<Buffer>,
   transform: Transform,
 ): AsyncGenerator<Buffer, undefined> {
@@ -13,7 +13,7 @@ async function* through(
 
 /** Compresses; the same input always gives the same bytes. */
 export const gzipped = (source: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncIterable<Buffer> =>
-  through(source, createGzip({ level: 6 }));
+  pipeThrough(source, createGzip({ level: 6 }));
 
 /** The smallest chunk in bytes. Each chunk is one task for the thread pool, which is not worth it for a few kilobytes. */
 const chunk = 1024 * 1024;
@@ -22,11 +22,11 @@ const chunk = 1024 * 1024;
  * Decompresses in chunks of at most 1 MiB, so that the reader can stop at a limit.
  * @throws {ProblemError} `build.malformed` if it is not gzip
  */
-export async function* gunzipped(source: AsyncIterable<Buffer>, where: string): AsyncGenerator<Buffer, undefined> {
+export async function* gunzipped(source: AsyncIterable<Buffer>, sourceName: string): AsyncGenerator<Buffer, undefined> {
   try {
-    yield* through(source, createGunzip({ chunkSize: chunk }));
+    yield* pipeThrough(source, createGunzip({ chunkSize: chunk }));
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && String(error.code).startsWith('Z_'))) throw error;
-    throw new ProblemError(problem('build.malformed', { url: where, reason: 'not gzip, or damaged' }));
+    throw new ProblemError(problem('build.malformed', { url: sourceName, reason: 'not gzip, or damaged' }));
   }
 }

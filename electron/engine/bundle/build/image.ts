@@ -107,5 +107,6 @@ async function selectPlatform(
   return await selectPlatform(await fetch(chosen.digest), arch, name, fetch, depth + 1);
 }
 
+/** The error for an image that lacks an architecture; `held` lists the platforms that it has. */
 const noPlatform = (image: string, arch: string, available: readonly string[]) =>
   new ProblemError(problem('build.no-platform', { image, arch, held: available.slice(0, 20) }));

@@ -71,20 +71,22 @@ const layerRecord = z.strictObject({ layer: digest, blob: z.strictObject({ diges
 /** Builds the compressed layer, or reuses it from the cache. */
 async function provideLayer(arch: Arch, deps: Dependencies): Promise<CachedBlob> {
   const { cache, onBytes } = deps;
-  const { layer: wanted } = keepalivedImage.contents[arch];
-  const path = join(cache.directory, `${wanted.slice('sha256:'.length)}.layer.json`);
+  const { layer: expectedDigest } = keepalivedImage.contents[arch];
+  const path = join(cache.directory, `${expectedDigest.slice('sha256:'.length)}.layer.json`);
   const recorded = layerRecord.safeParse(tryParseJson(await readFile(path, 'utf8').catch(() => ''))).data;
-  const present = recorded?.layer === wanted ? await cache.find(recorded.blob.digest) : undefined;
+  const present = recorded?.layer === expectedDigest ? await cache.find(recorded.blob.digest) : undefined;
   if (present?.size === recorded?.blob.size && present) {
     onBytes(present.size, 'present');
     return present;
   }
   const layer = await buildLayer(arch, deps);
   const actual = `sha256:${createHash('sha256').update(layer).digest('hex')}`;
-  if (actual !== wanted)
-    throw new ProblemError(problem('build.corrupt', { url: `the layer of Keepalived's image, ${actual}`, expected: wanted }));
+  if (actual !== expectedDigest)
+    throw new ProblemError(
+      problem('build.corrupt', { url: `the layer of Keepalived's image, ${actual}`, expected: expectedDigest }),
+    );
   const blob = await cache.store(gzipped([layer]));
-  await writeDurably(path, JSON.stringify({ layer: wanted, blob }), 0o600);
+  await writeDurably(path, JSON.stringify({ layer: expectedDigest, blob }), 0o600);
   return blob;
 }
 

@@ -1,6 +1,6 @@
 import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
 
-/** The commands that the health check uses, and some for inspecting the container. */
+/** The busybox commands that Keepalived's health check uses, and some for inspecting the container. */
 const applets = ['cat', 'date', 'grep', 'id', 'ip', 'ls', 'mv', 'ps', 'rm', 'sh', 'sleep'];
 const accounts = {
   'etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\n',
@@ -8,7 +8,7 @@ const accounts = {
 };
 
 /**
- * The layer as a tar archive: the given binaries and libraries, a shell from busybox, and the system files that Keepalived needs.
+ * The Keepalived image's layer as a tar archive: the given binaries and libraries, busybox, and the required system files.
  */
 export function keepalivedLayer(files: ReadonlyMap<string, Buffer>): Buffer {
   const fixed = Object.entries(accounts).map(([name, text]) => [name, Buffer.from(text)] as const);

@@ -64,6 +64,7 @@ export async function loadLocalFile(path: string, cache: Cache): Promise<Source>
   if (isManifestName(part.name)) return await withText(part, path, cache);
   const head = part.size > maxManifestLength ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
   const isMisnamed = !head.includes('\0') && /^apiVersion: /m.test(head) && /^metadata:/m.test(head);
+  // warn if it looks like a manifest but its name makes it a plain file; `why` is the reason
   return plain(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
 }
 
@@ -103,6 +104,7 @@ export async function loadPublishedManifest(
  * @throws {ProblemError} `build.*`
  */
 async function withText(part: FilePart, path: string, cache: Cache): Promise<Source> {
+  // `most` is the size limit
   if (part.size > maxManifestLength)
     throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: maxManifestLength }));
   const decoded = decodeFile(await buffer(cache.read(part.digest)));
@@ -116,6 +118,7 @@ async function withText(part: FilePart, path: string, cache: Cache): Promise<Sou
   throwAll(unknown.map((image) => problem('build.image-name', { image }, { evidence: [`${path}:${findLine(image) || 1}`] })));
   const mentions = findImageMentions(objects, images);
   const pinned = mentions.flatMap(({ withDigest }) => withDigest ?? []);
+  // custom resources with `imagePullPolicy: Always` cause the warning `resource-pulls`
   const alwaysPullingResources = findAlwaysPullObjects(objects);
   const warnings = [
     ...(encoding === 'GB18030' || text.includes('\uFFFD')

@@ -14,10 +14,10 @@ const maxUnpackedBytes = 4 * 1024 ** 3;
 /**
  * Reads the regular files of a tar archive (ustar, with the long names of GNU and POSIX). Links, directories and devices are
  * skipped, and nothing is ever written to a path from an archive.
- * @param where the name of the source, for errors @throws {ProblemError} `build.malformed`
+ * @param sourceName the name of the source, for errors @throws {ProblemError} `build.malformed`
  */
-export async function* untar(source: AsyncIterable<Buffer>, where: string): AsyncGenerator<TarMember, undefined> {
-  const malformed = (reason: string) => new ProblemError(problem('build.malformed', { url: where, reason }));
+export async function* untar(source: AsyncIterable<Buffer>, sourceName: string): AsyncGenerator<TarMember, undefined> {
+  const malformed = (reason: string) => new ProblemError(problem('build.malformed', { url: sourceName, reason }));
   const chunks = source[Symbol.asyncIterator]();
   let rest: Buffer = Buffer.alloc(0);
   let total = 0;

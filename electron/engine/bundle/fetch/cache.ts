@@ -24,7 +24,7 @@ export type OnBytes = (bytes: number, kind: 'fetched' | 'present' | 'expected') 
 /** A cache of downloads by digest. Finished downloads are reused, interrupted ones resumed. */
 export interface Cache {
   /** Downloads a file unless the cache has it. @throws {ProblemError} `build.*`, `bundle.unwritable` */
-  readonly provide: (wanted: DownloadRequest, client: Client, onBytes?: OnBytes) => Promise<CachedBlob>;
+  readonly provide: (request: DownloadRequest, client: Client, onBytes?: OnBytes) => Promise<CachedBlob>;
   /** Stores locally produced content, such as a binary extracted from an archive. */
   readonly store: (content: AsyncIterable<Buffer> | Iterable<Buffer>) => Promise<CachedBlob>;
   /** The digest and size of a cached file; undefined if there is none. */
@@ -65,9 +65,9 @@ export function openCache(directory: string): Cache {
     return found?.isFile() ? { digest, size: found.size } : undefined;
   };
 
-  async function download(wanted: DownloadRequest, client: Client, onBytes: OnBytes): Promise<CachedBlob> {
+  async function download(request: DownloadRequest, client: Client, onBytes: OnBytes): Promise<CachedBlob> {
     await directoriesReady;
-    const { digest } = wanted;
+    const { digest } = request;
     const cached = await find(digest);
     if (cached) {
       onBytes(cached.size, 'present');
@@ -76,10 +76,10 @@ export function openCache(directory: string): Cache {
     const partialPath = join(partial, digest.slice('sha256:'.length));
     // a partial file with the wrong content is deleted, and the download restarted once
     const blob =
-      (await downloadWithRetry(partialPath, wanted, client, onBytes)) ??
-      (await downloadWithRetry(partialPath, wanted, client, onBytes));
+      (await downloadWithRetry(partialPath, request, client, onBytes)) ??
+      (await downloadWithRetry(partialPath, request, client, onBytes));
     if (blob) return blob;
-    throw new ProblemError(problem('build.corrupt', { url: redactUrl(wanted.url), expected: digest }));
+    throw new ProblemError(problem('build.corrupt', { url: redactUrl(request.url), expected: digest }));
   }
 
   /**
@@ -88,14 +88,14 @@ export function openCache(directory: string): Cache {
    */
   async function downloadWithRetry(
     partialPath: string,
-    wanted: DownloadRequest,
+    request: DownloadRequest,
     client: Client,
     onBytes: OnBytes,
   ): Promise<CachedBlob | undefined> {
     for (let attempt = 1; ; attempt++) {
       const progressKinds = new Set<string>();
       try {
-        return await downloadRemainder(partialPath, wanted, client, (bytes, kind) => {
+        return await downloadRemainder(partialPath, request, client, (bytes, kind) => {
           progressKinds.add(kind);
           if (kind === 'fetched' || attempt === 1) onBytes(bytes, kind);
         });
@@ -110,19 +110,19 @@ export function openCache(directory: string): Cache {
   /** Downloads the missing part of a file. Undefined if the result has a wrong digest; the partial file is deleted then. */
   async function downloadRemainder(
     partialPath: string,
-    wanted: DownloadRequest,
+    request: DownloadRequest,
     client: Client,
     onBytes: OnBytes,
   ): Promise<CachedBlob | undefined> {
-    const { url, digest, headers } = wanted;
-    const maxBytes = wanted.size ?? maxFileBytes;
+    const { url, digest, headers } = request;
+    const maxBytes = request.size ?? maxFileBytes;
     const file = await open(partialPath, 'a+', 0o600).catch((error: unknown) => {
       throw unwritable(partialPath, error);
     });
     try {
       let { hash, size } = await hashFile(file, client.signal);
       if (size > 0) onBytes(size, 'present');
-      if (size < maxBytes || wanted.size === undefined) {
+      if (size < maxBytes || request.size === undefined) {
         const response = await client
           .fetch(url, { ...headers, ...(size > 0 && { range: `bytes=${size}-` }) })
           .catch((error: unknown) => {
@@ -157,7 +157,7 @@ export function openCache(directory: string): Cache {
             client.signal.throwIfAborted();
             throw unreachable(url, error);
           }
-          if (size < (wanted.size ?? 0)) throw unreachable(url, new Error(`it ended after ${size} of ${wanted.size} bytes`));
+          if (size < (request.size ?? 0)) throw unreachable(url, new Error(`it ended after ${size} of ${request.size} bytes`));
         }
       }
       await file.sync();
@@ -176,11 +176,11 @@ export function openCache(directory: string): Cache {
   return {
     directory,
     find,
-    provide: (wanted, client, onBytes = () => undefined) => {
-      const { digest } = wanted;
+    provide: (request, client, onBytes = () => undefined) => {
+      const { digest } = request;
       const inFlight = pending.get(digest);
       if (inFlight) return inFlight;
-      const started = download(wanted, client, onBytes);
+      const started = download(request, client, onBytes);
       pending.set(digest, started);
       // a failed download may be tried again
       started.catch(() => pending.delete(digest));

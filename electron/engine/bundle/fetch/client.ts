@@ -72,11 +72,13 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
         throw refused(url, status);
       }
     }
+    // too many redirects
     throw refused(start, 310);
   }
   /** Docker Hub serves `docker.io` images from `registry-1.docker.io`. */
   const findLogin = ({ host }: URL) =>
     logins.get(host) ?? (host === 'registry-1.docker.io' ? logins.get('docker.io') : undefined);
+  /** The error for a failed authentication; `known` says whether a login for the host was supplied. */
   const noLogin = (url: URL) =>
     new ProblemError(problem('build.login', { host: url.host, known: findLogin(url) ? 'yes' : 'no' }));
 

@@ -49,10 +49,10 @@ export async function readDebianRepository(
 ): Promise<RepositoryPackage[]> {
   const suitePath = (path: string) => `dists/${suite}/${path}`;
   const release = await verifiedRelease(origin, suitePath, keys);
-  const where = redactUrl(origin.url(suitePath('Release')));
+  const sourceUrl = redactUrl(origin.url(suitePath('Release')));
   // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
-    if (!isReleaseOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
+    if (!isReleaseOfSuite(release, suite)) throw untrusted(sourceUrl, 'it is of another suite');
     const { createdAt: publishedAt, validUntil } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
     const isLast = validUntil !== undefined && validUntil >= (endOfSupport(suite) ?? Infinity);
@@ -60,7 +60,7 @@ export async function readDebianRepository(
       cache.directory,
       `${origin.base} ${suite}`,
       { createdAt: publishedAt, validUntil: isLast ? undefined : validUntil },
-      where,
+      sourceUrl,
     );
   }
   const files = parseReleaseFiles(release);
@@ -71,7 +71,7 @@ export async function readDebianRepository(
     const path = [`${plain}.gz`, `${plain}.xz`].find((name) => files.has(name)) ?? plain;
     const file = files.get(path);
     if (!file && !components) continue;
-    if (!file) throw untrusted(where, `it does not name ${plain}.gz`);
+    if (!file) throw untrusted(sourceUrl, `it does not name ${plain}.gz`);
     const url = origin.url(suitePath(path));
     await cache.provide({ url, ...file }, origin.client, onBytes);
     const list = await buffer(decompressed(path, cache.read(file.digest), redactUrl(url), maxMetadataBytes));
@@ -133,17 +133,17 @@ export async function readRpmRepository(origin: Origin, { cache, keys, onBytes }
 /** Reads primary.xml in slices, between which progress is shown and the build can be cancelled. */
 async function parseRpmPackages(
   content: AsyncIterable<Buffer>,
-  where: string,
+  sourceUrl: string,
   signal: AbortSignal,
 ): Promise<RepositoryPackage[]> {
   const [read, decoder, slice] = [rpmPackageReader(), new StringDecoder(), 256 * 1024];
   const packages: RepositoryPackage[] = [];
   for await (const chunk of content)
     for (let at = 0; at < chunk.length; at += slice) {
-      const found = parseXml(() => read(decoder.write(chunk.subarray(at, at + slice))), where);
+      const found = parseXml(() => read(decoder.write(chunk.subarray(at, at + slice))), sourceUrl);
       // copied: a substring keeps the whole text in memory
       packages.push(...structuredClone(found));
-      if (packages.length > maxPackages) throw malformed(where, `more than ${maxPackages} packages`);
+      if (packages.length > maxPackages) throw malformed(sourceUrl, `more than ${maxPackages} packages`);
       await setImmediate();
       signal.throwIfAborted();
     }
@@ -151,38 +151,47 @@ async function parseRpmPackages(
 }
 
 /** @throws {ProblemError} `build.malformed` if it is not XML */
-function parseXml<T>(parse: () => T, where: string): T {
+function parseXml<T>(parse: () => T, sourceUrl: string): T {
   try {
     return parse();
   } catch {
-    throw malformed(where, 'not XML');
+    throw malformed(sourceUrl, 'not XML');
   }
 }
 
 /** A document, decompressed according to its file name. @throws {ProblemError} `build.malformed` */
-async function* decompressed(path: string, content: AsyncIterable<Buffer>, where: string, limit: number): AsyncIterable<Buffer> {
+async function* decompressed(
+  path: string,
+  content: AsyncIterable<Buffer>,
+  sourceUrl: string,
+  limit: number,
+): AsyncIterable<Buffer> {
   if (path.endsWith('.xz')) {
-    yield await decompressXz(await buffer(decompressed('', content, where, maxMetadataBytes)), where);
+    yield await decompressXz(await buffer(decompressed('', content, sourceUrl, maxMetadataBytes)), sourceUrl);
     return;
   }
-  const source = path.endsWith('.gz') ? gunzipped(content, where) : path.endsWith('.zst') ? unzstd(content, where) : content;
+  const source = path.endsWith('.gz')
+    ? gunzipped(content, sourceUrl)
+    : path.endsWith('.zst')
+      ? unzstd(content, sourceUrl)
+      : content;
   let size = 0;
   for await (const chunk of source) {
     size += chunk.length;
-    if (size > limit) throw malformed(where, `more than ${limit} bytes`);
+    if (size > limit) throw malformed(sourceUrl, `more than ${limit} bytes`);
     yield chunk;
   }
 }
 
-async function decompressXz(content: Buffer, where: string): Promise<Buffer> {
+async function decompressXz(content: Buffer, sourceUrl: string): Promise<Buffer> {
   try {
     return await unxz(content, maxMetadataBytes);
   } catch (error) {
-    throw malformed(where, error instanceof SyntaxError ? error.message : 'not xz, or damaged');
+    throw malformed(sourceUrl, error instanceof SyntaxError ? error.message : 'not xz, or damaged');
   }
 }
 
-async function* unzstd(content: AsyncIterable<Buffer>, where: string): AsyncGenerator<Buffer, undefined> {
+async function* unzstd(content: AsyncIterable<Buffer>, sourceUrl: string): AsyncGenerator<Buffer, undefined> {
   let output: Buffer[] = [];
   const decompress = new Decompress((chunk) => output.push(Buffer.from(chunk)));
   try {
@@ -194,7 +203,7 @@ async function* unzstd(content: AsyncIterable<Buffer>, where: string): AsyncGene
     decompress.push(new Uint8Array(), true);
   } catch (error) {
     if (error instanceof ProblemError) throw error;
-    throw malformed(where, 'not zstd, or damaged');
+    throw malformed(sourceUrl, 'not zstd, or damaged');
   }
   yield* output;
 }

@@ -40,7 +40,7 @@ const maxSignedBytes = 1024 ** 3;
 
 /** A package with the source that it comes from. */
 type SourcedPackage = ListedPackage & { readonly origin: Origin };
-/** A repository on the network or in an ISO image; of an image all components are used. */
+/** A repository on the network or in an ISO image; all components of an ISO image are used. */
 type Repository = IsoRepository & { readonly components?: readonly string[] };
 
 /**

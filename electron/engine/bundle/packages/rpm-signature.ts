@@ -41,17 +41,17 @@ function parseHeader(rpm: Buffer, start: number): Header | undefined {
  * Verifies a package by its own signature, as `gpgcheck=1` does, and that it is the package that the unsigned metadata named.
  * @throws {ProblemError} `build.repository-untrusted`
  */
-export async function verifyRpm(rpm: Buffer, name: string, keys: PublicKey[], where: string): Promise<void> {
+export async function verifyRpm(rpm: Buffer, name: string, keys: PublicKey[], sourceUrl: string): Promise<void> {
   const signatures = parseHeader(rpm, leadBytes);
   const start = Math.ceil((signatures?.end ?? 0) / 8) * 8;
   const header = signatures && parseHeader(rpm, start);
-  if (!header) throw untrusted(where, 'not an rpm package');
+  if (!header) throw untrusted(sourceUrl, 'not an rpm package');
   const headerSignature = signatures.bytes(signatureTags.rsa) ?? signatures.bytes(signatureTags.dsa);
   const fullSignature = signatures.bytes(signatureTags.rsaWithPayload) ?? signatures.bytes(signatureTags.dsaWithPayload);
   // since rpm 4.14 the header has the payload's digest, so its signature covers everything
   const isCovered = header.text(tags.payloadSha256) === createHash('sha256').update(rpm.subarray(header.end)).digest('hex');
-  if (headerSignature && isCovered) await verifyDetached(rpm.subarray(start, header.end), headerSignature, keys, where);
-  else if (fullSignature) await verifyDetached(rpm.subarray(start), fullSignature, keys, where);
-  else throw untrusted(where, headerSignature ? 'its signature does not cover its content' : 'no signature');
-  if (header.text(tags.name) !== name) throw untrusted(where, `it is not the package ${name}`);
+  if (headerSignature && isCovered) await verifyDetached(rpm.subarray(start, header.end), headerSignature, keys, sourceUrl);
+  else if (fullSignature) await verifyDetached(rpm.subarray(start), fullSignature, keys, sourceUrl);
+  else throw untrusted(sourceUrl, headerSignature ? 'its signature does not cover its content' : 'no signature');
+  if (header.text(tags.name) !== name) throw untrusted(sourceUrl, `it is not the package ${name}`);
 }

@@ -27,20 +27,20 @@ export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
  * The text of a clear-signed document, if it has a valid signature of one of the keys.
  * @throws {ProblemError} `build.repository-untrusted`
  */
-export async function verifyClearSigned(document: Buffer, keys: PublicKey[], where: string): Promise<string> {
+export async function verifyClearSigned(document: Buffer, keys: PublicKey[], sourceUrl: string): Promise<string> {
   try {
     const message = await readCleartextMessage({ cleartextMessage: document.toString('utf8') });
     const { data } = await verify({ message, verificationKeys: keys, expectSigned: true });
     return data;
   } catch {
-    throw untrusted(where, 'no valid signature of a key that is given');
+    throw untrusted(sourceUrl, 'no valid signature of a key that is given');
   }
 }
 
 /** Verifies the separate signature of a document. @throws {ProblemError} `build.repository-untrusted` */
-export async function verifyDetached(document: Buffer, signature: Buffer, keys: PublicKey[], where: string): Promise<void> {
+export async function verifyDetached(document: Buffer, signature: Buffer, keys: PublicKey[], sourceUrl: string): Promise<void> {
   if (await verifies(document, unarmored(signature), keys).catch(() => false)) return;
-  throw untrusted(where, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature of a key that is given');
+  throw untrusted(sourceUrl, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature of a key that is given');
 }
 
 async function verifies(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {

@@ -81,12 +81,14 @@ async function locateDocuments(path: string, volumes: Volumes, signal: AbortSign
     const header = Buffer.alloc(BLOCK);
     for (let done = 0; done < BLOCK;) {
       const read = await volumes.read(header.subarray(done), at + done);
+      // `lacks`: the file ends before this document
       if (read === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'lacks', document: name }));
       done += read;
     }
     const size = parseSize(header);
     if (size === undefined || !header.equals(tarHeader(name, size))) {
       if (name === 'sbom.spdx.json') break;
+      // `foreign`: the file is of another format
       if (at === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'foreign', document: '' }));
       throw notCanonical(path, at);
     }

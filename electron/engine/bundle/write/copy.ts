@@ -16,6 +16,7 @@ export async function copyBundle(from: string, to: string, options: WriteOptions
   const bundle = await openBundle(from, options.signal);
   try {
     const blobs = indexBlobs(bundle.manifest);
+    // `fault` describes an inconsistency in the manifest
     if ('fault' in blobs) throw new ProblemError(problem('bundle.manifest-invalid', { path: from, issues: [blobs.fault] }));
     const open = (digest: string) => bundle.open(digest);
     return await writeBundle(to, { documents: await readRawDocuments(from, options.signal), ...blobs, open }, options);

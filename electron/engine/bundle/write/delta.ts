@@ -13,6 +13,7 @@ import { type WriteOptions, writeBundle } from './write-bundle.ts';
 
 const listBlobs = (manifest: Bundle['manifest']): ReadonlyMap<string, ListedBlob> => {
   const listed = indexBlobs(manifest);
+  // `fault` describes an inconsistency in the manifest
   if ('fault' in listed) throw new Error(listed.fault);
   return listed.blobs;
 };
@@ -71,6 +72,7 @@ export const joinDelta = (path: string, base: string, to: string, options: Write
     };
     const { blobs } = await readDocuments(embedded, options.signal);
     const missing = [...blobs].filter(([digest]) => !delta.has(digest) && !baseBundle.has(digest)).map(([, { part }]) => part);
+    // `other-base`: the delta was built against a different base bundle
     if (missing.length > 0)
       throw new ProblemError(problem('bundle.other-base', { path: baseBundle.path, parts: [...new Set(missing)] }));
     return writeBundle(

@@ -58,6 +58,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
       reason: skipCost(title, language) ?? '',
     })),
   ];
+  // health findings as rows of the open issues table; `cure` is the remedy
   const findingsAsPoints = findings.map(({ host, cause, consequence, cure }) => ({
     finding: `${cause}\n${consequence}`,
     host,

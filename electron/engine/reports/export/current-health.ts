@@ -30,6 +30,7 @@ export async function checkCurrentHealth(
   const notDeployed = { at, obstacles: [problem('document.not-deployed', {})] };
   try {
     const record = await readRecord(workspace.dir);
+    // `standing` is the stage of a fully deployed cluster
     const isDeployed = record ? record.stage === 'standing' : await isLegacyWorkspace(workspace.dir);
     if (!isDeployed) return notDeployed;
     const status = await raceAbort(readStatus(abort), abort);

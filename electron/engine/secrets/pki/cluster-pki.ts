@@ -134,6 +134,7 @@ function requireSameParent(authorities: Authorities, parentPem: string | undefin
     const issuer = parent ?? clusterCa;
     if (clusterCa.checkIssued(issuer) && clusterCa.verify(issuer.publicKey)) continue;
     const found = { authority: authorityNames[role].certificate, issuer: issuerText(clusterCa) };
+    // `wanted` is the subject of the parent CA in the spec; empty for self-signed CAs
     throw new ProblemError(problem('pki.parent-changed', { ...found, wanted: parent ? subjectText(parent) : '' }));
   }
 }

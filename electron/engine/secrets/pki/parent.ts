@@ -50,6 +50,7 @@ export function parentWarnings(pem: string, days: number, clock: Date): Problem[
   const certificate = parentCertificate(pem);
   const end = new Date(certificate.validTo);
   if (end.getTime() >= clock.getTime() + days * DAY) return [];
+  // `parent-ends`: the parent CA expires first
   return [problem('pki.parent-ends', { subject: subjectText(certificate), notAfter: end.toISOString(), days })];
 }
 

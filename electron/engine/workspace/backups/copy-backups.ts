@@ -14,7 +14,7 @@ type Target = Pick<Workspace, 'dir'>;
  * Copies the backups of a workspace into another one. Their keys are in the vault, which must stay unlocked, and the caller copies them. A
  * backup that cannot be decrypted is left out.
  * @returns the names of the backups that were left out
- * @throws {ProblemError} `backup.no-room-here`, `workspace.unusable`, `workspace.link`
+ * @throws {ProblemError} `backup.no-room-here` (too little disk space), `workspace.unusable`, `workspace.link`
  */
 export async function copyBackups(from: Workspace, to: Target, signal: AbortSignal): Promise<string[]> {
   const backups = await listBackups(from);

@@ -146,7 +146,7 @@ const snapshotStatus = z.object({ revision: z.int().min(0).transform(String), to
 /** Free space required besides the snapshot itself, in bytes. */
 const reserveBytes = 64 * 1024 * 1024;
 
-/** @throws {ProblemError} `backup.no-room-here` */
+/** @throws {ProblemError} `backup.no-room-here` if the workspace's disk has too little free space */
 export async function requireDiskSpace({ dir }: Pick<Workspace, 'dir'>, size: number): Promise<void> {
   const { bavail, bsize } = await statfs(dir).catch((error: unknown) => Promise.reject(unusablePathError(dir, error)));
   const free = bavail * bsize;

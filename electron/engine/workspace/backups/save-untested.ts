@@ -18,7 +18,7 @@ export async function saveUntestedBackup(
   const backup = saveStep?.resources.find((resource) => resource.kind === 'backup');
   const node = saveStep && nodes.get(saveStep.host);
   if (!backup || !node || outcomes.get(`${verifySnapshot.title}/${saveStep.host}`) !== 'failed') return [];
-  // the `amiss` parameter lists the unmet conditions of a health check
+  // the `amiss` parameter lists the unmet conditions of a health check; `other-data`: the snapshot is of another cluster
   const hasForeignData = problems.some(({ params }) => [params['amiss']].flat().includes(unmet('other-data')));
   if (hasForeignData) return [];
   try {

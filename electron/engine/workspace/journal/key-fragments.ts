@@ -6,7 +6,7 @@ const encoded = /[A-Za-z0-9+/]{100,}={0,2}/g;
 const base64Runs = /(?:[A-Za-z0-9+/_-]|%2[BbFf]|\\{1,3}\/){16,}/g;
 const unescaped = (candidate: string): string => candidate.replace(/%2b/gi, '+').replace(/%2f/gi, '/').replaceAll('\\', '');
 
-/** Any 31 characters of a key contain at least one whole fragment of this length, so no longer part of a key is missed. */
+/** Any 31 characters of a key contain at least one whole fragment of this length, so every part that long is found. */
 const fragmentLength = 16;
 
 /** All private keys in a text, including those inside base64, as PEM with headers. */

@@ -53,19 +53,20 @@ export const confirmationValidityMs = 60 * 60_000;
  */
 export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
   // whether a later run has changed the cluster, and whether any later run has succeeded
-  let [wasChanged, wasUsed] = [false, false];
+  let [wasChanged, hasLaterSuccess] = [false, false];
   for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
     // an outdated run would bring back the settings that another copy of the workspace has changed
     if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
-    const canResume = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
+    // by the operation's policy: until any later run succeeds, until one changes the cluster, or until it is done itself
+    const canResume = { never: false, 'until-used': !hasLaterSuccess, 'until-changed': !wasChanged, 'until-done': true };
     if (resumable === 'always' || (!succeeded && canResume[resumable])) {
       const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationValidityMs;
       return 'cluster' in request && !isConfirmed ? { ...request, cluster: '' } : request;
     }
-    wasUsed ||= succeeded;
+    hasLaterSuccess ||= succeeded;
     wasChanged ||= succeeded && !readOnly;
   }
   return undefined;

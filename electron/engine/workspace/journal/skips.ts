@@ -27,6 +27,7 @@ export async function decideSkips(
     .filter((step) => !allowed.includes(step))
     .map((step) => {
       const { status, skippable } = latest.find(({ id }) => id === step) ?? {};
+      // `needed`: the cluster cannot work without the step; `may` lists the steps that can be skipped
       const reason = status === undefined ? 'unknown' : skippable ? 'not-failed' : 'needed';
       return problem('run.cannot-skip', { step, reason, may: allowed });
     });

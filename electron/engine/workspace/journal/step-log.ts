@@ -27,7 +27,7 @@ export class StepLog {
   readonly #lines: LineTailer;
   readonly #blocks: Omit<Block, 'lines'>[] = [];
   readonly #steps = new Map<string, StepIndex>();
-  /** Reads one after the other; never rejects. */
+  /** Serialises reads; never rejects. */
   #reading: Promise<unknown> = Promise.resolve();
 
   constructor(path: string) {

@@ -10,6 +10,7 @@ import { readJournalEnds } from './journal-ends.ts';
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function wasDeployed(workspace: Workspace): Promise<boolean> {
+  // `standing` is the stage of a fully deployed cluster
   const isRecordedAsRunning = (await readRecord(workspace.dir))?.stage === 'standing';
   if (isRecordedAsRunning) return true;
   let hasRuns = false;

@@ -101,6 +101,7 @@ async function writeCopy(
   const leftOut = await copyBackups(workspace, { dir: copy }, signal);
 
   const at = new Date().toISOString();
+  // `stood` records whether the cluster is deployed
   await writeHandoverMarker(copy, { at, by, stood: await wasDeployed(workspace) });
 
   const reopened = new FileVault(path, options);

@@ -125,16 +125,16 @@ export async function openIso(path: string): Promise<IsoImage> {
     return reading;
   }
 
-  async function find(wanted: string): Promise<IsoEntry | undefined> {
-    const segments = wanted.split('/').filter((segment) => segment !== '');
+  async function find(entryPath: string): Promise<IsoEntry | undefined> {
+    const segments = entryPath.split('/').filter((segment) => segment !== '');
     let entry: IsoEntry | undefined = segments.length > limits.depth ? undefined : root;
     for (const segment of segments) entry = entry?.isDirectory ? (await entries(entry)).get(segment) : undefined;
     return entry;
   }
   const withProblems =
-    <T>(lookUp: (wanted: string) => Promise<T>) =>
-    (wanted: string): Promise<T> =>
-      lookUp(wanted).catch((error: unknown) => {
+    <T>(lookUp: (entryPath: string) => Promise<T>) =>
+    (entryPath: string): Promise<T> =>
+      lookUp(entryPath).catch((error: unknown) => {
         throw malformed(error);
       });
 
@@ -155,8 +155,8 @@ export async function openIso(path: string): Promise<IsoImage> {
     name: basename(path),
     extent: { fd: file.fd, from: 0, size: end },
     find: withProblems(find),
-    list: withProblems(async (wanted) => {
-      const entry = await find(wanted);
+    list: withProblems(async (entryPath) => {
+      const entry = await find(entryPath);
       return entry?.isDirectory ? await entries(entry) : new Map<string, IsoEntry>();
     }),
     async *read({ ranges }, from): AsyncGenerator<Buffer, undefined> {

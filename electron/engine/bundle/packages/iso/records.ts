@@ -3,7 +3,7 @@
 /** The size of a sector, and of a block on every supported medium, in bytes. */
 export const SECTOR = 2048;
 
-/** A contiguous part of an image, in bytes. */
+/** A contiguous part of an ISO image: its offset (`at`) and size, in bytes. */
 export interface ByteRange {
   readonly at: number;
   readonly size: number;
@@ -12,7 +12,7 @@ export interface ByteRange {
 /** The content of a volume descriptor; undefined for unsupported kinds. */
 export type Descriptor = { readonly kind: 'end' } | { readonly kind: 'primary' | 'joliet'; readonly root: ByteRange } | undefined;
 
-/** An image with an invalid structure; the message says what is wrong. */
+/** An ISO image with an invalid structure; the message says what is wrong. */
 export class IsoFormatError extends Error {}
 
 /** Parses a volume descriptor of one sector. @throws {IsoFormatError} */

@@ -5,7 +5,7 @@ import { openHashStreams } from '../../hash/hash-streams.ts';
 import type { Origin } from '../origin.ts';
 import { type IsoImage, openIso } from './image.ts';
 
-/** The checksums that an operator accepts for an image. Without any, its repositories have to be signed. */
+/** The checksums that an operator accepts for an ISO image. Without any, its repositories have to be signed. */
 export type Checksums = ReadonlySet<string>;
 
 /** The ISO images of a build; each is opened and hashed once. */
@@ -41,6 +41,7 @@ export function openIsoCache(signal: AbortSignal): IsoCache {
     repositories: async (path, sums) => {
       const { image, digest } = await getImage(path);
       const isVerified = sums.size > 0;
+      // `iso-other`: the ISO image matches none of the supplied checksums
       if (isVerified && !sums.has(await digest()))
         throw new ProblemError(problem('build.iso-other', { path, found: await digest(), given: sums.size }));
       const found = await findRepositories(image, isVerified, signal);
@@ -89,6 +90,7 @@ function isoOrigin(image: IsoImage, directory: string, isVerified: boolean, sign
     isLocal: true,
     isChecksumVerified: isVerified,
     has: async (path) => (await image.find(`${directory}/${path}`)) !== undefined,
+    // `iso-unproven`: neither a signature nor a checksum authenticates the image; `lacks` is the missing signature file
     unverifiedError: (missingSignature) =>
       new ProblemError(problem('build.iso-unproven', { path: image.path, lacks: missingSignature })),
   };
@@ -104,6 +106,7 @@ function isoClient(image: IsoImage, signal: AbortSignal): Client {
     // the first segment is the image
     const path = url.pathname.split('/').slice(2).map(decodeURIComponent).join('/');
     const entry = await image.find(path);
+    // `iso-lacks`: the file is missing from the image
     if (!entry || entry.isDirectory) throw new ProblemError(problem('build.iso-lacks', { path: image.path, file: path }));
     const from = Number(/^bytes=(\d+)-$/.exec(headers?.['range'] ?? '')?.[1] ?? 0);
     return {
