@@ -8,7 +8,7 @@ import { concurrently } from '../util/concurrently.ts';
 import type { Nodes } from './health/probe.ts';
 
 /**
- * Probes the connected endpoint hosts of a spec and of earlier specs. Changes nothing.
+ * Probes the connected load balancer hosts of a spec and of earlier specs. Changes nothing.
  * @param addresses addresses that should be unused; checking each takes a host one second
  * @throws {ProblemError} as `Node.request`
  */

@@ -89,7 +89,7 @@ async function observeHost(
       reached: true,
       ...(facts.cluster !== undefined && { mark: facts.cluster }),
       signs: tracePaths.filter((path) => facts.present.includes(path)),
-      completed: facts.present.includes(barqueFiles.completed),
+      completed: facts.present.includes(barqueFiles.completed), // the host has the marker of a finished deployment
       kubeadmStarted: kubeadm.state !== 'none',
       machineId: facts.machineId,
       ...(masterResults.length !== 0 && parseMasterView(spec, layout, masterResults)),

@@ -140,6 +140,7 @@ export function recordAtBegin(site: Site, before: ClusterRecord | undefined): Cl
   return scope.kind === 'reconcile' && scope.settings.size > 0 ? { ...started, attempted: withAttempt(before, spec) } : started;
 }
 
+/** Adds a spec to `attempted`: the specs whose apply has started but not finished. */
 const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): ClusterSpec[] =>
   attempted.some((one) => isDeepStrictEqual(one, spec)) ? attempted : [...attempted, spec];
 
@@ -155,6 +156,7 @@ export const recordAtEnd = (
   // a lost host cannot return to an address that another host now uses
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
   const lost = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
+  // the addresses of masters and load balancer hosts that were removed while powered off
   const gone = [...new Set([...(started.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
   return {
     ...started,

@@ -7,7 +7,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 /** The prompts and settings that a front end provides for connecting to hosts. */
 export interface Operator extends Pick<ConnectOptions, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
-  /** Secrets that were given in addition to those in the vault. */
+  /** Secrets that the operator supplied in addition to those in the vault. */
   readonly given: ReadonlyMap<string, string>;
   /** Prompts for a missing secret; undefined in a non-interactive session. */
   readonly askSecret: Ask | undefined;

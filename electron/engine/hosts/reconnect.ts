@@ -170,7 +170,7 @@ function connectionLostError(
   downtimeMs: number,
 ): ProblemError {
   const address = typeof last.params['address'] === 'string' ? last.params['address'] : host;
-  const reason = last.params['reason'] === 'closed' ? 'closed' : 'silent';
+  const reason = last.params['reason'] === 'closed' ? 'closed' : 'silent'; // `silent`: the host stopped answering
   const params = { address, reason, attempts, seconds: Math.round(downtimeMs / 1000) } as const;
   return new ProblemError(problem('ssh.connection-lost', params, { host, evidence: last.evidence }));
 }

@@ -7,6 +7,7 @@ import { Channel, type HelperDirectories } from './channel.ts';
 /** By default sshd allows ten sessions on a connection (MaxSessions); this many are enough for a host. */
 const MAX_CHANNELS = 3;
 interface Waiter {
+  /** Whether the request waits or sends much data. */
   readonly long: boolean;
   readonly take: (channel: Channel) => void;
   readonly fail: (error: unknown) => void;

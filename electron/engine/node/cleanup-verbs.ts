@@ -6,7 +6,7 @@ const CLEAR_TIMEOUT_SECONDS = 600;
 
 /** Lists a cluster's leftovers of one kind. `others` are files that somebody else has changed since Barque wrote them; they are preserved. */
 export const queryLeftovers = (kind: Leftovers | 'others', args: readonly string[]): NodeRequest<string[]> => ({
-  verb: 'left',
+  verb: 'left', // lists the leftovers
   args: [kind, ...args],
   seconds: 60,
   read: (answer) => requireSuccess(answer).toString('utf8').split('\n').slice(0, -1),

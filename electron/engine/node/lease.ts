@@ -66,6 +66,7 @@ export async function takeLease(node: Node, owner: string, run: string, who: str
     const [holder] = await node.request([acquireRequest(owner, run, who)], signal);
     if (!holder) return;
     if (holder.owner === renewalLease.owner) {
+      // `turn` is the run id of a renewal that has taken the lease; older renewal scripts take none and are waited for
       if (holder.run === renewalLease.turn || waited >= RENEWAL_WAIT_SECONDS)
         throw new ProblemError(problem('node.renewing', {}, { host: node.host }));
     } else if (holder.owner !== owner || waited >= OWN_RUN_WAIT_SECONDS)

@@ -78,7 +78,7 @@ function parsePathStates(lines: readonly string[], count: number): PathState[] {
   return exists.map((isPresent): PathState => {
     if (!isPresent) return { type: 'missing' };
     const { kind, size, status } = statLine.parse(lines[at]);
-    const more = z.string().parse(lines[at + 1]);
+    const more = z.string().parse(lines[at + 1]); // a file's digest (`?` if it follows later), or a link's target
     at += 2;
     if (kind === 0o10) return { type: 'file', size, digest: parseDigest(more === '?' ? lines[digestLine++] : more), ...status };
     if (kind === 0o12) return { type: 'link', to: more, ...status };

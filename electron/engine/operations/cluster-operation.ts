@@ -73,7 +73,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   );
   if (!('record' in found) || !allowedIn.includes(found.state.kind)) {
     const params = { operation: request.operation, state: found.state.kind, en: titles.en.name, zh: titles.zh.name };
-    throw new ProblemError(problem('cluster.not-now', params));
+    throw new ProblemError(problem('cluster.not-now', params)); // the cluster's state does not allow the operation
   }
   const accepted = acceptedFor(context.bundle.digest, context.accepted);
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
@@ -90,7 +90,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const manifest = needsBundle(request) ? context.bundle.manifest : undefined;
   const cluster: FoundCluster = {
     ...site,
-    wanted: context.spec,
+    wanted: context.spec, // the desired spec, as opposed to the recorded one
     bundle: manifest,
     state,
     record,
@@ -130,6 +130,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const atBegin = intent.recordAtStart?.(record) ?? record;
   const recording: RecordTransition = {
     ...{ found: record, atBegin },
+    // `seen` is the cluster's uid and etcd revision
     atEnd: ({ seen }) => (deletedRecord ? undefined : intent.recordOnSuccess({ ...atBegin, ...(seen && { seen }) })),
   };
   refuseUnsafeRecordChange(recording, [], observed);

@@ -14,9 +14,13 @@ import type { Node } from '../node/node.ts';
 
 /** The cluster record before a run, at its start, and after its success. */
 export interface RecordTransition {
+  /** The record before the run. */
   readonly found: ClusterRecord | undefined;
   readonly atBegin: ClusterRecord;
-  /** The record after a successful run; `left` lists the steps that were omitted. Undefined if the run deleted the cluster. */
+  /**
+   * The record after a successful run; undefined if the run deleted the cluster. `seen` is the cluster's uid and etcd revision,
+   * and `left` lists the steps that were omitted.
+   */
   readonly atEnd: (outcome: Pick<ClusterRecord, 'seen' | 'left'>) => ClusterRecord | undefined;
 }
 

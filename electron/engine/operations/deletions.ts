@@ -22,6 +22,7 @@ export async function listDeletionWarnings(
       .filter((step) => step.host === host)
       .flatMap(({ id }) => diffs.get(id) ?? [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
+    // the `cleared` resources of kind `tree` delete directories; `of` is the path with its patterns
     const queries = pending.flatMap((resource) =>
       resource.kind === 'cleared' && resource.what === 'tree' ? [queryLeftovers('tree', resource.of)] : [],
     );

@@ -139,6 +139,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     const pastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
       monitor?.onStepStart(step);
+      // a gated step may only start within the maintenance window
       const isGated = step.gated === true || step.risk === 'irreversible';
       if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
       pastWindow.push(step.id);

@@ -30,6 +30,7 @@ export interface RunOptions
   extends PlanOptions, Pick<ExecutionOptions, 'run' | 'pausing' | 'reconnectPolicy' | 'skipped' | 'speed' | 'until'> {}
 
 export interface PlanListener {
+  /** Called when a stage begins; `reach` is connecting to the hosts. */
   readonly stage?: (stage: 'reach' | PreparationStage) => void;
   /** Called with the blockers that were not accepted, before their problems are thrown. */
   readonly blocked?: (blockers: readonly Finding[]) => void;

@@ -4,6 +4,7 @@ import { classifyOwnership } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Ensures that nothing exists at a path. */
 export const absent: QuickKind<AbsentResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: ({ path }, current) => differs('type', observedPath(current, path).type, 'missing'),

@@ -2,6 +2,7 @@ import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Copies an etcd snapshot from a host into the workspace; satisfied once the host's file is gone. */
 export const backup: SlowKind<BackupResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: ({ path }, current) => differs('type', observedPath(current, path).type, 'missing'),

@@ -9,6 +9,7 @@ import { observedPath } from './path-state.ts';
 /** Latin-1 keeps every byte of a file in any encoding. The block itself is ASCII. */
 const decode = (content: Buffer | undefined): string => content?.toString('latin1') ?? '';
 
+/** Manages a block of lines between markers in a file that others also write, such as /etc/hosts. */
 export const block: QuickKind<BlockResource> = {
   probes: ({ path }) => ({ paths: [path], files: [path] }),
   differences: (resource, { observed }) => {

@@ -11,7 +11,7 @@ export const cleared: SlowKind<ClearedResource> = {
   differences: (resource, { observed }) => {
     const found = observed.leftovers.get(leftoverKey(resource)) ?? [];
     const [first = 'nothing'] = found;
-    return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing');
+    return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing'); // what is left over
   },
   // `what` is the kind of leftover, and `of` its arguments, such as a directory
   reconcile: async ({ what, of }, { node, signal, emit }) => {

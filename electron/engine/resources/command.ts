@@ -98,7 +98,7 @@ const displayName = ({ argv }: CommandResource): string => argv.slice(0, 3).join
 const notVisibleError = (resource: CommandResource, { node }: ResourceContext): ProblemError =>
   new ProblemError(
     problem(
-      'command.not-shown',
+      'command.not-shown', // it succeeded, but its result is not visible in the cluster
       { command: displayName(resource), seconds: VISIBLE_TIMEOUT_SECONDS * node.speed.factor },
       { host: node.host },
     ),
@@ -129,6 +129,7 @@ async function launchCommand(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
     signal,
   );
+  // `found` is what the guard detected, which forbids the start
   const found = { command: displayName(resource), found: started.guarded };
   throw new ProblemError(problem('command.guarded', found, { host: node.host }));
 }

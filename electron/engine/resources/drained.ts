@@ -91,6 +91,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   };
   const observeAgain = () => observeBatch([probesFor(resource, layout)], state.current.contents, context);
 
+  // `isOff`: the host is permanently down
   if (resource.isOff) await runAndLog(KUBECTL_TIMEOUT_SECONDS, outOfServiceCommand(layout, resource));
   let { current } = state;
   /** The uids of the pods to wait for. */
@@ -147,8 +148,9 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
 
 function blockedProblem(remaining: Eviction | undefined, seconds: number): Problem {
   const { evictablePods: podsToEvict = [], budgets = [], overlapping = [] } = remaining ?? {};
-  const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined);
+  const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined); // `endsAt` is set once a pod is terminating
   const finalizers = [...new Set(terminating.flatMap((pod) => pod.finalizers))];
+  // the drain is blocked
   return problem('leave.held-up', { pods: podsToEvict.map(({ name }) => name), budgets, seconds, overlapping, finalizers });
 }
 

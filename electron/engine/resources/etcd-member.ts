@@ -73,7 +73,7 @@ async function reconcile(
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  const { member, wanted, pki, timeoutSeconds } = resource;
+  const { member, wanted, pki, timeoutSeconds } = resource; // `wanted` is the member's desired state, such as `voter`
   const deadline = new Deadline(timeoutSeconds, node);
   let lastReported = '';
   for (;;) {
@@ -81,6 +81,7 @@ async function reconcile(
     // this observation is final; a moment later there may be a leader election and no response
     const latest = await observeBatch([probesFor(resource, layout)], current.contents, context);
     const membership = parseMembership(latest.observed.runs.get(queryKey(listQuery(resource, layout).argv)), states);
+    // `etcd-silent`: etcd does not answer
     const next: NextChange = membership
       ? planMemberChange(resource, membership)
       : { kind: 'wait', unmet: [unmet('etcd-silent')] };

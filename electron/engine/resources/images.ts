@@ -8,6 +8,7 @@ import { blobsOf, ociArchive, storedArchive } from './oci-archive.ts';
 import { repositoryOf } from '../../../shared/bundle/find.ts';
 
 type Image = ImagesResource['images'][number];
+/** `other`: an image of that name exists with another digest. */
 type ImageStatus = 'pinned' | 'unpinned' | 'other' | 'missing';
 /** A partly unpacked image counts as present: containerd unpacks the rest when a container needs it. */
 function imageStatus({ name, digest }: ImagesResource['images'][number], present: readonly ImageState[]): ImageStatus {

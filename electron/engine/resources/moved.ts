@@ -3,6 +3,7 @@ import { move } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Renames a path; satisfied if the target exists or the source is missing. */
 export const moved: QuickKind<MovedResource> = {
   probes: ({ from, to }) => ({ paths: [from, to] }),
   differences: ({ from, to }, current) =>

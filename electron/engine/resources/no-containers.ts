@@ -29,6 +29,7 @@ function listUnwanted({ but: excluded }: NoContainersResource, { layout, observe
   return all.filter((id) => !excludedIds.flat().includes(id));
 }
 
+/** Stops all Kubernetes containers on a host, except those that `but` selects. */
 export const noContainers: SlowKind<NoContainersResource> = {
   probes: probesFor,
   differences: (resource, current) => {

@@ -4,6 +4,7 @@ import { removeService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Ensures that a systemd unit is stopped and its file is removed. */
 export const noService: QuickKind<NoServiceResource> = {
   probes: ({ unit }) => ({ units: [unit], paths: [unitPath(unit)] }),
   differences: ({ unit }, current) => {

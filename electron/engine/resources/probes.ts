@@ -30,7 +30,9 @@ export interface Probes {
   readonly sysctls?: readonly string[];
   readonly modules?: readonly string[];
   readonly units?: readonly string[];
+  /** The units of supervised commands. */
   readonly commands?: readonly string[];
+  /** Read-only commands to run. */
   readonly runs?: readonly ResourceQuery[];
   /** containerd's socket. */
   readonly images?: readonly string[];
@@ -38,6 +40,7 @@ export interface Probes {
   readonly leftovers?: readonly LeftoverQuery[];
 }
 
+/** `what` is the kind of leftover, and `of` its arguments, such as a directory. */
 export type LeftoverQuery = Pick<ClearedResource, 'what' | 'of'>;
 
 /** What was observed on a host in one round trip. */

@@ -73,6 +73,7 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
     const [difference] = diffRevision(resource, parseRevision(content));
     if (!difference) return;
     if (deadline.passed) throw notAppliedError(resource, node.host, difference);
+    // `older-files`: the container still runs with the previous configuration
     emit({ type: 'step-waiting', what: waitingFor([unmet('older-files', resource.container)]) });
     await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
   }

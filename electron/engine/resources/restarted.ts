@@ -30,6 +30,7 @@ function listOutdated({ containers, watch }: RestartedResource, current: DiffInp
   );
 }
 
+/** Restarts the containers that started before the file `watch` was changed. */
 export const restarted: SlowKind<RestartedResource> = {
   probes: probesFor,
   differences: (resource, current) =>

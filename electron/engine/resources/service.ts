@@ -116,7 +116,7 @@ async function waitUntilServing(
 
 /** Finds the unit's peers that do not respond. */
 async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
-  const peers = serves?.others ?? [];
+  const peers = serves?.others ?? []; // the other members that the unit needs
   const answers = await node.request(
     peers.map(({ argv }) => run(PEER_TIMEOUT_SECONDS, argv)),
     signal,
@@ -138,6 +138,6 @@ function toProblem({ unit, serves }: ServiceResource, { state, current, unrespon
   const seconds = (serves?.timeoutSeconds ?? START_SECONDS) * factor;
   if (serves?.others !== undefined && state !== 'needs-start')
     return problem('service.waits', { unit, others: unresponsive, seconds });
-  if (state === 'not-ready') return problem('service.silent', { unit, seconds });
+  if (state === 'not-ready') return problem('service.silent', { unit, seconds }); // it runs but fails its probe
   return problem('service.failed', { unit, state: `${unitState?.active ?? 'inactive'} (${unitState?.sub ?? ''})` });
 }

@@ -61,6 +61,7 @@ const changedAt = ({ watch }: Pod, current: DiffInput): number =>
     }),
   );
 
+/** `older-files`: the container started before its files changed; `other-flags`: its flags differ from the desired ones. */
 type MismatchReason = 'not-running' | 'older-files' | 'other-flags';
 
 interface Mismatch extends Omit<Difference, 'aspect'> {
@@ -119,6 +120,7 @@ async function reconcile(
 ): Promise<undefined> {
   const { node, signal, emit } = context;
   const { layout } = node;
+  // `kubeletSeconds` is the time that the kubelet gets to replace a container by itself
   const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
   const queries = buildQueries(layout, resource);
   const deadline = new Deadline(timeoutSeconds, node);

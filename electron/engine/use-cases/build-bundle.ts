@@ -14,7 +14,7 @@ import { readPrivateKey } from '../bundle/signature/keys.ts';
 
 export { buildBundle } from '../bundle/build/build.ts';
 
-/** The UI's build request, plus the options that only the CLI has. */
+/** The UI's build request, plus the options that only the CLI has. `alone` leaves Kubernetes itself out of the bundle. */
 export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildOptions, 'addOns' | 'alone'> {
   /** Logins by host, or the file that has them. */
   readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;

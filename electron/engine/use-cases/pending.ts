@@ -14,6 +14,7 @@ import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { currentDraft } from './drafts.ts';
 
+/** `permanent` lists the settings that cannot be changed after the first deployment. */
 export interface Pending {
   readonly changes: PendingChange[];
   readonly isInvalid: boolean;

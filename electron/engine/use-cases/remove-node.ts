@@ -64,6 +64,7 @@ export async function* replacementRuns(
     // a bundle that cannot be read is reported while the lost node can still come back
     await readBundleVersion(bundle, signal);
     const successor = { bundle: resolve(bundle), accepted: apply.accepted, allowUnsigned };
+    // `gone: 'replaced'`: the hosts are lost, and new ones take their names
     yield { request: { operation: 'leave', nodes, gone: 'replaced', successor }, connectOptions, isLast: false };
   }
   // reload the host keys, because the removal has deleted the lost host's key

@@ -51,12 +51,13 @@ export async function planRollback(
 ): Promise<RollbackPlan> {
   const { workspace, connectOptions, who, allowUnsigned = false } = options;
   const backups = await listBackups(workspace);
-  const from = backups.find(({ name }) => name === restore.backup);
+  const from = backups.find(({ name }) => name === restore.backup); // the backup to restore
   if (from === undefined)
     throw new ProblemError(problem('restore.unknown-backup', { name: restore.backup, known: backups.map(({ name }) => name) }));
   if (from.cluster !== workspace.cluster.uid)
     throw new ProblemError(problem('restore.other-cluster', { found: from.cluster, expected: workspace.cluster.uid }));
   if (restore.cluster !== options.spec.name)
+    // the typed confirmation is not the cluster's name
     throw new ProblemError(problem('restore.not-named', { typed: restore.cluster, name: options.spec.name }));
   const bundle = await openBundle(path, signal);
   try {
@@ -76,6 +77,7 @@ export async function planRollback(
     const deploy = { ...earlier, request: { operation: 'deploy', bundle: path, accepted } as const };
     const restoreRun = { ...earlier, request: restore };
     const record = await readRecord(workspace.dir);
+    // the cluster is not deployed, so it needs no reset
     if (record?.stage !== 'standing') return { runs: [deploy, restoreRun], notices: [] };
 
     const allowed = [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])];
@@ -90,6 +92,7 @@ export async function planRollback(
           yaml: options.yaml,
           request: { operation: 'reset', cluster: restore.cluster } as const,
         };
+        // `restore.way-back` announces the rollback
         return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: from.name, version })] };
       }),
     );

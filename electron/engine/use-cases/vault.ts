@@ -69,6 +69,7 @@ export interface VaultStatus extends KeyRecords {
   readonly state: VaultState;
   /** How many secrets it has; unknown while it is locked. */
   readonly secrets?: number;
+  /** The means by which it can be unlocked. */
   readonly protectors: readonly string[];
 }
 

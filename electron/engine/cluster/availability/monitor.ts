@@ -30,7 +30,7 @@ export function startMonitor(
 ): Monitor {
   const stopped = new AbortController();
   const tallies = probes.map(({ id, periodMs: probePeriodMs = periodMs }) => new Tally(id, probePeriodMs, Date.now()));
-  let hosts = [...from];
+  let hosts = [...from]; // the nodes that can send probes; the first one does
   let probers: (Prober | undefined)[] = [];
   const connect = (): void => {
     const previous = probers;
@@ -38,6 +38,7 @@ export function startMonitor(
     probers = probes.map((probe) => dial && createProber(probe, dial, admin));
     for (const prober of previous) prober?.close?.();
   };
+  // moves a host to the end of that list
   const avoid = (host: string): void => {
     if (!hosts.includes(host)) return;
     const wasSending = hosts[0] === host;

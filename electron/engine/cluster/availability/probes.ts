@@ -49,6 +49,7 @@ function createApiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureConte
   };
   let count = 0;
   const nextRequest = (): ApiRequest => {
+    // `writes` is the name prefix of the ConfigMaps that a write probe patches
     if (writes === undefined) return { method: 'GET', path };
     const name = `${writes}-${++count % configMapCount}`;
     return {

@@ -85,6 +85,7 @@ const parseAuthorities = (stored: Readonly<Record<string, string>>): Authorities
     return pem === undefined ? [] : [[signer, new X509Certificate(pem)] as const];
   });
 
+/** `as` is the file's format: PEM, or a kubeconfig with an embedded certificate. */
 type FilePlace = Pick<CertificateLocation, 'as' | 'path'>;
 
 /** sed prints only certificates, so nothing else leaves the host. */
@@ -145,6 +146,7 @@ function parseCertificate(pem: string, authorities: Authorities, days: number | 
     issuer,
     signer,
     ...period,
+    // how the validity period compares with the spec's
     length: compareValidity(period, days, authority && validityPeriod(authority)),
     names: sans,
     serial: certificate.serialNumber,
@@ -164,5 +166,5 @@ function findSigner(certificate: X509Certificate, pem: string, authorities: Auth
   const known = authorities.find(([, authority]) => !authority.raw.equals(certificate.raw) && isIssuedBy(authority));
   if (known) return known[0];
   const chain = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return chain.slice(0, 4).some((one) => isIssuedBy(new X509Certificate(one))) ? 'itself' : 'unknown';
+  return chain.slice(0, 4).some((one) => isIssuedBy(new X509Certificate(one))) ? 'itself' : 'unknown'; // `itself`: self-signed
 }

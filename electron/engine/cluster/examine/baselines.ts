@@ -67,6 +67,7 @@ export class Baselines {
   async #store(
     node: SiteNode,
     record: ClusterRecord,
+    // `pending` is the state of the files at the start of a run
     { isStart = false, pending }: { readonly isStart?: boolean } & Pick<Baseline, 'pending'>,
     signal: AbortSignal,
   ): Promise<void> {

@@ -71,5 +71,6 @@ async function queryApi(
   const workloads = await list();
   if (workloads) return { workloads, endpointAnswers: true };
   const direct = await list('--server', `https://${identity.nodeAddress}:${apiPort(spec)}`);
+  // false if only the direct query worked; undefined if neither did
   return { workloads: direct, endpointAnswers: direct && false };
 }

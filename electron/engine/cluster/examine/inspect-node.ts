@@ -33,6 +33,7 @@ export async function inspectNode(
   sendsQueries: boolean,
   signal: AbortSignal,
 ): Promise<inspection.ExaminedNode> {
+  // `resolves`: whether the cluster's DNS answers
   const [state, resolves] = await Promise.all([
     readNodeState(subject, host, signal),
     sendsQueries ? probeClusterDns(subject, host, signal) : undefined,
@@ -151,6 +152,7 @@ async function readNodeState(
     swapUnits: parseSwapUnits(swap),
     mounted: new Set((mounts?.toString('utf8') ?? '').split('\n').flatMap((line) => line.split(' ')[1] ?? [])),
     isAddressDynamic: / dynamic /.test(address.output),
+    // whether /etc/hosts has the API endpoint's name, if it needs it
     knowsEndpoint: endpointName === undefined || linesOfFile(searchOutputs.join('\n'), '/etc/hosts').length > 0,
   };
 }

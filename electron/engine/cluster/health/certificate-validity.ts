@@ -29,6 +29,7 @@ function findMismatches(places: readonly CertificatePlace[], texts: readonly (st
     const location = `${host} ${path}`;
     if (certificate === undefined) return [unmet('no-certificate', location)];
     const signer = authorities.find((one) => one !== certificate && certificate.checkIssued(one));
+    // how the validity period compares with the spec's
     const length = compareValidity(validityPeriod(certificate), days, signer && validityPeriod(signer));
     return length === 'as-specified'
       ? []

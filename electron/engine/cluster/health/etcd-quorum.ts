@@ -25,6 +25,7 @@ export const etcdAcceptsMember =
   async (signal) => {
     const master = nodes.get(masterName);
     const membership = master && (await queryEtcdMembership(master, pki, signal));
+    // `etcd-silent`: etcd does not answer
     return membership ? obstaclesToNewMember(membership, member.address) : [unmet('etcd-silent')];
   };
 

@@ -29,7 +29,7 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Health
   let revision: string | undefined;
   return async (signal) => {
     const databases = await queryDatabases(node, etcdStatusQuery(pki), signal);
-    if (databases === undefined) return [unmet('etcd-silent')];
+    if (databases === undefined) return [unmet('etcd-silent')]; // a member does not answer
     if (onlyIfNospace && !isFull(databases)) return [];
     revision ??= databases[0]?.revision ?? '0';
     for (const { endpoint } of databases) {
@@ -37,7 +37,7 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Health
       const [{ status, errors }] = await node.request([run(10, compaction)], signal);
       if (status === 0 || errors.includes('required revision has been compacted')) continue;
       const reason = errors.includes('deadline exceeded') ? undefined : extractEvidence(errors).at(-1);
-      return [reason ?? unmet('etcd-compacts', endpoint)];
+      return [reason ?? unmet('etcd-compacts', endpoint)]; // the compaction is still running
     }
     return [];
   };

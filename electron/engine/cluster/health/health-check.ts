@@ -39,6 +39,7 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
       return { probe: etcdCompacted(node, healthCheck) };
     case 'etcd-disarmed':
       return { probe: etcdDisarmed(node, healthCheck) };
+    // etcd can accept a new member
     case 'etcd-takes-member':
       return { probe: etcdAcceptsMember(nodes, healthCheck) };
     case 'nodes-ready':
@@ -64,16 +65,21 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
     case 'api-servers-ready':
     case 'components-healthy':
       return serversReady(node, healthCheck);
+    // the master has released the VIP
     case 'stands-aside':
       return { probe: vipReleased(node, healthCheck) };
+    // the etcd member is not the leader
     case 'follows':
       return { probe: isEtcdFollower(node, healthCheck) };
+    // the static pods have stopped
     case 'ended':
       return { probe: podsStopped(node, healthCheck) };
+    // all members have the same data
     case 'etcd-agrees':
       return { probe: etcdHashesMatch(node, healthCheck) };
     case 'snapshot-serves':
       return snapshotServes(node, healthCheck);
+    // a server presents the expected certificate
     case 'serves':
       return { probe: servesCertificate(node, healthCheck) };
     case 'certificate-validity':

@@ -44,7 +44,7 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
     const listed = parseNodeReadiness(answer.output);
     report?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
     waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
-    if (answer.status !== 0) return [unmet('api-silent')];
+    if (answer.status !== 0) return [unmet('api-silent')]; // the API server does not answer
     const unreported = reports.listUnreported(kubelets, answer.output);
     return waiting.length > 0 ? waiting : unreported;
   };
@@ -117,6 +117,7 @@ export const dnsSpread =
     return (await node.request([run(10, remove)], signal))[0].status === 0 ? [] : [unmet('api-silent')];
   };
 
+/** Checks that no CoreDNS pod is still starting or terminating. */
 export const dnsSettled =
   (node: Node): HealthProbe =>
   async (signal) => {

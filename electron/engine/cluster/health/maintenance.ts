@@ -43,13 +43,14 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
   return async (signal) => {
     const [clock] = await node.request([run(5, ['date', '+%s'])], signal);
     const now = epochSeconds.safeParse(clock.output).data;
-    if (now === undefined) return [unmet('no-clock')];
+    if (now === undefined) return [unmet('no-clock')]; // the host's clock cannot be read
     const writeMarkers = [
       // `own`: a file of Barque, so no backup copy is kept
       put(expiryFile, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
       put(marker, 0o644, Buffer.from(''), 'own'),
     ] as const;
     const [, , answer] = await node.request([...writeMarkers, addressQuery], signal);
+    // `still-held`: the VIP is still on this master
     return answer.output.includes(` ${address}/`) ? [unmet('still-held', address)] : [];
   };
 }
@@ -63,11 +64,12 @@ export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name:
       signal,
     );
     const own = parseEtcdStates(ownStatus.output)?.[0];
-    if (!own) return [unmet('etcd-silent')];
-    if (!own.leads) return [];
+    if (!own) return [unmet('etcd-silent')]; // etcd does not answer
+    if (!own.leads) return []; // not the leader
     const other = parseEtcdStates(clusterStatus.output)?.find((member) => member.id !== own.id && !member.learner);
     if (!other) return [unmet('no-other-member')];
     const [moved] = await node.request([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
+    // `leader-stays`: the leadership transfer failed
     return moved.status === 0 ? [] : [extractEvidence(moved.errors, 1)[0] ?? unmet('leader-stays')];
   };
 }

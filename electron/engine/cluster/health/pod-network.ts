@@ -30,10 +30,10 @@ export function podNetwork(
     probe: async (signal, report) => {
       if (namespaces === undefined) {
         const [listed] = await node.request([run(10, quickKubectl(node.layout, ...namespacesQuery))], signal);
-        if (listed.status !== 0) return [unmet('api-silent')];
+        if (listed.status !== 0) return [unmet('api-silent')]; // the API server does not answer
         namespaces = testNamespaces(listed.output);
       }
-      const namespace = namespaces.next;
+      const namespace = namespaces.next; // this test's namespace; `earlier` ones are left over from previous tests
       if (!applied) {
         const factor = Math.max(node.speed.factor, ...[...hosts.values()].map(({ speed }) => speed.factor));
         const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
@@ -61,6 +61,7 @@ export function podNetwork(
         .filter((line) => line.includes('failed:'))
         .map((line) => unmet('unreached', line.replace(/^\[pod\/(\S+?)\/proof\] failed:/, '$1')))
         .sort();
+      // `pods-to-come`: test pods that do not exist yet
       return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [unmet('pods-to-come', missing)] : [])];
     },
     diagnose: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),

@@ -13,7 +13,7 @@ import {
 } from '../../resources/running-containers.ts';
 import type { HealthProbe } from './probe.ts';
 
-const unit = 'etcd-aside';
+const unit = 'etcd-aside'; // the systemd unit of the temporary member
 
 /** Starts a temporary etcd member from the snapshot, checks that it serves this cluster's data, and stops it. */
 export function snapshotServes(
@@ -34,7 +34,8 @@ export function snapshotServes(
         [startCommand(unit, 'backup', [...lowPriorityPrefix(seconds), binary, ...options]), readUid],
         signal,
       );
-      if (found.status !== 0) return [unmet('etcd-silent')];
+      if (found.status !== 0) return [unmet('etcd-silent')]; // it does not answer yet
+      // `kubeSystem` is the uid of that namespace; `other-data`: the snapshot does not have it
       return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [unmet('other-data')];
     },
     cleanUp: async (signal) => {

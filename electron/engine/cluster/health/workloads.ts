@@ -24,7 +24,7 @@ export function workloadsAvailable(
   let waiting: readonly WorkloadPod[] = [];
   const probe: HealthProbe = async (signal) => {
     const [annotation] = await master.request([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
-    if (annotation.status !== 0) return [unmet('api-silent')];
+    if (annotation.status !== 0) return [unmet('api-silent')]; // the API server does not answer
     const before = parseEvictedAnnotation(annotation.output, Date.now());
     if (Object.keys(before).length === 0) return [];
     const [listed, desired] = await master.request(
@@ -33,6 +33,7 @@ export function workloadsAvailable(
     );
     if (listed.status !== 0 || desired.status !== 0) return [unmet('api-silent')];
     const pods = parseWorkloadPods(listed.output);
+    // if `sharedWith` names nodes, only workloads that also have a pod on one of them count
     const shared =
       sharedWith && new Set(pods.filter((pod) => pod.node !== node && sharedWith.includes(pod.node)).map(workloadOf));
     const degraded = findShortfalls(before, pods, desired.output).filter(({ workload }) => shared?.has(workload) !== false);

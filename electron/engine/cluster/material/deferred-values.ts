@@ -55,6 +55,7 @@ export async function membersWith(
   signal: AbortSignal,
 ): Promise<string> {
   const membership = await queryEtcdMembership(master, pki, signal);
+  // `cluster.silent`: the cluster does not answer; `said` names the host and the component
   if (membership === undefined) throw new ProblemError(problem('cluster.silent', { said: [`${master.host}: etcd`] }));
   return initialClusterWith(member, membership.members);
 }

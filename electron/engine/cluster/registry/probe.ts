@@ -24,11 +24,11 @@ export async function probeRegistry(
   password: string | undefined,
   signal: AbortSignal,
 ): Promise<RegistryAnswer> {
-  if (!dial) return { outcome: 'not-asked', detail: '' };
+  if (!dial) return { outcome: 'not-asked', detail: '' }; // `not-asked`: the registry could not be tested
   const login = registry.login && password !== undefined ? { user: registry.login.user, password } : undefined;
   try {
     await pushAndPull(createRegistryClient({ registry, dial, login, signal }), registry);
-    return { outcome: 'served', detail: '' };
+    return { outcome: 'served', detail: '' }; // the push and the pull succeeded
   } catch (error) {
     signal.throwIfAborted();
     // a registry may echo parts of the request

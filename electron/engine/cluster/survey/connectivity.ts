@@ -18,6 +18,7 @@ import { attemptsScript } from './attempts-script.ts';
 const timeoutSeconds = 60;
 const timeoutExitStatus = 124;
 
+/** `what` is the port, MTU or host name to test; `to` is the target node. */
 const formatArgument = ({ kind, what, to }: Attempt) => `${kind}:${what}:${to.nodeAddress}`;
 
 /** Runs the script on a host with these arguments. */
@@ -32,11 +33,13 @@ function parseFailures(sent: readonly Attempt[], { status, output }: Awaited<Ret
     if (outcome === undefined && index < done) return [];
     const { name: to, address: sshAddress, facts } = attempt.to;
     // a name may resolve to another NIC of the same host
+    // `cards` are the NICs
     const targetAddresses = [sshAddress, ...facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address))];
     if (found !== undefined && !found.startsWith('127.') && targetAddresses.includes(found)) return [];
     const route = { flow: formatFlow(attempt), to };
     const reported =
       outcome === undefined ? undefined : missedConnection.safeParse({ ...route, outcome, ...(found && { found }) }).data;
+    // not tested: the script timed out (`time`), or a binary is missing (`program`)
     return [reported ?? { ...route, outcome: status === timeoutExitStatus ? 'time' : 'program' }];
   });
 }
@@ -57,6 +60,7 @@ export async function testConnectivity(
     const result = await runAttempts(node.name, sent.map(formatArgument));
     for (const [, kind = ''] of result.output.matchAll(/^listens (vrrp|ipip)$/gm))
       listening.add(`${kind.toUpperCase()} ${node.name}`);
+    // `listens`: the target would consume the test packet without replying, so it cannot be tested
     const unsent = all
       .filter(isConsumedByListener)
       .map((one): MissedConnection => ({ flow: formatFlow(one), to: one.to.name, outcome: 'listens' }));

@@ -105,6 +105,7 @@ export async function surveyEach(
       }
     });
     if (fullSpec) await testFleetConnectivity(fullSpec, { nodes }, factsByHost, signal);
+    // `neighbours` is the result of the connectivity check
     for (const [host, facts] of factsByHost) if (facts.neighbours) emit({ type: 'facts', host, facts });
   } finally {
     await close();

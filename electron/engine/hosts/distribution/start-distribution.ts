@@ -63,6 +63,7 @@ function toMemberEntry(
   node: Node | undefined,
 ): [string, ChainMember][] {
   if (!node) return [];
+  // the source addresses that the host may connect from; `cards` are its NICs
   const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((nic) => nic.addresses.map((one) => one.address))])];
   return [
     [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: from.slice(0, 16) }],

@@ -16,6 +16,7 @@ export interface BlobDistributor extends BlobDeliveries {
 /** Which blobs go to which hosts, in which order, and which hosts can relay them. */
 export interface ChainDistributorOptions {
   readonly members: ReadonlyMap<string, ChainMember>;
+  /** The digests that are missing on each host. */
   readonly wants: ReadonlyMap<string, readonly string[]>;
   readonly blobs: Blobs;
   readonly key: KeyPair;
@@ -119,6 +120,7 @@ export class ChainDistributor implements BlobDistributor {
       const chain = buildChain({ wants: remaining, sizes, storedBlobs: this.#storedBlobs }, topology);
       if (chain === undefined) return;
       const [head, second] = chain.links;
+      // `wire`: the blob arrives over the network instead of from the host's store
       if (head && !second && head.items.some(({ source }) => source === 'wire')) {
         this.#uploadDirectly(head.host, 'no other host can relay to or from it');
         continue;

@@ -94,6 +94,7 @@ async function runRelay(
       await ready;
       yield Buffer.from('.');
       if (previous) return;
+      // `wire`: the first host receives the blob from the operator's machine, starting at the offset `from`
       for (const { digest, from, source } of link.items) if (source === 'wire') yield* skipBytes(blobs.open(digest), from);
     },
   };

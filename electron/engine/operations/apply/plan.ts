@@ -114,7 +114,7 @@ export async function prepareDeployment(
     const state = deriveClusterState(uid, record, observed);
     return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: findEtcdVersion(bundle.manifest, spec) }) };
   };
-  const { state, scope, refused } = decide(observation, storedRecord);
+  const { state, scope, refused } = decide(observation, storedRecord); // `refused` lists the problems that forbid this apply
   // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
   const health = await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal);
@@ -268,6 +268,7 @@ async function checkDeployedHealth(
   return (await checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record })).health;
 }
 
+/** Whether the spec is fully applied: no pending change, no unfinished apply (`attempted`) and no omitted step (`left`). */
 const isApplied = (spec: ClusterSpec, { kubernetes }: BundleManifest, record: ClusterRecord): boolean =>
   kubernetes === spec.kubernetes.version &&
   pendingChanges(spec, record).length + (record.attempted?.length ?? 0) + (record.left?.length ?? 0) === 0;

@@ -14,6 +14,7 @@ export async function refuseVersionMismatch({ spec, masters }: Site, { nodes }: 
     masters.map(async ({ name: host, layout }) => {
       const [answer] = (await nodes.get(host)?.request([run(15, controlPlaneQuery(layout))], signal)) ?? [];
       const running = parseControlPlaneVersions(answer?.output ?? '').findLast((version) => version !== recorded);
+      // `runs` is the version that is running
       return running === undefined ? [] : [problem('upgrade.unfinished', { runs: running, recorded }, { host })];
     }),
   );

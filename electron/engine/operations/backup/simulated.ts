@@ -57,6 +57,7 @@ function takeDueSnapshot({ machine, cluster }: Host): void {
   if (member === undefined) return;
   files.write(path, 0o600, buildSnapshot(member.etcd.store));
   const retention = Number(/tail -n \+(\d+)/.exec(files.text(scheduledBackups.script) ?? '')?.[1] ?? 2) - 1;
-  for (const old of files.list(layout.backups).toSorted().slice(0, -retention)) files.remove(`${layout.backups}/${old}`);
+  for (const expiredSnapshot of files.list(layout.backups).toSorted().slice(0, -retention))
+    files.remove(`${layout.backups}/${expiredSnapshot}`);
   machine.touch();
 }

@@ -41,6 +41,7 @@ interface Trial {
   /** When the victim last confirmed that the fault is active. */
   seenAt: number;
   healedAt?: number;
+  /** The hosts that had the VIP during the fault; more than one is a split brain. */
   holders?: readonly string[];
 }
 
@@ -85,7 +86,7 @@ export class Drill implements RunExtension {
     };
     stopIfSplit(trial);
     await checkHealth().catch((error: unknown) => {
-      if (error instanceof ProblemError && error.problems[0].code === 'proof.failed') recordResult();
+      if (error instanceof ProblemError && error.problems[0].code === 'proof.failed') recordResult(); // a health check failed
       throw error;
     });
     const { vip } = this.setup;
@@ -153,6 +154,7 @@ export class Drill implements RunExtension {
         problem('drill.not-injected', { fault }, { host: victim.name, evidence: extractEvidence(errors, 10) }),
       );
     emit({ type: 'fault-injected', fault, host: victim.name });
+    // waits for the operator to unplug the host, or for the fault to end by itself
     emit({ type: 'step-waiting', what: unmet(fault === 'unplug' ? 'pull-the-plug' : 'fault-heals', victim.name) });
     return trial;
   }

@@ -39,6 +39,7 @@ export async function pickVictim(
       return (await node?.request([query(node)], signal))?.[0].output ?? '';
     }),
   );
+  // `leads`: the member is the etcd leader
   const leader = hosts.find((_, index) => parseEtcdStates(states[index] ?? '')?.[0]?.leads);
   const ranked = [holder, leader, ...hosts].filter((host) => host !== undefined);
   const candidatesByFault: Partial<Record<FaultName, readonly (string | undefined)[]>> = {
@@ -54,7 +55,7 @@ export async function pickVictim(
 }
 
 /**
- * The breakages that make up a fault on the victim.
+ * Builds the commands that inject a fault on the victim and undo it.
  * @throws {ProblemError} `drill.not-injected` if the target process is not running
  */
 export async function buildBreakages(

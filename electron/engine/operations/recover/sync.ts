@@ -137,6 +137,7 @@ function withOwnAccess(replicated: ClusterSpec, currentSpec: ClusterSpec, extraH
 /** Rebuilds the record after a change by an older release, which stored none on the masters: its nodes come from Kubernetes. */
 function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
+    // the cluster is not running
     throw new ProblemError(problem('recover.not-standing', { state: deriveClusterState(uid, base, observed).kind }));
   const nodes = spec.nodes.flatMap((row) => {
     const recorded = identityOf(base, row.name);
@@ -176,13 +177,14 @@ async function importMasterPki(
     .map(({ certificate }) => certificate)
     .filter((name) => [storedPki?.certificates[name], masterPki.certificates[name]].every((pem) => pem !== undefined))
     .filter((name) => storedPki?.certificates[name]?.trim() !== masterPki.certificates[name]?.trim());
+  // `said` lists the CA certificates that differ
   if (mismatched.length > 0) throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
   const secrets = { ...storedPki?.secrets, ...masterPki.secrets };
   const certificates = { ...storedPki?.certificates, ...masterPki.certificates };
   loadAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
   // this overwrites the certificates of an unfinished renewal, so it must issue new ones
   const renewal = await readRenewal(workspace.dir);
-  if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false });
+  if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
   await deleteNodeCredentials(workspace, removed);
   await saveClusterPki(workspace, masterPki, await loadClusterPki(workspace));
 }

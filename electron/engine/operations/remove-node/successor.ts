@@ -27,6 +27,7 @@ type Successor = NonNullable<RemoveNodeRequest['successor']>;
 
 /** The inputs of the apply that follows the removal of the lost nodes. */
 interface PendingJoin extends Successor {
+  /** The desired spec, with the replacement hosts. */
   readonly wanted: ClusterSpec;
   /** The record without the lost nodes. */
   readonly record: ClusterRecord;
@@ -77,7 +78,7 @@ async function checkSuccessor(
     );
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
-    throwAll([...error.problems, problem('leave.successor-unfit', { nodes })]);
+    throwAll([...error.problems, problem('leave.successor-unfit', { nodes })]); // a replacement host failed preflight
   } finally {
     await bundle.close();
   }
@@ -108,6 +109,7 @@ async function preflightSuccessors(
   throwAll(fleet.unreachable.filter(({ host = '' }) => joining.includes(host)));
 
   stage('check');
+  // plan as if the cluster were running normally (`standing`)
   const { scope, refused } = changesBetween({ spec: wanted, record, state: { kind: 'standing' }, observed });
   const site = assembleSite(wanted, uid, facts, bundle.manifest, { record, scope, first: pickMasterToQuery(observed, record) });
   await refuseVersionMismatch({ ...site, spec: record.spec }, fleet, signal);

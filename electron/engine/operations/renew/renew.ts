@@ -31,6 +31,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   signal,
 ) => {
   const unfinished = await readRenewal(workspace.dir);
+  // `made`: the unfinished renewal has already issued its certificates
   const requested = unfinished?.made ? unfinished : selectRenewal(request, spec);
   const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
@@ -71,7 +72,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const strategy = previousStrategy === 'together' ? previousStrategy : chooseStrategy(found);
   // an apply may have to repair the master first, and an unfinished renewal would block it
   if (!unfinished?.made && strategy === 'in-turns' && hasUnresponsiveMaster(found))
-    throw new ProblemError(problem('cluster.master-silent', {}));
+    throw new ProblemError(problem('cluster.master-silent', {})); // a master does not answer
 
   const { health } = await checkCluster(workspace, reachable, fleet, signal, found);
   stage('plan');
@@ -95,6 +96,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     diffs,
     confirm: (latest) => {
       const currentState = deriveState(latest);
+      // `locked-out`: TLS or authentication to the API fails, as with expired certificates
       if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === 'in-turns'))
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentState.kind }));
     },

@@ -45,6 +45,7 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   if (!('record' in found) || health === undefined || found.state.kind === 'absent') {
     const { en, zh } = repairOperation.titles;
     throw new ProblemError(
+      // the cluster's state does not allow a repair
       problem('cluster.not-now', { operation: request.operation, state: found.state.kind, en: en.name, zh: zh.name }),
     );
   }
@@ -139,7 +140,7 @@ export async function buildRepairDeployment(
   signal: AbortSignal,
 ): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
-  const { health, excused } = repair;
+  const { health, excused } = repair; // `excused`: the hosts that the final health check does not wait for
   const { record, status } = health;
   throwAll(repair.refused);
   const accepted = acceptedFor(options.bundle.digest, options.accepted);

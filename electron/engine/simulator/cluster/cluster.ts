@@ -3,9 +3,9 @@ import type { Clock } from '../machine/clock.ts';
 import type { Etcd } from './etcd.ts';
 import type { Machine } from '../machine/machine.ts';
 
-/** The state that all practice hosts share: their network, and every etcd with members on their disks. */
+/** The state that all simulated hosts share: their network and their etcd clusters. */
 export class PracticeCluster {
-  /** By name. */
+  /** The simulated hosts, by name. */
   readonly machines = new Map<string, Machine>();
   readonly #byAddress = new Map<string, Machine>();
   /** Every etcd that was ever created, by its key, in the order of creation. */
@@ -30,7 +30,7 @@ export class PracticeCluster {
   /** The etcd cluster of the member that listens at a peer URL. */
   findEtcdByPeer(peerUrl: string): Etcd | undefined {
     const address = /^https?:\/\/([^:/]+)/.exec(peerUrl)?.[1] ?? '';
-    const outcome = this.findByAddress(address)?.etcd?.is; // its member identity, or why it failed to start
+    const outcome = this.findByAddress(address)?.etcd?.is; // `is`: its member identity, or why it failed to start
     return outcome && 'member' in outcome ? this.etcds.get(outcome.member.etcd) : undefined;
   }
 

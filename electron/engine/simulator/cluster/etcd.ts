@@ -110,7 +110,7 @@ export function createEtcd(initialMembers: readonly InitialMember[], token: stri
   return new Etcd({ key: randomUUID(), id, token, born: [], served: false, term: 1 }, members, new KubeStore());
 }
 
-// Facts: etcd's server/etcdserver/api/membership (computeMemberID, genID). Ids are written as etcd writes them: hexadecimal.
+// Modelled on etcd's server/etcdserver/api/membership (computeMemberID, genID). Ids are written as etcd writes them: hexadecimal.
 
 const hashToId = (content: string | Buffer): string => createHash('sha1').update(content).digest().readBigUInt64BE().toString(16);
 

@@ -11,7 +11,7 @@ export interface KubeObject {
     readonly annotations?: Record<string, string> | undefined;
   };
   readonly spec?: unknown;
-  /** Of a ConfigMap. */
+  /** A ConfigMap's data. */
   readonly data?: unknown;
 }
 
@@ -26,7 +26,7 @@ export const kubeObjectSchema = z.looseObject({
   }),
 });
 
-/** A stored object: its uid, and the practice time of its last change. */
+/** A stored object: its uid, and the simulated time of its last change (`since`). */
 export interface StoredObject {
   readonly object: KubeObject;
   readonly uid: string;
@@ -45,6 +45,7 @@ export interface KubeNode {
   readonly uid: string;
   /** The machine's name. */
   readonly machine: string;
+  /** When it registered, in simulated time. */
   readonly registered: number;
   /** Whether it has the control plane's label, which a master gets at the end of its join. */
   readonly controlPlane: boolean;

@@ -6,7 +6,7 @@ import { writeData } from './data-directory.ts';
 import { parseInitialCluster } from './settings.ts';
 import { readSnapshot } from './snapshot.ts';
 
-// Facts: etcd's etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
+// Modelled on etcd's etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
 
 /** The commands of etcdutl that Barque uses: `snapshot status PATH -w json` and `snapshot restore PATH`. */
 export const etcdutl: Program = async (call) => {

@@ -3,7 +3,7 @@ import { type RunningMember, syncProgress } from './members.ts';
 import { readConfiguredQuota, computeSizes } from './space.ts';
 import { etcdVersion } from '../machine/versions.ts';
 
-// Facts: etcd's api/etcdserverpb/rpc.proto; fields with the value zero or false are not printed.
+// Modelled on etcd's api/etcdserverpb/rpc.proto; fields with the value zero or false are not printed.
 
 /** The header of a response. */
 export const buildHeader = ({ etcd, member }: RunningMember) => ({

@@ -4,7 +4,7 @@ import type { Machine } from '../machine/machine.ts';
 import { parseYaml } from '../program/yaml.ts';
 import type { InitialMember } from '../cluster/etcd.ts';
 
-// Facts: https://etcd.io/docs/v3.6/op-guide/configuration/ : each flag with its environment variable and default.
+// Modelled on https://etcd.io/docs/v3.6/op-guide/configuration/ : each flag with its environment variable and default.
 
 /** The settings that etcd was started with. */
 export interface EtcdSettings {

@@ -4,7 +4,7 @@ import type { Call } from '../program/program.ts';
 import { type RunningMember, findRunningMember } from './members.ts';
 import { readPodSettings, readUnitSettings } from './settings.ts';
 
-// Facts: https://etcd.io/docs/v3.6/op-guide/maintenance/
+// Modelled on https://etcd.io/docs/v3.6/op-guide/maintenance/
 
 /** The size in bytes of an empty database, and of each key. */
 const emptySize = 20_480;

@@ -4,7 +4,7 @@ import { readData, writeData } from './data-directory.ts';
 import { type Etcd, createEtcd, computeClusterId, computeMemberId } from '../cluster/etcd.ts';
 import type { EtcdSettings } from './settings.ts';
 
-// Facts: etcd's server/etcdserver/bootstrap.go, and .../api/membership/cluster.go (ValidateClusterAndAssignIDs).
+// Modelled on etcd's server/etcdserver/bootstrap.go, and .../api/membership/cluster.go (ValidateClusterAndAssignIDs).
 
 /** The outcome of a start: a member identity or a failure. */
 type Outcome = EtcdProcess['is'];

@@ -37,6 +37,7 @@ const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
       for (const { path, mode } of listChangedModes(helper)) helper.machine.files.changeMode(path, mode);
     },
   },
+  // sysctls
   settings: {
     list: (helper) => listChangedSysctls(helper).map(([key]) => key),
     clear: (helper) => listChangedSysctls(helper).forEach(([key, value]) => helper.machine.sysctls.set(key, value)),
@@ -50,6 +51,7 @@ const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
       machine.swapKib = swapSize;
     },
   },
+  // lines of configuration files that Barque has commented out
   lines: {
     list: listMarkedFiles,
     clear: (helper, [marker = '', ...paths]) => {
@@ -96,6 +98,7 @@ const matchesGlob = (name: string, patterns: readonly string[]): boolean =>
 
 function listTree({ machine: { files }, state }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
   const entry = files.at(path);
+  // `before/found` lists what existed before the deployment
   const isOurs = (one: string) => files.at(`${state}/before/found${one}`) === undefined;
   if (entry === undefined) return [];
   if (files.at(path, true)?.type !== 'directory') return patterns.length === 0 ? [path].filter(isOurs) : [];

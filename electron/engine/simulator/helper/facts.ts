@@ -22,7 +22,7 @@ const files = {
   'ssh-ed25519': '/etc/ssh/ssh_host_ed25519_key.pub',
 } as const;
 
-/** The request `facts`: MARK (PROGRAM|/PATH|ADDRESS)... */
+/** Handles the request `facts`. Its arguments are a section marker, then the binaries, paths and addresses to look for. */
 export async function printFacts(helper: Helper, [marker = '', ...queries]: readonly string[]): Promise<string> {
   const { machine, cluster, state, signal } = helper;
   const addresses = queries.filter((word) => /^[\d.]+$/.test(word));

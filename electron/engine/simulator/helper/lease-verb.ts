@@ -16,6 +16,7 @@ export function handleLease(
   isBusy: () => boolean,
 ): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
+    // a running automatic certificate renewal holds the lease
     const output = `${renewalLease.owner}\n${renewalLease.turn}\n${autoRenewal.service}\nalive\n1\n`;
     return { status: action === 'take' ? refusedStatus : 0, output };
   }

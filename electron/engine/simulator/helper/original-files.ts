@@ -49,6 +49,7 @@ function fingerprint({ machine: { files } }: Helper, path: string): string | und
 function listRestorable(helper: Helper): { path: string; backup: string | undefined }[] {
   const { machine, state } = helper;
   const { files } = machine;
+  // `kept` has copies of the originals, `none` marks paths that had no file, and `own` has the digests of what Barque wrote
   const listBackups = (kind: string) => {
     const root = `${state}/before/${kind}`;
     return [...files.entries()].flatMap(([path, { type }]) =>

@@ -125,12 +125,14 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
       const found = listLeftovers(helper, args);
       return found === undefined ? { status: 127 } : { output: lines(found) };
     }
+    // removes leftovers
     case 'clear':
       clearLeftovers(helper, args);
       return {};
     case 'inventory':
       recordInventory(helper, args);
       return {};
+    // records the original values of sysctls
     case 'note':
       recordSysctls(helper, args);
       return {};

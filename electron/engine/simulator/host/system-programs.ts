@@ -42,7 +42,7 @@ const systemctl: Program = ({ argv: [, verb = '', ...rest], machine, print }) =>
       return active === 'active' ? 0 : 3;
     }
     case 'show': {
-      const runs = machine.unit(unit)?.runs ?? '';
+      const runs = machine.unit(unit)?.runs ?? ''; // the unit's command line
       print(`ExecStart={ path=${runs.split(' ')[0] ?? ''} ; argv[]=${runs} ; ignore_errors=no }\n`);
       return 0;
     }
@@ -129,7 +129,7 @@ function findNewer({ argv, machine, print, printError }: Call): number {
     printError(`find: '${file ? reference : path}': No such file or directory\n`);
     return 1;
   }
-  if (file.since > other.since) print(`${path}\n`);
+  if (file.since > other.since) print(`${path}\n`); // `since` is the modification time
   return 0;
 }
 
@@ -174,6 +174,7 @@ const find: Program = (call) => {
   for (const component of components) {
     const container = findContainer(machine, component);
     if (container)
+      // `entered` is the container's start time
       print(`${container.entered.toFixed(10)} ${argv[1] ?? ''}/${computeContainerId(machine, component, container)}\n`);
   }
   return 0;

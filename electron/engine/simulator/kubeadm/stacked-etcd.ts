@@ -7,7 +7,7 @@ import { KubeadmError } from './error.ts';
 import { buildPodManifest, writeStaticPod } from './node.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
 
-// Facts: kubeadm's cmd/kubeadm/app/phases/etcd/local.go.
+// Modelled on kubeadm's cmd/kubeadm/app/phases/etcd/local.go.
 
 const buildPeerUrl = ({ config }: Machine): string => `https://${config.address}:2380`;
 const pki = `${layout.kubernetesPki}/etcd`;

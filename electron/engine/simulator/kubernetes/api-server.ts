@@ -18,6 +18,7 @@ export function findBackingEtcd(cluster: PracticeCluster, machine: Machine): Etc
   const container = findContainerOlderThan(machine, 'kube-apiserver', durations.apiServer);
   const expiry = container && readExpiry(machine, etcdClient);
   // an open connection to etcd continues after its certificate has expired
+  // `entered` is the container's start time, in seconds since the epoch
   if (!container || (expiry !== undefined && container.entered * 1000 > expiry)) return undefined;
   const etcd = findServingEtcd(cluster, machine);
   if (!etcd) return undefined;

@@ -9,10 +9,11 @@ const readProgramVersion = ({ files }: Machine, program: string): string | undef
 /** The version of the installed kubelet, once that has been started. */
 export function kubeletVersion(machine: Machine): string | undefined {
   const [unit, program] = [machine.unit(layout.kubeletUnit), machine.files.at(`${layout.bin}/kubelet`)];
+  // `since` is when the unit started, and when the file was written
   return unit && program && unit.since >= program.since ? readProgramVersion(machine, 'kubelet') : undefined;
 }
 
-/** The version of a master's member, by its image or its program. The manifests that an earlier release saved name no image. */
+/** The etcd version on a master, from its image tag or its binary. Manifests saved by an earlier release have no image. */
 export const etcdVersion = (machine: Machine): string =>
   extractVersion(/\/etcd:(\S+)/.exec(machine.files.text(`${layout.staticPods}/etcd.yaml`) ?? '')?.[1] ?? '') ??
   readProgramVersion(machine, 'etcd') ??

@@ -32,7 +32,7 @@ export const practiceV1 = savedPractice.omit({ etcds: true }).extend({
     }),
   ),
   objects: z.array(z.strictObject({ object: kubeObjectSchema, since: z.number() })),
-  stacked: z.array(z.string()),
+  stacked: z.array(z.string()), // the host names of the stacked etcd members
   leader: z.string().optional(),
 });
 export type PracticeV1 = z.infer<typeof practiceV1>;

@@ -18,6 +18,7 @@ export const hostsDirectory = (dir: string): string => join(dir, 'hosts');
 export const hostFile = (dir: string, name: string): string => join(hostsDirectory(dir), `${name}.json`);
 
 const base64 = z.base64().transform((text) => Buffer.from(text, 'base64'));
+/** A file's modification time: `changed` in seconds since the epoch, `since` in simulated time. */
 const timestamps = { changed: z.number(), since: z.number() };
 const entry = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('file'), mode: z.number(), content: base64, ...timestamps }),
@@ -37,14 +38,14 @@ export const machineState = z.strictObject({
       active: z.enum(['active', 'activating', 'inactive', 'failed']),
       enabled: z.boolean(),
       since: z.number(),
-      entered: z.number(),
-      runs: z.string(),
+      entered: z.number(), // like `since`, when it entered this state, but in seconds since the epoch
+      runs: z.string(), // the ExecStart command line
     }),
   ),
-  stamps: pairs(z.string()),
+  stamps: pairs(z.string()), // the configuration hashes of started units
   containers: pairs(z.strictObject({ since: z.number(), entered: z.number() })).default([]),
   images: pairs(z.strictObject({ digest: z.string(), pinned: z.boolean() })),
-  content: z.array(z.string()),
+  content: z.array(z.string()), // the digests in containerd's content store
   commands: pairs(
     z.strictObject({
       unit: z.string(),
@@ -125,7 +126,7 @@ export const savedHost = z.strictObject({
   name: z.string(),
   port: z.number(),
   hostKey: keyPair,
-  otherKey: keyPair,
+  otherKey: keyPair, // the host key after a simulated change
   state: machineState,
 });
 export type SavedHost = z.infer<typeof savedHost>;
