@@ -12,13 +12,13 @@ describe('terminal columns', () => {
     ['𠀀', 2],
     ['🚢', 2],
     ['█░…', 3],
-  ])('%j is %i columns wide', (text, columns) => {
+  ])('the text %j is %i columns wide', (text, columns) => {
     expect(displayWidth(text)).toBe(columns);
   });
 
   const mixedWidthText = fc.string({ unit: fc.constantFrom('a', ' ', '节', '🚢', '𠀀', '-'), maxLength: 40 });
 
-  test('truncates a text to the longest prefix that fits', () => {
+  test('truncation keeps the longest prefix that fits', () => {
     fc.assert(
       fc.property(mixedWidthText, fc.nat(60), (text, width) => {
         const truncated = truncateToWidth(text, width);
@@ -30,7 +30,7 @@ describe('terminal columns', () => {
     );
   });
 
-  test('pads to the same width in every writing system', () => {
+  test('padding gives the same width in every writing system', () => {
     fc.assert(
       fc.property(mixedWidthText, fc.nat(60), (text, width) => {
         expect(displayWidth(padTo(text, width))).toBe(Math.max(width, displayWidth(text)));

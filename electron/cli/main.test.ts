@@ -54,9 +54,12 @@ describe('barque', () => {
     ['--json', 'warning: --json has no effect on barque spec example\n'],
     ['--lang=fr', 'warning: --lang fr has no effect on barque spec example\n'],
     ['--lang=zh-CN', ''],
-  ])('%s, which the first release accepted, changes neither the output nor the exit code', async (flag, err) => {
-    expect(await barque('spec', 'example', flag)).toEqual({ exit: 0, out: exampleSpec(presets[0]), err });
-  });
+  ])(
+    'the flag %s, accepted by the first release, changes neither the output nor the exit code of `spec example`',
+    async (flag, err) => {
+      expect(await barque('spec', 'example', flag)).toEqual({ exit: 0, out: exampleSpec(presets[0]), err });
+    },
+  );
 
   test('--lang zh prints help in Chinese', async () => {
     expect((await barque('--lang', 'zh')).out).toContain('退出码');

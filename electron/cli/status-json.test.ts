@@ -17,7 +17,7 @@ const lineWith = (change: Parameters<typeof buildObservedHosts>[1], vipHolders: 
   );
 };
 
-test('keeps the fields of version 0.1.0 and their meaning', () => {
+test('the JSON status keeps the fields of version 0.1.0 and their meaning', () => {
   const full = { ...buildEtcdMember('m2', ['m1', 'm2', 'm3']), alarms: ['NOSPACE' as const] };
   const line = lineWith({ m2: { etcd: full }, m3: { ...emptyHost, reached: false }, w1: emptyHost }, ['m1']);
   expect(line.vipHolders).toEqual(['m1']);
@@ -30,6 +30,6 @@ test('keeps the fields of version 0.1.0 and their meaning', () => {
   expect(line.warnings).toMatchObject([{ code: 'etcd.nospace' }]);
 });
 
-test('has empty lists when no API server responds and no host holds the VIP', () => {
+test('the JSON status has empty lists when no API server responds and no host holds the VIP', () => {
   expect(lineWith({ m1: emptyHost, m2: emptyHost, m3: emptyHost }, [])).toMatchObject({ nodes: [], vipHolders: [] });
 });

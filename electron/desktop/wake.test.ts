@@ -16,7 +16,7 @@ function fakeBlocker() {
 }
 
 describe('the suspend blocker', () => {
-  it('holds a single block during a run and releases it afterwards', () => {
+  it('blocks system sleep once during a run, and allows it again afterwards', () => {
     const power = fakeBlocker();
     const setBusy = createSuspendBlocker(power);
     expect(power.active.size).toBe(0);
@@ -27,7 +27,7 @@ describe('the suspend blocker', () => {
     expect(power.active.size).toBe(0);
   });
 
-  it("blocks again for each run, even if a block's id is 0", () => {
+  it("blocks system sleep again for each run, even if Electron's blocker id is 0", () => {
     const power = fakeBlocker();
     const setBusy = createSuspendBlocker(power);
     for (const round of [0, 1]) {

@@ -13,12 +13,12 @@ const renderWithProtocol = (protocol: string): string => {
   );
 };
 
-it('offers no reload in a browser, where another process may have taken the port, and asks for the printed URL', () => {
+it('after losing its backend, the browser UI offers no reload, since another process may have taken the port, and asks for the printed URL', () => {
   const html = renderWithProtocol('http:');
   expect(html).not.toMatch(/<button|<a /);
   expect(html).toContain('Open the address that Barque prints');
 });
 
-it('offers a reload in the desktop application, whose URL no other process can serve', () => {
+it('after losing its backend, the desktop UI offers a reload, since no other process can serve its URL', () => {
   expect(renderWithProtocol('app:')).toContain('Reload the page');
 });

@@ -32,7 +32,7 @@ test.each<[string, Partial<Draft>]>([
   ['a certificate validity of 0 days', { certificates: { algorithm: '', authorities: '', leaves: '0' } }],
   ['an invalid pod CIDR', { network: { ...emptyDraft('').network, podSubnet: 'pods' } }],
   ['a registry without an address', { registry: { ...noRegistry, kind: 'external' } }],
-])('the network step needs attention: %s', (_, change) => {
+])("the wizard's network step is flagged for %s", (_, change) => {
   expect(stepState('network', stateWith({}))).toBe('done');
   expect(stepState('network', stateWith(change))).toBe('attention');
 });
@@ -50,14 +50,14 @@ describe('a missing secret on the network screen', () => {
   test.each([
     ['the password of the registry', { registry }, 'registry.password'],
     ['the key of the company’s CA', { parent }, 'company-ca.key'],
-  ] as const)('%s needs attention until it is in the vault', (_, change, name) => {
+  ] as const)('%s flags the wizard step until it is in the vault', (_, change, name) => {
     expect(stepState('network', stateWith(change))).toBe('attention');
     expect(stepState('network', stateWith(change, { storedSecrets: new Set([name]) }))).toBe('done');
     // the content of a locked vault is unknown
     expect(stepState('network', stateWith(change, { storedSecrets: undefined }))).toBe('done');
   });
 
-  test('the key of the company’s CA is not needed once the cluster is deployed', () => {
+  test('does not include the key of the company’s CA once the cluster is deployed', () => {
     const { summary } = stateWith({});
     expect(stepState('network', stateWith({ parent }, { summary: { ...summary, stands: true } }))).toBe('done');
   });
@@ -74,7 +74,7 @@ test('the state of a run is unknown after the engine disconnects', () => {
   expect(stepState('deploy', stateWith({}, { ...running, isDisconnected: true }))).toBe('unknown');
 });
 
-test('a cluster received in a handover has no run, but its wizard steps are done', () => {
+test('a cluster handed over by another operator has no run, but its wizard steps are done', () => {
   const { summary } = stateWith({});
   const nodes = [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11' }];
   const copy = stateWith({ nodes }, { summary: { ...summary, stage: 'finished', stands: true } });
@@ -83,7 +83,7 @@ test('a cluster received in a handover has no run, but its wizard steps are done
   expect(stepState('package', copy)).toBe('todo');
 });
 
-test('a run that failed before reaching a host does not mark the nodes and checks steps as done', () => {
+test("a run that failed before reaching a host does not mark the wizard's Nodes and Checks steps as done", () => {
   const { summary } = stateWith({});
   const nodes = [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11' }];
   const failed = stateWith(
@@ -93,7 +93,7 @@ test('a run that failed before reaching a host does not mark the nodes and check
   expect([stepState('nodes', failed), stepState('checks', failed)]).toEqual(['todo', 'todo']);
 });
 
-test('a step with valid defaults is not marked done until it has been opened', () => {
+test('a wizard step with valid defaults is not marked done until it has been opened', () => {
   expect(stepState('network', stateWith({}, { visited: new Set() }))).toBe('todo');
   expect(stepState('network', stateWith({}, { visited: new Set(['network']) }))).toBe('done');
 });

@@ -4,7 +4,7 @@ import type { BundleManifest } from '../../shared/model/bundle.ts';
 import { currentAcceptances } from './accepted.ts';
 import type { OpenedBundle } from './cluster.ts';
 
-test('accepted findings are valid only for the bundle that they were accepted for', () => {
+test('accepting a preflight finding is valid only for the bundle that was selected at the time', () => {
   const [digestA, digestB] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
   const acceptance = { check: 'system', code: 'check.firewall', host: 'm1', by: 'Li', reason: 'checked', manifest: digestA };
   const withoutDigest = { check: 'system', code: 'check.firewall', host: 'm2', by: 'Li', reason: 'checked' };

@@ -26,7 +26,7 @@ const facts: HostFacts = {
   answering: [],
 };
 
-test('changing the registry discards its test results, and no other facts', () => {
+test('changing the registry discards the registry test results, and no other host facts', () => {
   const before = new Map<string, HostState>([
     ['m1', { state: 'probed', facts: { ...facts, registry: { outcome: 'served', detail: '' } } }],
     ['m2', { state: 'probed', facts }],

@@ -34,7 +34,7 @@ test.each([
   [{ data: { backup: 'shop/backup:v2' } }, 'docker.io/shop/backup:v2'],
   [{ spec: { baseImage: 'quay.io/shop/db' } }, 'quay.io/shop/db'],
   [{ spec: { image: 'busybox' } }, 'busybox'],
-])('finds only an uncertain candidate in %j', (fields, image) => {
+])('finds only a possible, not a likely, image name in %j', (fields, image) => {
   expect(findImages(fields)).toMatchObject([{ image, isLikely: false }]);
 });
 
@@ -54,7 +54,7 @@ test.each([
   expect(findImages({ args: [text] })).toEqual([]);
 });
 
-test('skips known pod images and Secrets, and records a digest', () => {
+test('the search for image names skips known pod images and Secrets, and records a digest', () => {
   expect(findImages({ image: 'disks/engine:edge' }, 'Thing', [engine])).toEqual([]);
   expect(findImages({ stringData: { image: 'disks/engine:edge' } }, 'Secret')).toEqual([]);
   const withDigest = `disks/engine:edge@sha256:${'a'.repeat(64)}`;
@@ -80,7 +80,7 @@ test.each([
   ['a definition that only describes an image', crd({ size: { description: 'of the image' } }), []],
   ['a resource that names its image', customResource({ image: 'disks/engine:edge' }), []],
   ['a built-in object', object('apps/v1', 'Deployment', { spec: { imagePullSecrets: [] } }), []],
-])('decides whether an operator may start unnamed images, given %s', (_, manifest, kinds) => {
+])('lists the custom resource kinds that have image fields, given %s', (_, manifest, kinds) => {
   expect(findKindsWithImageFields([manifest])).toEqual(kinds);
 });
 

@@ -26,11 +26,11 @@ describe('OS packages of a bundle', () => {
     ['rocky', '9.4', 'rocky9'],
     ['ubuntu', '22.04', 'ubuntu22.04'],
     ['openEuler', '24.03', 'openeuler24.03'],
-  ])('of %s %s are named %s', (id, version, name) => {
+  ])('for %s %s are stored under the system ID %s', (id, version, name) => {
     expect(systemId({ os: { id, version } })).toBe(name);
   });
 
-  it('can be requested for every system or for one', () => {
+  it('can be requested for every operating system or for one', () => {
     const choices = ['chrony', 'rocky9/conntrack-tools', 'debian12/conntrack', 'debian12/chrony'];
     expect(packagesForSystem(choices, 'debian12')).toEqual(['chrony', 'conntrack']);
     expect(packagesForSystem(choices, 'rocky9')).toEqual(['chrony', 'conntrack-tools']);
@@ -50,7 +50,7 @@ describe('OS packages of a bundle', () => {
     expect(selectOsPackages(manifest, ['debian12/app'], rocky)).toEqual([]);
   });
 
-  it('are reported once per system if they or a dependency are missing', () => {
+  it('are reported once per operating system if they or a dependency are missing', () => {
     const manifest = bundleWith(part('debian12', 'app', ['lib']), part('rocky9', 'other'));
     const problems = findMissingPackages(manifest, ['app', 'debian12/more'], [debian, debian, rocky]);
     expect(problems.map(({ code, params }) => [code, params['system'], params['package']])).toEqual([
@@ -61,7 +61,7 @@ describe('OS packages of a bundle', () => {
     expect(findMissingPackages(manifest, ['rocky9/other'], [debian, rocky])).toEqual([]);
   });
 
-  it('count as requested, for all systems or for one, if no other package depends on them', () => {
+  it('count as explicitly requested if no other package depends on them', () => {
     const manifest = bundleWith(
       part('debian12', 'app', ['lib']),
       part('debian12', 'lib'),

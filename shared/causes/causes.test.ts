@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { knownCauses } from './causes.ts';
 import { findCauses, hasKnownCause } from './recognise.ts';
 
-test('every cause has a unique id', () => {
+test('every known failure cause has a unique id', () => {
   expect(new Set(knownCauses.map(({ id }) => id)).size).toBe(knownCauses.length);
 });
 

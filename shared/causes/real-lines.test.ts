@@ -86,6 +86,6 @@ it.each([
   ['etcd-data-damaged', '{"level":"info","msg":"No snapshot found. Recovering WAL from scratch!"}'],
   ['etcd-certificate-refused', 'Head "https://registry.site/v2/pause/manifests/3.10": remote error: tls: bad certificate'],
   ['control-plane-silent', 'error execution phase kubelet-start: error uploading crisocket: timed out waiting for the condition'],
-])('%s is not recognised in a line that only resembles it: %s', (id, line) => {
+])('the cause %s is not matched by a log line that only resembles it: %s', (id, line) => {
   expect(findCauses([line]).map(({ cause }) => cause.id)).not.toContain(id);
 });

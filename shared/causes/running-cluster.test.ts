@@ -105,7 +105,7 @@ it.each<[string, string[]]>([
     'storageclass.storage.k8s.io "fast" not found\npod has unbound immediate PersistentVolumeClaims',
     ['storage-class-missing', 'fast'],
   ],
-])('recognises %s', (log, cause) => {
+])('recognises the failure cause %s', (log, cause) => {
   expect(recogniseFirstCause(log)).toEqual(cause);
 });
 
@@ -117,7 +117,7 @@ it.each([
   'open /var/lib/barque/containerd/io.containerd.grpc.v1.cri/sandboxes/ab12/resolv.conf: no such file or directory',
   'lookup db on 10.96.0.10:53: read udp 10.244.1.9:4000->10.96.0.10:53: i/o timeout',
   'waiting for first consumer to be created before binding',
-])('finds no cause in %s', (line) => {
+])('finds no failure cause in %s', (line) => {
   expect(recogniseFirstCause(line)).toEqual([]);
 });
 

@@ -53,7 +53,7 @@ describe('applying a spec to a running cluster', () => {
     expect(changes({ ...spec, nodes: spec.nodes.toReversed() })).toEqual({ scope: emptyScope, refused: [] });
   });
 
-  test('refuses nothing if an unchanged value moves from the cluster level to the nodes', () => {
+  test('is not refused if an unchanged value moves from the cluster level to the nodes', () => {
     const own = { etcd: '/var/lib/etcd', kubelet: '/var/lib/kubelet' };
     expect(
       changes({ ...spec, nodes: spec.nodes.map((node) => ({ ...node, storage: own, hostname: node.name })) }).refused,
@@ -187,7 +187,7 @@ describe('applying a spec to a running cluster', () => {
       ['the same value', withLevel('high')],
       ['another value', withLevel('4')],
       ['the previous value', spec],
-    ])('rolls out %s to all masters', (_, wanted) => {
+    ])('reapplies the setting to all masters if the spec now has %s', (_, wanted) => {
       expect(changes(wanted, { record })).toEqual({ scope: buildFollowScope({ settings }), refused: [] });
     });
 
@@ -386,7 +386,7 @@ describe('every setting of the schema', () => {
   const changesFor = (wanted: ClusterSpec) =>
     changesBetween({ spec: wanted, record, state: deriveClusterState(clusterUid, record, observed), observed });
 
-  test('has at least one variant to test', () => {
+  test('has at least one changed value in these tests', () => {
     const tried = new Set(variants.map(({ path }) => path));
     const untested = paths.map((path) => path.join('.')).filter((path) => !tried.has(path));
     expect(untested).toEqual([]);

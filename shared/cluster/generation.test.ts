@@ -13,14 +13,14 @@ const codes = (record: ClusterRecord, replicas: Replica[], observed = buildObser
     .slice(0, 1)
     .map(({ code }) => code);
 
-test('a cluster record is current if every master holds its generation or an ancestor', () => {
+test("a workspace's cluster record is current if every master stores the same generation or an earlier one", () => {
   const one = next(first, 'a');
   const two = next(one, 'b');
   expect(codes(two, [replicaOn('m1', two), replicaOn('m2', one), { host: 'm3' }])).toEqual([]);
   expect(codes(one, [replicaOn('m1', one), replicaOn('m2', two)])).toEqual(['workspace.stale']);
 });
 
-test('a diverged record is stale even if its generation number is higher', () => {
+test("a workspace's cluster record that diverged from the masters' is stale even if its generation number is higher", () => {
   const common = next(first, 'a');
   expect(codes(next(next(common, 'b'), 'c'), [replicaOn('m1', next(common, 'other'))])).toEqual(['workspace.stale']);
 });

@@ -65,7 +65,7 @@ describe('the state of a cluster', () => {
     ['whose etcd members report different member lists', 'split', { m3: { etcd: buildEtcdMember('m3', ['m3']) } }, runningRecord],
     ['with a host that has another cluster’s marker', 'foreign', { w1: { mark: 'another' } }, runningRecord],
     ['that Barque did not create', 'foreign', everywhere({ mark: undefined }), undefined],
-  ])('%s is "%s"', (_, kind, change, record) => {
+  ])('%s is classified as "%s"', (_, kind, change, record) => {
     expect(deriveClusterState(clusterUid, record, buildObservedHosts(spec, change)).kind).toBe(kind);
   });
 

@@ -26,7 +26,7 @@ const objectsFor = (settings: object) =>
   parseKubernetesObjects(renderManifest(contextWith(practiceManifests), cniManifest(settings)));
 
 describe('Calico', () => {
-  test("gets the cluster's pod network, the kubelet's address and the endpoint; everything else stays", () => {
+  test('gets the pod CIDR, node IP autodetection and the API endpoint; the rest of its manifest is unchanged', () => {
     const objects = objectsFor({ kind: 'calico' });
     expect(objects[1]?.['spec']).toHaveProperty('template.spec.containers.0.env', [
       { name: 'IP', value: 'autodetect' },

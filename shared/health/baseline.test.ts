@@ -13,12 +13,12 @@ const known: Baseline = { schema: 'barque-baseline/v1', files: { [path]: entry }
 const afterRun = (start: ReturnType<typeof host>, end: ReturnType<typeof host>, before = known, files = tracked) =>
   updateBaseline({ ...before, pending: snapshotFiles(start) }, files, end).files[path];
 
-describe('the baseline of managed files after a run', () => {
+describe('the recorded state of managed files (baseline) after a run', () => {
   it('records the files that the run wrote', () => {
     expect(afterRun(host('a'), host('b'))).toEqual({ digest: digestOf('b'), mode: 0o644 });
   });
 
-  it('does not accept a manual edit from before the run', () => {
+  it('does not adopt a manual edit from before the run', () => {
     expect(afterRun(host('b'), host('b'))).toEqual(entry);
   });
 
@@ -38,10 +38,10 @@ describe('the baseline of managed files after a run', () => {
   });
 });
 
-describe('a stored baseline', () => {
+describe('a stored baseline of managed files', () => {
   const stored = `{"schema":"barque-baseline/v1","files":{"${path}":{"digest":"${digestOf('a')}","mode":420,"text":"a"}}}`;
 
-  it('is parsed', () => expect(parseBaseline(stored)).toEqual(known));
+  it('is parsed if it is valid', () => expect(parseBaseline(stored)).toEqual(known));
 
   it('is ignored if it is truncated, has a later schema, or has a setuid mode', () => {
     for (const text of [undefined, '', stored.slice(0, -1), stored.replace('/v1', '/v2'), stored.replace('420', '2541')])

@@ -89,7 +89,7 @@ describe('checking a bundle', () => {
     expect(new Set(problems.map((one) => one.params['arch']))).toEqual(new Set(['arm64']));
   });
 
-  it('names the hosts that cannot run this Kubernetes', () => {
+  it('names the hosts that cannot run its Kubernetes version', () => {
     const old = hosts.map((host) => (host.name === 'm2' ? { ...host, kernel: '3.10.0-1160.el7' } : host));
     expect(findBundleProblems(complete, spec, old)).toMatchObject([
       { code: 'doctor.host-limit', host: 'm2', params: { of: 'kernel' } },

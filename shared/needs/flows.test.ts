@@ -17,7 +17,7 @@ test('masters accept API traffic from anywhere, and etcd and VRRP only from each
   ]);
 });
 
-test('a registry, NTP and SSH between nodes add their own flows, and an external endpoint needs no VRRP', () => {
+test('a registry, NTP and SSH between nodes add their own required traffic, and an external endpoint needs no VRRP', () => {
   const spec = clusterSpec.parse({
     ...buildTestSpec(),
     endpoint: { kind: 'external', address: '10.0.0.5' },

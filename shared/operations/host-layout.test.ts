@@ -78,12 +78,12 @@ const operations = Object.entries({
 });
 
 describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
-  test.each(operations)("%s uses none of Barque's default paths on hosts with another layout", (_, listCommands) => {
+  test.each(operations)("%s uses none of Barque's default paths on hosts with custom paths", (_, listCommands) => {
     expect(barquePathsIn(listCommands(buildCluster(topology, () => barqueLayout)))).not.toEqual([]);
     expect(barquePathsIn(listCommands(buildCluster(topology, () => foreignLayout)))).toEqual([]);
   });
 
-  test.each(operations)('%s uses the layout of the host that runs each command', (_, listCommands) => {
+  test.each(operations)('%s uses the paths of the host that runs each command', (_, listCommands) => {
     for (const host of ['m1', 'm2', 'w1']) {
       const commands = listCommands(buildCluster(topology, (node) => (node.name === host ? foreignLayout : barqueLayout)));
       expect(barquePathsIn(commands.filter((one) => one.host === host))).toEqual([]);

@@ -36,7 +36,7 @@ test('every step has a known kind, and every kind a unique title', () => {
   expect(steps.filter(({ title }) => !titles.includes(title))).toEqual([]);
 });
 
-test('skipCost describes skippable steps, and is undefined for required or unknown ones', () => {
+test('skipCost gives the consequence of skipping an optional step, and is undefined for required or unknown steps', () => {
   expect(skipCost('helm', 'zh')).toContain('Helm');
   expect(skipCost('init', 'en')).toBeUndefined();
   expect(skipCost('of another version', 'en')).toBeUndefined();

@@ -20,7 +20,7 @@ const stepEvents = (id: string, from: number, to: number): RunEvent[] => [
 ];
 const typicalMs = (...titles: string[]): number => titles.reduce((sum, title) => sum + (typicalStepMs(title) ?? 0), 0);
 
-it('has no estimate before the first step has finished, or after the last one', () => {
+it('the remaining time is not estimated before the first step has finished, or after the last one', () => {
   expect(estimateTimeLeft(stateAfter(), 1000)).toBeUndefined();
   const all = steps.flatMap(({ id }) => stepEvents(id, 0, 1000));
   expect(estimateTimeLeft(stateAfter(...all), 1000)).toBeUndefined();
@@ -39,7 +39,7 @@ it('scales the estimate by the speed of simulated hosts', () => {
   expect(estimateTimeLeft(fast, 0)).toBeCloseTo(typicalMs('init', 'join') / 10);
 });
 
-it('moves the estimate towards the observed pace without overshooting it', () => {
+it('moves the remaining-time estimate towards the observed pace without overshooting it', () => {
   const estimate = (factor: number) =>
     estimateTimeLeft(stateAfter(...stepEvents('images/m1', 0, typicalMs('images') * factor)), 0) ?? 0;
   expect(estimate(4)).toBeGreaterThan(estimate(1));
@@ -47,7 +47,7 @@ it('moves the estimate towards the observed pace without overshooting it', () =>
   expect(estimate(0.1)).toBeLessThan(estimate(1));
 });
 
-it('keeps the estimate bounded if a step takes far longer than usual', () => {
+it('keeps the remaining-time estimate bounded if a step takes far longer than usual', () => {
   const events: RunEvent[] = [
     ...stepEvents('images/m1', 0, typicalMs('images')),
     { at: 20_000, type: 'step-started', step: 'init/m1' },
@@ -59,7 +59,7 @@ it('keeps the estimate bounded if a step takes far longer than usual', () => {
   expect(late).toBeGreaterThan(typicalMs('join'));
 });
 
-it('accounts for the limit on parallel transfers', () => {
+it('the remaining-time estimate accounts for the limit on parallel transfers', () => {
   const many = Array.from({ length: 40 }, (_, n) => step('images', 'images', `w${n}`));
   const state = [{ ...runStarted, steps: many }, ...stepEvents('images/w0', 0, typicalMs('images'))].reduce(
     reduce,

@@ -15,7 +15,7 @@ const accept = (code: string, host?: string) => ({
 const remainingBlockers = (accepted: Parameters<typeof unacceptedBlockers>[1]) =>
   unacceptedBlockers(findings, accepted).map(({ problem }) => `${problem.host ?? '-'} ${problem.code}`);
 
-test('a blocker stops the run until it is accepted for its host', () => {
+test('a preflight blocker stops the run until the operator accepts it for its host', () => {
   expect(remainingBlockers([])).toEqual(['m2 check.no-systemd', 'm1 check.space', 'm2 check.space']);
   expect(remainingBlockers([accept('check.space', 'm1')])).toEqual(['m2 check.no-systemd', 'm2 check.space']);
   expect(remainingBlockers([accept('check.space')])).toHaveLength(3);
@@ -34,7 +34,7 @@ test('a blocker that would certainly make the run fail cannot be accepted', () =
   );
 });
 
-test('taking over another cluster cannot be accepted', () => {
+test('the preflight blocker against taking over another cluster cannot be accepted', () => {
   const taken = runChecks(buildTestSite({ facts: { m1: { cluster: 'f'.repeat(32) } } }));
   expect(taken.map(({ acceptable }) => acceptable)).toEqual([false]);
 });

@@ -13,7 +13,7 @@ test('every preflight check has a unique id', () => {
   expect(ids).toEqual([...new Set(ids)]);
 });
 
-test('every problem that a check can report has a sample', () => {
+test('every problem that a preflight check can report has an example', () => {
   const samples = new Map<string, readonly unknown[]>(Object.entries(problemSamples));
   expect(Object.keys(checkProblems).filter((code) => (samples.get(code) ?? []).length === 0)).toEqual([]);
 });
@@ -40,7 +40,7 @@ const anySite = fc.record({
 });
 
 test.each(checks.map((check) => [check.id, check] as const))(
-  'the preflight check %s queries only what it declares',
+  'the preflight check %s reads only the paths and binaries that it declares',
   (_, { needs, run }) => {
     fc.assert(
       fc.property(anySite, ({ all, version, time, cluster }) => {

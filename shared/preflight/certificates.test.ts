@@ -28,7 +28,7 @@ describe('certificate validity', () => {
     [3650, 29, 'leaves', 'leaf-short'],
     [730, 731, 'leaves', 'outlives'],
   ])(
-    'CAs valid for %i days and leaf certificates for %i days cause a warning about %s, %s',
+    'CAs valid for %i days and leaf certificates for %i days cause a warning on the setting %s with the reason %s',
     (authorities, leaves, key, fault) => {
       const days = key === 'leaves' ? leaves : authorities;
       expect(found(authorities, leaves)).toEqual([{ path: `certificates.validity.${key}`, days, fault }]);

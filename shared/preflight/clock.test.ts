@@ -21,7 +21,7 @@ describe('clocks', () => {
     expect(runCheckParams(clock, { facts })[1]).toMatchObject({ seconds: -3600 });
   });
 
-  test('a skew with which no node could join cannot be accepted', () => {
+  test('a clock skew that would prevent every join cannot be accepted', () => {
     const isAcceptable = (skewMs: number) =>
       clock.run(buildTestSite({ facts: { m2: { skewMs } } })).map((finding) => finding.acceptable);
     expect([hour / 6, hour / 3, -hour, -24 * hour].map(isAcceptable)).toEqual([[true], [false], [true], [false]]);

@@ -74,7 +74,7 @@ describe('the VIP', () => {
     ['10.0.0.0', 'network'],
     ['10.0.0.255', 'broadcast'],
     ['10.0.0.1', 'gateway'],
-  ])('is reported once if %s is the %s address', (address, why) => {
+  ])("is reported once if its value %s is the subnet's %s address", (address, why) => {
     const spec = { endpoint: { kind: 'keepalived', address, port: 6443, virtualRouterId: 51, balancer: 'none' } } as const;
     const facts = {
       m1: { defaultRoute: { card: 'eth0', gateway: '10.0.0.1' } },

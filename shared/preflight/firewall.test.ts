@@ -15,7 +15,7 @@ test('a running firewall causes no finding, because the deployment opens the req
   expect(listAutoFixes(spec, nodes)).toEqual([{ what: 'firewall', host: 'm2', found: 'ufw', to: 'manage' }]);
 });
 
-test('a firewall with `firewall: leave` is a warning, whose fix is `manage`', () => {
+test('a running firewall with `firewall: leave` is a warning that suggests `firewall: manage`', () => {
   const site = buildTestSite({ spec: { firewall: 'leave' }, facts });
   const findings = runHostChecks(site);
   expect(findings.map(({ severity, problem }) => [severity, problem.code, problem.host])).toEqual([

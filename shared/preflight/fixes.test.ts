@@ -43,7 +43,7 @@ test('no fix is offered for too little disk space', () => {
   expect(suggestFixes(found('system', space), draft, facts)).toEqual([]);
 });
 
-test('swap is turned off by the deployment; a host without swap needs nothing', () => {
+test('active swap is fixed by the deployment itself; a host without swap needs no fix', () => {
   const spec = buildTestSpec();
   const facts = buildAllFacts(spec, { m2: { swapBytes: 2e9 } });
   expect(listAutoFixes(spec, assembleSite(spec, clusterUid, facts, buildTestBundle(spec)).nodes)).toEqual([

@@ -7,6 +7,9 @@ test.each([
   ['1.8.2', 'legacy', 0, []],
   ['1.8.2', 'nft', 0, ['warning w1 check.iptables-old']],
   ['1.8.9', 'nft', 1, ['warning w1 check.iptables-mixed']],
-] as const)('checks iptables %s (%s) with %i DROP rules in the other back end', (version, backEnd, hiddenDrops, expected) => {
-  expect(runCheckSummary(iptables, { facts: { w1: { iptables: { version, backEnd, hiddenDrops } } } })).toEqual(expected);
-});
+] as const)(
+  'reports old or mixed iptables, given version %s (%s) with %i DROP rules in the other back end',
+  (version, backEnd, hiddenDrops, expected) => {
+    expect(runCheckSummary(iptables, { facts: { w1: { iptables: { version, backEnd, hiddenDrops } } } })).toEqual(expected);
+  },
+);

@@ -32,7 +32,7 @@ test('the host-gw backend does not need the vxlan module', () => {
   expect(runCheckSummary(modules, { spec, facts: { m1: { missingModules: ['vxlan'] } } })).toEqual([]);
 });
 
-describe('modules from the bundle', () => {
+describe('kernel modules from the bundle', () => {
   const os = { id: 'rocky', version: '10.0', name: 'Rocky Linux 10.0 (Red Quartz)' };
   const [older, newer] = ['6.12.0-55.el10', '6.12.0-124.el10'];
   const host = (version: string) => ({ os, arch: 'amd64', kernel: `${version}.x86_64`, missingModules: ['br_netfilter'] });

@@ -35,7 +35,7 @@ test.each([
   ['CALICO_IPV4POOL_CIDR', '192.168.0.0/16', ['blocker']],
   ['IPALLOC_RANGE', '172.16.0.0/12', ['blocker']],
   ['CALICO_IPV4POOL_CIDR', '172.30.128.0/17', []],
-])('a pool must lie in the pod subnet: %s=%s', (name, value, expected) => {
+])("a CNI's IP pool is blocked unless it lies in the pod subnet: %s=%s", (name, value, expected) => {
   const containers = [{ name: 'agent', image: 'example.com/agent:1', env: [{ name, value }] }];
   const text = yaml({ apiVersion: 'apps/v1', kind: 'DaemonSet', metadata, spec: { template: { spec: { containers } } } });
   expect(findings(text)).toEqual(expected);

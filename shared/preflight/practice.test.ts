@@ -18,7 +18,7 @@ const found = (bundle: BundleManifest, kernel: { readonly [host: string]: string
     .map(({ severity, acceptable, problem: p }) => [severity, acceptable, p.host, p.params]);
 };
 
-describe('practice mode', () => {
+describe('practice (simulation) mode', () => {
   it('accepts a practice bundle on practice hosts, and a real bundle on real hosts', () => {
     expect(found(real, {})).toEqual([]);
     expect(found(forPractice, { m1: practiceKernel, w1: practiceKernel })).toEqual([]);

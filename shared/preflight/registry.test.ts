@@ -53,7 +53,7 @@ describe('an external registry', () => {
     expect(severities('no-secret')).toEqual(['blocker']);
   });
 
-  test('has a finding for every possible result', () => {
+  test('has a finding for every possible test result', () => {
     for (const outcome of registryAnswer.shape.outcome.options)
       expect(found(answerWith(outcome))).toHaveLength(outcome === 'served' ? 0 : 1);
   });

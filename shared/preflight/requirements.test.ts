@@ -20,13 +20,13 @@ const findings = (spec: ClusterSpec, change: SiteOverrides = {}): string[] =>
     .filter(({ check }) => check === 'requirements')
     .map(({ acceptable, problem }) => `${acceptable ? 'acceptable' : 'refused'} ${problem.host ?? '-'} ${problem.code}`);
 
-describe.each(['calico', 'canal'])('%s', (kind) => {
+describe.each(['calico', 'canal'])('the CNI %s', (kind) => {
   test('is refused on Kubernetes 1.30', () => {
     expect(findings(specWith('1.30.14', kind))).toEqual(['refused - check.network-version']);
     expect(findings(specWith('1.31.0', kind))).toEqual([]);
   });
 
-  test('is refused on a CPU below x86-64-v2, but not on a CPU without an x86-64 level', () => {
+  test('is refused on a CPU below x86-64-v2, but not on a non-x86 CPU or one of unknown level', () => {
     const facts = { m1: { cpuLevel: 2 }, m2: { cpuLevel: 4 }, w1: { cpuLevel: 1 } };
     expect(findings(specWith('1.34.4', kind), { facts })).toEqual(['refused w1 check.component-cpu']);
   });
@@ -41,14 +41,14 @@ test('Flannel runs on the oldest Kubernetes, kernel and processor', () => {
   expect(findings(specWith('1.30.14', 'flannel'), { facts: { w1: { kernel: '3.10.0', cpuLevel: 1 } } })).toEqual([]);
 });
 
-test('on Kubernetes 1.30 the gateway is refused, and Metrics Server needs to be accepted', () => {
+test('on Kubernetes 1.30 the gateway add-on is refused, and Metrics Server is a blocker that can be accepted', () => {
   expect(findings(specWith('1.30.14', 'flannel', 'gateway'))).toEqual(['refused - check.application-version']);
   expect(findings(specWith('1.30.14', 'flannel', 'metrics-server'))).toEqual(['acceptable - check.application-version']);
   expect(findings(specWith('1.31.0', 'flannel', 'gateway', 'metrics-server'))).toEqual([]);
 });
 
 describe('an existing cluster', () => {
-  test('keeps its add-ons; only a new add-on is checked', () => {
+  test('has only new add-ons checked for version requirements', () => {
     const spec = specWith('1.30.14', 'flannel', 'metrics-server');
     const known = { record: buildTestRecord(spec) };
     expect(findings(spec, { known })).toEqual([]);
@@ -57,7 +57,7 @@ describe('an existing cluster', () => {
     ]);
   });
 
-  test('keeps its nodes; only a joining node is checked', () => {
+  test('has only joining nodes checked for version requirements', () => {
     const spec = specWith('1.34.4', 'calico');
     const record = buildTestRecord({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') });
     expect(findings(spec, { known: { record }, facts: { m1: { cpuLevel: 1 }, w1: { cpuLevel: 1 } } })).toEqual([

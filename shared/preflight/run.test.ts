@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildTestSite } from '../../test/fixtures/findings.ts';
 import { runChecks } from './run.ts';
 
-test('a valid site has no findings, with either etcd topology, and with three hosts that are both master and worker', () => {
+test('valid hosts have no preflight findings, with either etcd topology, and with three hosts that are both master and worker', () => {
   expect(runChecks(buildTestSite())).toEqual([]);
   expect(runChecks(buildTestSite({ topology: 'stacked', masters: 5, workers: 40 }))).toEqual([]);
   expect(

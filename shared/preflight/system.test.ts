@@ -48,7 +48,7 @@ describe('the fix for cgroup v1', () => {
   };
 
   test.each(['', '# nothing yet', 'hardening: strict # by request', '{ hardening: strict }'])(
-    'sets failCgroupV1 and keeps the extra YAML "%s"',
+    'sets failCgroupV1 and preserves the user\'s extra YAML "%s"',
     (more) => {
       expect(draftToDocument(fixed(more)).document).toEqual({
         ...draftToDocument({ ...emptyDraft('prod'), more }).document,

@@ -56,7 +56,7 @@ describe('checksum offload', () => {
     [{ kind: 'flannel', backend: 'host-gw' }, 'flannel.1'],
     [{ kind: 'canal' }, 'flannel.1'],
     [{ kind: 'calico' }, 'vxlan.calico'],
-  ])('is turned off by udev for %o, on the host with vmxnet3 alone', (plugin, device) => {
+  ])('is turned off by udev for the CNI %o, only on the host with vmxnet3', (plugin, device) => {
     expect(plannedFiles(site({}, plugin))).toEqual([
       { id: 'prepare/w1', content: `[Match]\nOriginalName=${device}\n\n[Link]\nTransmitChecksumOffload=false\n` },
       {
@@ -66,7 +66,7 @@ describe('checksum offload', () => {
     ]);
   });
 
-  test('is turned off where vmxnet3 may be below a bond, and stays on where another NIC has the node address', () => {
+  test('is turned off if a bond may contain a vmxnet3 NIC, and stays on if another NIC has the node address', () => {
     expect(plannedFiles(site({ cards: [buildNic('bond0', address), spare('vmxnet3')] }))).toHaveLength(2);
     expect(plannedFiles(site({ cards: [nic('mlx5_core'), spare('vmxnet3')] }))).toEqual([]);
   });

@@ -12,11 +12,11 @@ import { checkMethods, testMethods } from './methods.ts';
 import { events, report } from './report.fixture.ts';
 
 describe('the report', () => {
-  test.each(['en', 'zh'] as const)('matches the golden file (%s)', async (language) => {
+  test.each(['en', 'zh'] as const)('matches its snapshot (%s)', async (language) => {
     await expect(reportText(report, language)).toMatchFileSnapshot(`golden/report.${language}.md`);
   });
 
-  test('lists the directors of LVS among the hosts, and draws them', () => {
+  test('lists the LVS directors among the hosts, and shows them in the diagram', () => {
     const withLvs = { ...report, endpointHosts: [{ name: 'lvs-10-0-0-3', address: '10.0.0.3', roles: ['lvs'] }] };
     expect(reportText(withLvs, 'en')).toContain('| lvs-10-0-0-3 | 10.0.0.3 | lvs |');
     expect(reportDrawing(withLvs, 'en')).toContain('<title>LVS · 10.0.0.3</title>');
@@ -87,7 +87,7 @@ describe('the report', () => {
     expect(reportText(report, 'en')).not.toContain('Skipped');
   });
 
-  test('lists each deviation from the benchmark once for all nodes, with its reason, and counts the rest', () => {
+  test('lists each deviation from the CIS benchmark once for all nodes, with its reason, and counts the rest', () => {
     const item = { id: '1.2.16', subject: 'audit-log-path', state: 'differs', found: 'none', wanted: 'a|b' } as const;
     const items = [
       { ...item, host: 'm1' },
@@ -127,7 +127,7 @@ describe('the report', () => {
     expect(reportText({ ...report, cluster }, 'en').split('\n')[0]).toBe('# Report on the cluster \\[demo\\](x) # more');
   });
 
-  test('does not mention an erasure if there was none', () => {
+  test('does not mention a key erasure if there was none', () => {
     expect(reportText({ ...report, erasure: undefined }, 'en')).not.toContain(reportMessages.en.erasure);
   });
 });

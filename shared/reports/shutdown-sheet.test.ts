@@ -3,7 +3,7 @@ import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { buildShutdownSheet, sheetMarkdown } from './shutdown-sheet.ts';
 
 describe('the shutdown and start instructions', () => {
-  test.each(['en', 'zh'] as const)('match the golden file (%s)', async (language) => {
+  test.each(['en', 'zh'] as const)('match their snapshot (%s)', async (language) => {
     await expect(sheetMarkdown(buildShutdownSheet(buildTestSpec(), false, language))).toMatchFileSnapshot(
       `golden/shutdown.${language}.md`,
     );

@@ -37,7 +37,7 @@ test.each<[string, ClusterSpec, string[]]>([
   expect(validateSpec(spec).map(({ code }) => code)).toEqual(codes);
 });
 
-test('also connects to a former director, and uses the current login', () => {
+test('the hosts to connect to include a former LVS director, with the current login', () => {
   expect(withEndpointHosts(specWithDirectorLogin, [lvsSpec(3, 4)]).nodes.slice(4)).toMatchObject([
     { name: 'lvs-10-0-0-3', address: '192.168.0.3', port: 2222 },
     { name: 'lvs-10-0-0-4', address: '10.0.0.4', port: 22 },
@@ -45,7 +45,7 @@ test('also connects to a former director, and uses the current login', () => {
   expect(withCurrentAccess(lvsSpec(3, 4), specWithDirectorLogin).directors?.map(({ port }) => port)).toEqual([2222, 22]);
 });
 
-test("a spec from a host cannot name the operator's secrets for a director", () => {
+test("a spec read from a host cannot name the operator's secrets for an LVS director", () => {
   expect(withoutLogins(specWithDirectorLogin, buildTestSpec()).directors?.[0]?.access).toBeUndefined();
 });
 

@@ -186,14 +186,14 @@ test.each([
   ],
   ['cluster: { controlPlaneEndpoint: "10.0.0.1:6443" }', 'merge.kubeadm.cluster.controlPlaneEndpoint', ['endpoint']],
   ['kubelet: { clusterDomain: a.b }', 'merge.kubeadm.kubelet.clusterDomain', ['network.dnsDomain']],
-])('rejects a merge setting that contradicts the spec: %s', (settings, path, others) => {
+])('rejects a `merge` override that contradicts the spec: %s', (settings, path, others) => {
   expect(singleProblem(`${base}\nmerge: { kubeadm: { ${settings} } }\n`)).toMatchObject({
     code: 'spec.merge-differs',
     params: { path, settings: others },
   });
 });
 
-test('accepts merge settings that agree with the spec or are unrelated to it', () => {
+test('accepts `merge` overrides that agree with the spec or are unrelated to it', () => {
   const settings =
     'cluster: { networking: { podSubnet: 10.244.0.0/16 }, apiServer: { extraArgs: { v: "2" } } }, kubelet: { maxPods: 200 }';
   expect(parseSpec(`${base}\nmerge: { kubeadm: { ${settings} } }\n`)).toHaveProperty('spec');
@@ -331,7 +331,7 @@ describe('contradictions between settings', () => {
     const text = `${base.replace('roles: [master]', 'roles: [master], storage: { etcd: /fast }')}\netcd: { topology: stacked }\n`;
     expect(singleProblem(text)).toMatchObject({ code: 'spec.stacked-etcd-path', params: { node: 'master01', path: '/fast' } });
   });
-  test('two kinds of data in one directory are reported at both settings, for the cluster and for a node', () => {
+  test('two components that share a data directory are reported at both settings, for the cluster and for a node', () => {
     const paths = (text: string) => parseProblems(text).map(({ params }) => params['path']);
     expect(paths(`${base}\nstorage: { etcd: /data/x, containerd: /data/x/y }\n`)).toEqual(['storage.etcd', 'storage.containerd']);
     expect(paths(edited('roles: [worker]', 'roles: [worker], storage: { kubelet: /var/log/pods }'))).toEqual([

@@ -281,7 +281,7 @@ test.each([
   ['10.96.0.0/12', '10.96.0.10'],
   ['192.168.255.240/28', '192.168.255.250'],
   ['172.20.0.0/16', '172.20.0.10'],
-])('the DNS Service in %s gets %s', (subnet, address) => {
+])('in the service subnet %s, the DNS Service gets the address %s', (subnet, address) => {
   expect(clusterDns(subnet)).toBe(address);
 });
 

@@ -5,7 +5,7 @@ const probeAt = (sent: number, ok = true, kind: Kind = 'read'): Probe => ({ kind
 const every50 = (from: number, to: number, ok = true): Probe[] =>
   Array.from({ length: (to - from) / 50 }, (_, i) => probeAt(from + i * 50, ok));
 
-describe('outage', () => {
+describe('the measured outage', () => {
   it('is zero if every request succeeded', () => {
     expect(measureOutage(every50(0, 1000), 'read', 0, 1000)).toMatchObject({ awayMs: 0, failed: 0, sent: 20 });
   });

@@ -83,6 +83,9 @@ test.each([
   ['a a.kind=x a.b', 'a a<x> a<x>.b a<y>', 'writes', []],
   ['a a.kind=x', 'a a<y>', 'writes', ['a.kind is gone']],
   ['a', 'a? b? b.c a<new> a<new>.d', 'writes', []],
-] as const)('detects whether changing fields `%s` to `%s` breaks a client that %s them', (before, now, clientAccess, broken) => {
-  expect(brokenFields(wordsOf(before), wordsOf(now), clientAccess)).toEqual(broken);
-});
+] as const)(
+  'changing the fields `%s` to `%s` is classified as breaking or not for a client that %s them',
+  (before, now, clientAccess, broken) => {
+    expect(brokenFields(wordsOf(before), wordsOf(now), clientAccess)).toEqual(broken);
+  },
+);

@@ -198,7 +198,7 @@ test('a certificate renewal that was cancelled after the first master can be res
   expect(after.certificates.map(({ match }) => match)).not.toContain('other');
 });
 
-test('the vault can be copied for a handover and erased after confirming the cluster’s name; both are recorded', async () => {
+test('the vault can be copied for a new owner and erased after confirming the cluster’s name; both are recorded', async () => {
   const before = await engine.api['vault.status']({ dir }, noAbort);
   expect(before).toMatchObject({ state: 'plain', handedOver: [] });
   const to = join(folder, 'copy');

@@ -140,7 +140,7 @@ test('`barque export` succeeds with unknown host keys and trusts none of them, e
   expect(firstPage(await readReportFromZip(to))).toMatch(/could not be checked at[^]*No host was reached/);
 });
 
-test('a practice cluster takes its scheduled backups, so that it is still healthy days later', async () => {
+test('a simulated cluster takes its scheduled backups, so that it is still healthy days later', async () => {
   expect((await status()).scheduled).toEqual({ overdue: false });
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 5 * 86_400_000, shouldAdvanceTime: true });
   const { scheduled, health } = await status();
@@ -149,7 +149,7 @@ test('a practice cluster takes its scheduled backups, so that it is still health
 });
 
 test(
-  'with a locked vault the handover document is still created, and says why the cluster was not checked',
+  'with a locked vault the acceptance document is still created, and says why the cluster was not checked',
   { timeout },
   async () => {
     await engine.api['vault.protect']({ dir, passphrase: 'a long enough passphrase' }, signal);

@@ -39,7 +39,7 @@ async function openHost(): Promise<ContractHost> {
 }
 
 if (address === undefined)
-  describe('node helper on a real host', () => it.skip('BARQUE_CONTRACT_HOST is not set', () => undefined));
+  describe('node helper on a real host', () => it.skip('is skipped because BARQUE_CONTRACT_HOST is not set', () => undefined));
 else {
   describeNode(address, openHost);
   describeLeaseAndGuard(address, openHost);

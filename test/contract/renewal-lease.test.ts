@@ -56,7 +56,7 @@ function describeRenewalLease(shell: string): void {
     return /"message":"([^"]*)"/.exec(await readFile(join(master.dir, 'told'), 'utf8'))?.[1] ?? '';
   };
 
-  it('a run is refused while a renewal is in progress, including its wait for the other masters', async () => {
+  it('a run is refused while an automatic certificate renewal is in progress, including its wait for the other masters', async () => {
     const script = spawn('sh', [join(master.dir, autoRenewal.script)], {
       env: buildEnv({ PAUSES: 'yes' }),
       stdio: ['pipe', 'ignore', 'ignore', 'pipe'],

@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 test.skipIf(!isPossible)(
-  'the single executable embeds the UI and the helper for hosts',
+  'the single executable embeds the UI and the node helper script',
   async () => {
     const executable = await buildExecutable(join(folder, 'built'), process.execPath);
     const web = await waitUntilServing(

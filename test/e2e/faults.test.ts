@@ -194,7 +194,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
   );
 
   test(
-    'a disk that becomes full during a run is reported with the file that did not fit, and the run can be continued',
+    'a disk that becomes full during a run is reported with the file that did not fit, and the run can be resumed',
     async () => {
       const { page } = ui;
       await startPracticeCluster(page, slowPractice);

@@ -27,7 +27,7 @@ const ran = (day: number, more: Partial<Result> = {}): Result => ({
 });
 const names = (some: readonly SharingScenario[]): string[] => some.map(({ name }) => name);
 
-describe('a round of lab scenarios', () => {
+describe('choosing the lab scenarios for a time-limited round', () => {
   const variants: Areas<SharingScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
 
   test.each<[string, Results, string]>([
@@ -39,7 +39,7 @@ describe('a round of lab scenarios', () => {
     ],
     ['that never ran', { a: ran(1), b: ran(1) }, 'c'],
     ['that failed', { a: ran(1), b: ran(9, { passed: false }) }, 'b'],
-  ])('includes only the scenario variant %s', (_, results, name) => {
+  ])("picks, among a scenario's variants, only the one %s", (_, results, name) => {
     expect(names(chooseRound(variants, results))).toEqual([name]);
   });
 

@@ -40,7 +40,7 @@ async function recordEvents(
   return events.join(', ');
 }
 
-test('a cluster is reused until a scenario changes it', async () => {
+test('a lab cluster is reused until a scenario changes it', async () => {
   const reused: boolean[] = [];
   const fakes: Fake[] = [
     ['a', 'external'],

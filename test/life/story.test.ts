@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lifeVariants, labStory } from '../lab/scenarios/life/life.ts';
 import { eachKindOnce, episodeKinds, generateStory } from './story.ts';
 
-it('a generated sequence has the requested number of operations, and is the same for the same seed', () => {
+it('a generated operation sequence has the requested length, and is the same for the same seed', () => {
   const story = (seed: number) => generateStory(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
   for (let seed = 1; seed <= 20; seed++) expect(story(seed).flatMap(({ disruptions }) => disruptions)).toHaveLength(25);
   expect(story(1)).toEqual(story(1));

@@ -43,7 +43,7 @@ test.each([
     repositoryUrl('https://vault.centos.org/7.9.2009/os/{arch}', 'arm64'),
     'https://mirrors.aliyun.com/centos-vault/altarch/7.9.2009/os/aarch64',
   ],
-])('%s is mirrored at %s', (url, mirrored) => {
+])('the China preset rewrites %s to %s', (url, mirrored) => {
   expect(resolveMirrorUrl(url, china).href).toBe(mirrored);
 });
 

@@ -70,7 +70,7 @@ describe('the number of nodes', () => {
     expect([nodes.length, problems]).toEqual([limits.nodes, []]);
   });
 
-  test('includes the nodes that the draft already has before an import', () => {
+  test('counts the nodes already in the wizard towards the limit during an import', () => {
     const existing = hosts(limits.nodes - 1).map(({ name }) => emptyNode(name));
     const { nodes, problems } = importText('a 192.0.2.11\nb 192.0.2.12', existing);
     expect([nodes.length, problems]).toMatchObject([1, [{ code: 'import.too-large', params: { size: limits.nodes + 1 } }]]);
@@ -116,7 +116,7 @@ describe.each([
   });
 });
 
-test.each(['docs/handbook/installing.md', 'docs/handbook/installing.zh-CN.md'])('%s states every limit', async (page) => {
+test.each(['docs/handbook/installing.md', 'docs/handbook/installing.zh-CN.md'])('%s documents every size limit', async (page) => {
   const text = await readFile(page, 'utf8');
   for (const limit of Object.values(limits)) expect(text).toContain(limit.toLocaleString('en-US'));
 });

@@ -38,7 +38,7 @@ function toFacts({ osRelease = [], kernel = '', cgroupMounts = [] }: Report) {
   );
 }
 
-test.each([...reports])('real hosts of %s are recognised', (id, all) => {
+test.each([...reports])('facts recorded from real %s hosts are recognised', (id, all) => {
   expect(Object.keys(systems)).toContain(id);
   for (const entry of all.filter(({ osRelease }) => osRelease)) expect(systemId(toFacts(entry))).toBe(id);
 });

@@ -118,7 +118,7 @@ describe('parsed arguments', () => {
     expect(parseCommandLine(call.split(' '), 'en')).toMatchObject({ args: { values, ignored: [] } });
   });
 
-  test('are undefined unless passed, so that commands set the defaults', () => {
+  test('have no values for flags that were not passed, so that each command sets its own defaults', () => {
     const values = Object.values(parseTestArguments('spec', 'example')).filter(
       (value) => value !== undefined && value !== false && String(value) !== '',
     );

@@ -48,7 +48,7 @@ it('packs, signs, trusts, verifies and splits a bundle', async () => {
   expect(listed).toMatch(/kubeadm +1\.34\.4 +amd64 .*Apache-2\.0/);
 });
 
-it('reports what was not checked in a bundle', async () => {
+it('bundle verification reports which checks it did not run', async () => {
   const [layout, file, keys] = [join(dir, 'layout'), join(dir, 'site.barque'), join(dir, 'ours')];
   await smallDirectory(layout);
   await barque('pack', layout, '-o', file);
@@ -137,7 +137,7 @@ it('accepts sizes with units, and rejects those that would create thousands of p
   for (const text of ['', '1', '4000X', '-1M', '1.5G']) expect(() => parsePartSize(text)).toThrow();
 });
 
-it('shows the progress, the rate and the remaining time', () => {
+it('a bundle build shows its progress, rate and remaining time', () => {
   expect(formatProgress(500e6, 1500e6, 100e6)).toBe('500 / 1500 MB  100.0 MB/s  0:10');
   expect(formatProgress(0, 90e6, 0)).toBe('0 / 90 MB  0.0 MB/s  0:00');
 });

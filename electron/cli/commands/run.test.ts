@@ -28,7 +28,7 @@ async function barque(...argv: string[]) {
   }
 }
 
-test("plan takes the workspace's lease, because it creates certificates", async () => {
+test('`barque plan` locks the workspace, because it creates certificates', async () => {
   const plan = () => barque('plan', '-b', practice.hosts.bundle);
   const lease = await takeLease(practice.workspace.dir, 'somebody else');
   expect(await plan()).toMatchObject({ code: exit.refused, printed: expect.stringContaining('workspace.held') as string });
@@ -39,7 +39,7 @@ test("plan takes the workspace's lease, because it creates certificates", async 
   });
 });
 
-test("verify takes a moved bundle's new path and the accepted findings from the draft", async () => {
+test('`barque verify` reads the bundle path and the accepted findings from the draft after the bundle was moved', async () => {
   const { workspace, hosts, folder } = practice;
   expect((await barque('apply', '-b', hosts.bundle)).code).toBe(exit.success);
   const manifest = (await latestDeployRequest(workspace))?.manifest;

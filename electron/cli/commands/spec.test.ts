@@ -33,7 +33,7 @@ test('accepts a valid spec', async () => {
   expect(await check(validSpec)).toMatchObject({ code: 0 });
 });
 
-test('only warns about a merge setting that blocks new clusters, because an existing cluster may use it', async () => {
+test('only warns about a `merge` override that blocks new clusters, because an existing cluster may use it', async () => {
   const { code, text } = await check(`${validSpec}merge: { kubeadm: { cluster: { imageRepository: hub.corp } } }\n`);
   expect([code, text]).toEqual([0, expect.stringMatching(/warning: .*merge\.kubeadm\.cluster\.imageRepository/s)]);
 });

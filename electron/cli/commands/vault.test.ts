@@ -85,7 +85,7 @@ describe('barque vault', () => {
     expect(err.split('\n')[0]).toContain(missing);
   });
 
-  test('`hand-over` copies the keys under another passphrase, and `forget` erases them once the cluster name is confirmed', async () => {
+  test('`hand-over` copies the keys for a new owner under another passphrase, and `forget` erases them once the cluster name is confirmed', async () => {
     const to = join(dir, 'copy');
     const handover = await barque(
       'vault',

@@ -34,7 +34,7 @@ test('an open workspace whose directory was moved is reported as missing, not as
   expect((await api['clusters.draft']({ dir: moved }, signal)).bundle).toBe('/media/site.barque');
 });
 
-describe('a workspace without a draft', () => {
+describe('a workspace without saved wizard input (a draft)', () => {
   const yaml = exampleSpec('three-masters-one-worker');
   const cost = { N: 16, r: 1, p: 1 };
   const createDeployedWorkspace = async () => {
@@ -52,7 +52,7 @@ describe('a workspace without a draft', () => {
     return { stage, stands, run, spec: 'spec' in parsed ? parsed.spec : parsed.problems };
   };
 
-  test("shows the cluster's settings and that it is deployed, if it came from a handover", async () => {
+  test('shows its cluster as deployed, with its settings, if another operator handed the workspace over', async () => {
     const dir = join(folder, 'copy');
     await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
       cost,
@@ -73,7 +73,7 @@ describe('a workspace without a draft', () => {
     expect(await openSummary(dir)).toMatchObject({ stage: 'interrupted', stands: true });
   });
 
-  test('shows the settings and deployed state after a handover by an earlier version, which wrote no marker file', async () => {
+  test('shows its cluster as deployed if an earlier release handed it over without writing handed-over.json', async () => {
     const dir = join(folder, 'copy');
     await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
       cost,
@@ -86,7 +86,7 @@ describe('a workspace without a draft', () => {
     });
   });
 
-  test('that was handed over before its cluster was finished is shown as not deployed', async () => {
+  test('shows its cluster as not deployed if it was handed over before the deployment finished', async () => {
     const unfinished = await createWorkspace(join(folder, 'begun'), 'demo', { spec: yaml }, { cost });
     await writeFile(join(unfinished.dir, 'applied.json'), '{}', { mode: 0o600 });
     const journal = await openJournal(unfinished.journalOf(await unfinished.newRun()), (text) => text);
@@ -97,7 +97,7 @@ describe('a workspace without a draft', () => {
     expect(await openSummary(dir)).toMatchObject({ stage: 'draft', stands: false });
   });
 
-  test('has empty fields if its spec is invalid', async () => {
+  test('shows empty form fields if its spec is invalid', async () => {
     const { dir } = await createDeployedWorkspace();
     await writeFile(join(dir, 'cluster.yaml'), 'name: demo\n', { mode: 0o600 });
     expect(await engine.api['clusters.draft']({ dir }, signal)).toEqual(emptyDraft('demo'));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Rate } from './rate.ts';
 
-it('measures the rate over the last seconds, and estimates the remaining time', () => {
+it('measures the transfer rate over the last seconds, and estimates the remaining time', () => {
   let now = 0;
   const rate = new Rate(() => now);
   rate.reset();

@@ -46,7 +46,7 @@ test('a cluster counts as deployed from its first successful run on, even if lat
   expect(await readStage()).toEqual({ stage: 'failed', stands: true });
 });
 
-test('a summary reports a registry on the masters only after it was deployed', async () => {
+test('the cluster summary reports a registry on the masters only after it was deployed', async () => {
   const practice = await startPractice(1, 0, 1000, 'memory');
   onTestFinished(() => practice.close());
   const ownRegistry = async () => (await clusterSummary(practice.workspace, new LiveRuns())).ownRegistry;

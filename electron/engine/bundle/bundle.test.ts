@@ -121,7 +121,7 @@ describe('a bundle', () => {
     await expect(bundle.open(digestOf(blobs.layer))[Symbol.asyncIterator]().next()).rejects.toThrow('bundle.blob-size');
   });
 
-  it('stops when it is cancelled', async () => {
+  it('stops verifying when cancelled', async () => {
     const stopping = new AbortController();
     const bundle = await opened();
     const reason = new Error('enough');
@@ -130,7 +130,7 @@ describe('a bundle', () => {
   });
 
   it.each(['sha256:../../../etc/passwd', `sha256:${'0'.repeat(64)}`, '', '../barque.json'])(
-    'does not open %j, which is not in its manifest',
+    'refuses to open the blob %j, which is not in its manifest',
     async (digest) => {
       const bundle = await opened();
       expect(() => bundle.size(digest)).toThrow('bundle.blob-unlisted');
@@ -187,7 +187,7 @@ describe('a bundle', () => {
     expect(problems).toMatchObject([{ code }]);
   });
 
-  it('is reported as missing with up to ten entries of the nearest directory, bundles first', async () => {
+  it('that does not exist is reported with up to ten entries of the nearest directory, bundles first', async () => {
     const folder = join(dir, 'media');
     await mkdir(folder);
     const missing = (params: object) => [{ code: 'bundle.missing', params }];

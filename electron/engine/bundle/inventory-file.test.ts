@@ -24,7 +24,7 @@ it.each([
   ['another document', '{"schema":"barque-bundle/v1"}', 'schema'],
   ['an empty host list', JSON.stringify({ ...inventory, hosts: [] }), 'hosts'],
   ['an unknown field', JSON.stringify({ ...inventory, password: 'x' }), 'password'],
-])('refuses %s with the reason', async (_, text, reason) => {
+])('refuses an inventory file with the reason: %s', async (_, text, reason) => {
   await writeFile(join(dir, 'site.json'), text);
   const refused = await readInventory(join(dir, 'site.json')).catch((error: unknown) => error);
   if (!(refused instanceof ProblemError)) throw new Error('not refused');
@@ -32,7 +32,7 @@ it.each([
   expect(String(refused.problems[0].params['reason'])).toContain(reason);
 });
 
-it('reports a missing file', async () => {
+it('reports a missing inventory file', async () => {
   await expect(readInventory(join(dir, 'none.json'))).rejects.toMatchObject({
     problems: [{ code: 'doctor.inventory-unusable', params: { reason: 'ENOENT' } }],
   });

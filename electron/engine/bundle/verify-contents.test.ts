@@ -96,7 +96,7 @@ describe('a decompression bomb', () => {
     expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
-  it('is checked for if no trusted key signed the bundle, or on request', async () => {
+  it('is detected if the bundle has no trusted signature, or if a thorough verification is requested', async () => {
     const { files } = await createSigningKeys(join(dir, 'ours'));
     expect(await codesOf([bombPart], [bomb], verifyWhole)).toEqual(['bundle.program-wrong']);
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
@@ -109,7 +109,7 @@ describe('a decompression bomb', () => {
     expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
-  it('verification reports whether binaries were decompressed, and counts their bytes in the progress', async () => {
+  it('is looked for by decompressing binaries, which the result reports and the progress counts', async () => {
     const { files } = await createSigningKeys(join(dir, 'ours'));
     const [program, installed] = [gzipSync(Buffer.from('runc')), Buffer.from('runc')];
     const part: BinaryPart = { ...bombPart, ...blob(program), installed: blob(installed) };

@@ -9,7 +9,7 @@ import { recordAtBegin } from './record.ts';
 const same = { machineId: 'x' };
 const change = { spec: { clones: 'renew' }, facts: { m1: same, m2: same, w1: same } } as const;
 
-test('cloned hosts get new machine ids, which the record stores so that the hosts do not later count as replaced', () => {
+test('cloned hosts get new machine IDs, which the cluster record stores so that the hosts do not later count as replaced', () => {
   const site = buildTestSite(change);
   const planned = new Map(
     planSite(site).steps.flatMap(({ host, resources }) =>

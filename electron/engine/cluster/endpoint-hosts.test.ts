@@ -12,13 +12,13 @@ function recordAfterApply(record: ClusterRecord, wanted: readonly number[], reac
   return recordAtEnd({ ...site, endpointHosts: reached.map((host) => runningDirector(host)) }, record, {});
 }
 
-test('an LVS director that is removed while unreachable stays in the record until a director has its address again', () => {
+test('an LVS director that is removed while unreachable stays in the cluster record until its address is reused by a director', () => {
   const without = recordAfterApply(buildTestRecord(lvsSpec(3, 4)), [4], [4]);
   expect(without.gone).toEqual(['10.0.0.3']);
   expect(recordAfterApply(without, [4], [4]).gone).toEqual(['10.0.0.3']);
   expect(recordAfterApply(without, [3, 4], [3, 4]).gone).toEqual([]);
 });
 
-test('an LVS director that is removed while reachable is cleaned up and dropped from the record', () => {
+test('an LVS director that is removed while reachable is cleaned up and dropped from the cluster record', () => {
   expect(recordAfterApply(buildTestRecord(lvsSpec(3, 4)), [4], [3, 4]).gone).toBeUndefined();
 });

@@ -24,18 +24,15 @@ async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promis
   return sent;
 }
 
-test.each(['external', 'stacked'] as const)(
-  "observing a master uses the binaries of the host's layout (%s etcd)",
-  async (topology) => {
-    const sent = await firstRequests((fleet, signal) => observeCluster(buildTestSpec({ topology }), fleet, signal));
-    // skip the facts probe, which also checks for leftovers of a Barque installation
-    const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
-    expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
-    expect(barquePathsIn(commands)).toEqual([]);
-  },
-);
+test.each(['external', 'stacked'] as const)("querying a master uses that host's own binary paths (%s etcd)", async (topology) => {
+  const sent = await firstRequests((fleet, signal) => observeCluster(buildTestSpec({ topology }), fleet, signal));
+  // skip the facts probe, which also checks for leftovers of a Barque installation
+  const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
+  expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
+  expect(barquePathsIn(commands)).toEqual([]);
+});
 
-test("the CIS scan reads the files of the host's layout", async () => {
+test("the CIS scan reads files from the host's own paths", async () => {
   const sent = await firstRequests((fleet, signal) => scanCluster(buildTestSpec(), fleet, signal));
   expect(sent).toContain(foreignLayout.kubeletConfig);
   expect(barquePathsIn(sent)).toEqual([]);
@@ -48,7 +45,7 @@ test.each<Resource>([
   { kind: 'no-containers', but: [] },
   { kind: 'restarted', containers: [{ namespace: 'kube-system' }], watch: '/var/lib/barque/restored' },
   { kind: 'static-pods', node: 'm1', pods: [{ component: 'etcd', watch: [], flags: [] }], graceSeconds: 10, timeoutSeconds: 60 },
-])("a $kind resource is observed with the binaries of the host's layout", (resource) => {
+])("a $kind resource is queried with the host's own binary paths", (resource) => {
   const probes = collectProbes([resource], foreignLayout);
   expect(JSON.stringify(probes)).toContain('/usr/bin/');
   expect(barquePathsIn(probes)).toEqual([]);

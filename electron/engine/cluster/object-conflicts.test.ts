@@ -65,7 +65,7 @@ describe("existing objects with the names of a manifest's objects", () => {
     ]);
   });
 
-  test('may be changed if Barque or its runbook applied them', async () => {
+  test('may be changed if Barque or its generated shell script applied them', async () => {
     expect(
       await blockers(addOns, fakeKubectl({ [api]: { digest: 'sha256:older' }, [storage]: { manager: 'x barque' } })),
     ).toEqual([]);
@@ -102,7 +102,7 @@ describe("existing objects with the names of a manifest's objects", () => {
     'The connection to the server 10.0.0.10:6443 was refused',
     `couldn't get current server API group list: timeout\n${noType}`,
     `couldn't get resource list for old.example/v1: timeout\n${noType}`,
-  ])('cannot be checked, which is a blocker, after the error %j', async (errors) => {
+  ])('block the run if the query for them fails with %j', async (errors) => {
     expect(await blockers(gateways, () => ({ status: 1, errors }))).toEqual([['manifest.unchecked', undefined]]);
   });
 });
@@ -126,7 +126,7 @@ describe('a default StorageClass or IngressClass', () => {
     expect(await blockers([...nfs(true), localPath(false)], fakeKubectl(own))).toEqual([]);
   });
 
-  test('must be unique in a new cluster, which is not queried', async () => {
+  test('must be unique among the add-ons of a new cluster, without querying the cluster', async () => {
     expect(await blockers([localPath(true), ...nfs(true)], () => expect.unreachable(), site.scope)).toEqual([
       ['manifest.second-default', ['local-path', 'nfs']],
     ]);

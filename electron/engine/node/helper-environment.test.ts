@@ -7,7 +7,7 @@ import { parseFacts } from '../../../shared/cluster/facts/parse.ts';
 import { splitSections } from '../../../shared/cluster/facts/sections.ts';
 import { helperText } from './helper-text.ts';
 
-describe.skipIf(process.platform !== 'linux')('the node helper', () => {
+describe.skipIf(process.platform !== 'linux')('the helper script on a node', () => {
   const directory = mkdtempSync(join(tmpdir(), 'barque-proxy-'));
   afterAll(() => rmSync(directory, { recursive: true }));
   const helper = join(directory, 'helper');

@@ -14,6 +14,6 @@ it('the node helper script includes every file of helper/, and calls main only o
   ).toHaveLength(1);
 });
 
-it('the node helper may remove the blob store for binaries at its configured path', () => {
+it('the node helper is allowed to delete the binary cache at its configured path', () => {
   expect(helperText().toString('utf8')).toContain(`| ${layout.programStore}) rm -rf "$1"`);
 });

@@ -67,7 +67,7 @@ describe('a backup', () => {
   );
 });
 
-test('is taken before an irreversible step, unless a recent backup exists', async () => {
+test('a backup is taken before an irreversible step, unless a recent one exists', async () => {
   await setUpCluster();
   const firstSteps: (string | undefined)[] = [];
   const onPlanned = ({ plan }: Deployment) => void firstSteps.push(plan.steps[0]?.title);
@@ -83,7 +83,7 @@ test('is taken before an irreversible step, unless a recent backup exists', asyn
   expect([firstSteps[0], firstSteps[1] === firstSteps[0]]).toEqual(['take-snapshot', false]);
 });
 
-test('of an earlier cluster on the same hosts does not count as a recent backup', async () => {
+test('a backup of an earlier cluster on the same hosts does not count as a recent backup', async () => {
   await setUpCluster();
   const reset: OperationRequest = { operation: 'reset', cluster: 'practice' };
   expect((await practice.operate(reset)).outcome).toBe('success');
@@ -94,7 +94,7 @@ test('of an earlier cluster on the same hosts does not count as a recent backup'
   expect(titles).toContain('keep-backup');
 });
 
-test('works on a cluster that has no etcdutl', async () => {
+test('a backup works on a cluster that has no etcdutl', async () => {
   await setUpCluster();
   for (const master of masters) await practice.run(master, 'rm', '-rf', `${layout.bin}/etcdutl`);
   expect(await practice.operate({ operation: 'back-up', name })).toMatchObject({ outcome: 'success', problems: [] });

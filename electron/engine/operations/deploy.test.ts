@@ -69,7 +69,7 @@ async function startRun(
 }
 
 describe('a run', () => {
-  it('does not carry the acceptance of an unsigned bundle over to another bundle', async () => {
+  it('does not reuse the approval of one unsigned bundle for another bundle', async () => {
     expect((await startRun()).end).toEqual(['bundle.unsigned']);
     expect((await startRun({ allowUnsigned: true })).end).toBe('success');
     const accepted = (await latestDeployRequest(workspace))?.accepted ?? [];

@@ -56,7 +56,7 @@ describe('planning a deployment to fresh hosts', () => {
     expect(await readRecord(operator.practice.workspace.dir)).toBeUndefined();
   });
 
-  it('diffs every step against its host, and never counts a test as satisfied', async () => {
+  it('compares every step with its host, and never counts a health check as already done', async () => {
     const { deployment } = await operator.prepare();
     const { plan, diffs } = deployment;
     expect([...diffs.keys()]).toHaveLength(plan.steps.length);
@@ -80,7 +80,7 @@ describe('planning a deployment to fresh hosts', () => {
     expect(requests).toEqual([]);
   });
 
-  it('is refused by blockers unless they were accepted for this bundle', async () => {
+  it('is refused by preflight blockers unless the operator accepted them for this bundle', async () => {
     vi.stubEnv('BARQUE_TRUSTED_KEYS', join(operator.practice.folder, 'trusted-keys'));
     // not a practice workspace, where bundle signatures are ignored
     const workspace = await createWorkspace(join(operator.practice.folder, 'real'), 'practice', {});
@@ -161,7 +161,7 @@ describe('planning an apply to an existing cluster', () => {
   });
 });
 
-describe('a diffed step', () => {
+describe("a step compared with its host's state", () => {
   const file: Resource = { kind: 'file', path: '/etc/x', mode: 0o644, content: '' };
   const healthCheck: Resource = {
     kind: 'proof',
@@ -177,7 +177,7 @@ describe('a diffed step', () => {
       [step.id, step.resources.map((resource, i): ResourceDiff => ({ resource, state: states[i] ?? 'satisfied', detail: [] }))],
     ]);
 
-  it('is unsatisfied if a resource differs, if it has only tests, or if it has no diff', () => {
+  it('must run if a resource differs, if it has only health checks, or if it could not be compared', () => {
     const step = buildStep('prepare', 'prepare', [file, file, healthCheck]);
     expect(isSatisfied(diffsFor(step, 'satisfied', 'satisfied', 'unsatisfied'), step)).toBe(true);
     expect(isSatisfied(diffsFor(step, 'satisfied', 'unsatisfied'), step)).toBe(false);
@@ -186,7 +186,7 @@ describe('a diffed step', () => {
     expect(isSatisfied(new Map(), step)).toBe(false);
   });
 
-  it('does not count as a change if it only tests', () => {
+  it('does not count as a change if it has only health checks', () => {
     const steps = [
       buildStep('prepare', 'prepare', [file]),
       { ...buildStep('etcd-quorum', 'etcd', [healthCheck]), risk: 'read-only' as const },

@@ -39,7 +39,7 @@ async function corruptBundle(): Promise<void> {
     if (entry.isFile()) await writeFile(join(entry.parentPath, entry.name), 'rubbish');
 }
 
-describe('node leases', () => {
+describe('the leases that lock nodes during a run', () => {
   it('are taken on all nodes before anything is changed, and released at the end', async () => {
     operator = new Operator(await startPractice(1, 1, 1000, 'memory'));
     let atFirstChange: Promise<unknown> | undefined;
@@ -145,7 +145,7 @@ describe('the cluster record', () => {
     expect(record?.seen?.uid).toBe((await readClusterView(operator.practice, 'master-1'))?.uid);
   });
 
-  it('reuses the first observation if a run changes nothing, instead of querying the cluster twice', async () => {
+  it('is updated without querying the cluster a second time if a run changes nothing', async () => {
     operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     await deploy();
     const before = await storedRecord();
@@ -215,7 +215,7 @@ describe('a run', () => {
     expect(await operator.leases()).toEqual(noLeases());
   });
 
-  it('fails, and does not record the cluster as deployed, if the handover files cannot be written', async () => {
+  it('fails, and does not record the cluster as deployed, if the exported files cannot be written', async () => {
     operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     const { workspace } = operator.practice;
     const { deployment } = await operator.prepare();
@@ -230,7 +230,7 @@ describe('a run', () => {
   });
 });
 
-describe('an already satisfied step', () => {
+describe('a step whose host is already in the desired state', () => {
   const pathOf = (host: string) => `/etc/barque-test/${host}`;
   const step = (title: string, host: string, ...needs: string[]): Step => ({
     ...{ id: `${title}/${host}`, phase: 'prepare', title, host, needs, risk: 'reversible', skippable: false, priority: 1 },

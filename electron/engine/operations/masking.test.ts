@@ -11,7 +11,7 @@ async function setUpCluster() {
   return practice;
 }
 
-test('masks secrets in the problem that refuses an operation', async () => {
+test('masks secrets in the error that refuses an operation', async () => {
   const practice = await setUpCluster();
   const refused = practice.operate({ operation: 'reset', cluster: 'a secret' }, { maskSecrets });
   await expect(refused).rejects.toMatchObject({ problems: [{ params: { typed: hidden } }] });

@@ -17,7 +17,7 @@ const collectWarnings = (collected: Problem[]) => ({
   onPlanned: ({ warnings }: Deployment) => void collected.push(...warnings.map(({ problem }) => problem)),
 });
 
-describe("a host without this cluster's marker", () => {
+describe('a host that is not marked as belonging to this cluster', () => {
   it('is not cleaned if it has files of another cluster, and no error suggests cleaning it', async () => {
     ({ practice } = await savedCluster(1, 2, { spare: ['worker-2'] }));
     writeForeignFiles('worker-2', ['/etc/kubernetes/pki/ca.key', '/var/lib/etcd/member/wal']);
@@ -102,7 +102,7 @@ it('a reset leaves nothing of strict hardening, the registry or the systemd time
   expect(practice.onHost('master-1').listDiskContents()).toEqual(saved.before.get('master-1'));
 });
 
-it('a reset moves scheduled backups aside, so that the next cluster does not use them', async () => {
+it('a reset moves scheduled backups to another directory, so that the next cluster does not use them', async () => {
   ({ practice } = await savedCluster(1, 0));
   writeForeignFiles('master-1', [`${layout.backups}/20260131-000000.db`]);
   const collected: Problem[] = [];

@@ -84,7 +84,7 @@ describe('removing a worker', () => {
     expect(await nodeNames()).not.toContain('worker-2');
   });
 
-  it('cleans a worker whose join was interrupted, although only the latest apply lists it', async () => {
+  it('cleans a worker whose join was interrupted, although only the latest apply request lists it', async () => {
     practice = await startPractice(1, 2, 1000, 'memory');
     const before = practice.onHost('worker-2').listDiskContents();
     expect((await practice.deploy({ spec: without('worker-2') })).result.problems).toEqual([]);
@@ -132,7 +132,7 @@ describe('removing a master', () => {
     expect(await refusals(practice.operate(removal('master-2')))).toEqual(['leave.quorum ']);
   });
 
-  it('needs no connection to a master that is declared gone', async () => {
+  it('needs no connection to a master that the operator declared permanently lost', async () => {
     await setUpCluster(3, 0);
     practice.onHost('master-1').cutPower();
     expect(await practice.operate({ ...removal('master-1'), gone: true })).toMatchObject({ outcome: 'success', problems: [] });
@@ -140,7 +140,7 @@ describe('removing a master', () => {
   });
 });
 
-describe('a host that is declared gone', () => {
+describe('a host that the operator declared permanently lost', () => {
   it('is removed without a connection to it, but only if it does not answer', async () => {
     await setUpCluster();
     const gone = { ...removal('worker-2'), gone: true } as const;
@@ -197,7 +197,7 @@ describe('replacing a master', () => {
     expect(await refusals(practice.deploy())).toContain('cluster.left-before master-3');
   });
 
-  it('keeps the spec entry if it now points to another host', async () => {
+  it("keeps the node's name in the spec if that entry now points to another host", async () => {
     practice = await startPractice(4, 0);
     const [first, second, third, fourth] = practice.spec.nodes;
     if (!first || !second || !third || !fourth) throw new Error('four masters');

@@ -116,11 +116,11 @@ describe('clean-up steps', () => {
     if (event.type === 'cleanup-started') practice.onHost('worker-1').cutPower();
   };
 
-  test('fail on a lost host', async () => {
+  test('fail if their host is disconnected', async () => {
     expect((await run(drill([]), 'inject/worker-1', { observer: cutPowerOnCleanup })).codes).toEqual(['run.cleanup-failed']);
   });
 
-  test('wait for a lost host if awaitsHost is set', async () => {
+  test('wait for a disconnected host if awaitsHost is set', async () => {
     await practice.close();
     ({ practice } = await savedCluster(1, 1, { transport: 'SSH' }));
     const observer = (event: RunEvent) => {
@@ -156,7 +156,7 @@ test("passes the bundle's manifest to the planner if the request names a bundle"
   expect(versions).toEqual([practice.spec.kubernetes.version, undefined]);
 });
 
-describe('a renewal', () => {
+describe('a certificate renewal', () => {
   test('records the speed of the simulated hosts', async () => {
     await practice.operate({ operation: 'renew' }, { speed: 50 });
     expect(await latestState()).toMatchObject({ status: 'success', speed: 50 });

@@ -10,7 +10,7 @@ const only = process.env['BARQUE_SEQUENCE'];
 const concurrency = only === undefined ? 4 : 1;
 
 test(
-  'random operations from two workspace copies never split etcd, lose writes, Secrets or user files, or report a false success',
+  'random operations from two workspace copies never split etcd into two clusters, lose writes, Secrets or user files, or report a false success',
   { timeout: 120_000 + count * 20_000 },
   async () => {
     const sequences = fc.sample(fc.noBias(fc.array(action, { minLength: 4, maxLength: 9 })), { seed, numRuns: count });

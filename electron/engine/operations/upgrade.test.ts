@@ -53,7 +53,7 @@ const stepVersions = (steps: readonly string[], title: string) =>
   steps.filter((id) => id.startsWith(`${title}/`)).map((id) => id.split('@')[1]);
 
 it.each(['external', 'stacked'] as const)(
-  'upgrades three minor versions in one run, masters through each one, and drains each node once: %s',
+  'upgrades three minor versions in one run, takes the masters through each version, and drains each node once: %s',
   async (topology) => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
     const steps: string[] = [];
@@ -203,7 +203,7 @@ it('resumes a paused upgrade with corrected settings, after removing a master th
   expect(await versions()).toMatchObject({ state: 'standing', controlPlane: ['1.36.8'] });
 });
 
-it('blocks an upgrade on manual edits, but not on a manifest that a repair has restored', async () => {
+it('manual edits block an upgrade, but a static pod manifest that a repair restored does not', async () => {
   ({ practice, spec } = await savedCluster(1, 1));
   const [master, worker] = [practice.onHost('master-1'), practice.onHost('worker-1')];
   const scheduler = `${layout.staticPods}/kube-scheduler.yaml`;

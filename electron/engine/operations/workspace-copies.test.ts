@@ -137,7 +137,7 @@ describe.each([
   ['the spec', [layout.record]],
   ['nothing', [layout.record, layout.applied]],
 ])('a cluster from a release that stored %s on the masters', (_, missing) => {
-  it('gets a record generation with its first change, without any restart', async () => {
+  it('gets a generation number in its cluster record with its first change, without any restart', async () => {
     await twoCopies(1, 2);
     await asEarlierRelease(a, missing);
     expect(await a.deploy()).toMatchObject({ changes: 0, result: succeeded });

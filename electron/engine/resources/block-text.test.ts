@@ -4,14 +4,14 @@ import { readBlockLines, withBlock } from './block-text.ts';
 
 const lines = ['10.0.0.1 m1', '10.0.0.2 m2'];
 
-it('appends a new block at the end of the text, and reads it back', () => {
+it('appends a new managed block at the end of a file, and reads it back', () => {
   const text = withBlock('127.0.0.1 localhost', 'barque', lines);
   expect(text.startsWith('127.0.0.1 localhost\n# BEGIN barque ')).toBe(true);
   expect(readBlockLines(text, 'barque')).toEqual(lines);
   expect(readBlockLines(text, 'bar')).toBeUndefined();
 });
 
-it('replaces a block in place and preserves the surrounding text byte for byte', () => {
+it('replaces a managed block in place and preserves the surrounding text byte for byte', () => {
   const around = fc.string({ unit: 'binary-ascii' });
   fc.assert(
     fc.property(around, around, fc.array(fc.stringMatching(/^[a-z0-9. ]*$/), { minLength: 1 }), (before, after, other) => {
@@ -24,7 +24,7 @@ it('replaces a block in place and preserves the surrounding text byte for byte',
   );
 });
 
-it('removes a block that has no lines and preserves the surrounding text byte for byte', () => {
+it('removes an empty managed block and preserves the surrounding text byte for byte', () => {
   const around = fc.string({ unit: 'binary-ascii' });
   fc.assert(
     fc.property(around, around, (before, after) => {
@@ -35,7 +35,7 @@ it('removes a block that has no lines and preserves the surrounding text byte fo
   expect(withBlock('no newline at the end', 'barque', [])).toBe('no newline at the end');
 });
 
-it('repairs a block whose end marker is missing, without losing other lines', () => {
+it('repairs a managed block whose END line is missing, without losing other lines', () => {
   const broken = withBlock('a\n', 'barque', lines).replace('# END barque\n', '') + 'b\n';
   expect(readBlockLines(broken, 'barque')).toBeUndefined();
   const repaired = withBlock(broken, 'barque', lines);
@@ -43,7 +43,7 @@ it('repairs a block whose end marker is missing, without losing other lines', ()
   expect(repaired.endsWith('b\n')).toBe(true);
 });
 
-it('ignores a line that only resembles the begin marker', () => {
+it("ignores a line that only resembles a managed block's BEGIN line", () => {
   const text = 'x # BEGIN barque (kept by Barque; changes here are lost)\n# END barque\n';
   expect(readBlockLines(text, 'barque')).toBeUndefined();
 });

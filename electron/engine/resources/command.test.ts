@@ -56,7 +56,7 @@ describe('a command', () => {
     expect(runSpy.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
   });
 
-  it('is observed again after a health check, which may have taken long', async () => {
+  it('is checked again after a health check, which may have taken long', async () => {
     const runHealthCheck = () => Promise.resolve(void (joined = true));
     const healthCheck = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
     expect(await reconcile([healthCheck, command], { ...context, runHealthCheck })).toBe('satisfied');
@@ -95,7 +95,7 @@ describe('a command', () => {
     expect(node.trips.flat()).not.toContain('start');
   });
 
-  describe('with a guard', () => {
+  describe('with a precondition', () => {
     const guarded: CommandResource = { ...command, guard: { absent: '/var/completed', silent: ['etcdctl', 'get'] } };
     const setGuardResult = (guard: { status: number; output: string }) => {
       node.run = (argv) => (argv[0] === 'etcdctl' ? guard : { status: 0, output: joined ? 'node/m1\n' : '' });
@@ -104,7 +104,7 @@ describe('a command', () => {
       node.script = () => succeeding;
     });
 
-    it('is started if nothing prevents it', async () => {
+    it('is started if the precondition holds', async () => {
       setGuardResult({ status: 0, output: '' });
       expect(await reconcile([guarded], context)).toBe('changed');
     });
@@ -119,7 +119,7 @@ describe('a command', () => {
       expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     });
 
-    it('continues after an interrupted attempt that may have written data, but never on a fully deployed cluster', async () => {
+    it('is rerun over data that its interrupted attempt may have written, but never on a fully deployed cluster', async () => {
       setGuardResult({ status: 0, output: '/registry/a\n' });
       const interrupted = { argv: ['earlier'], state: 'lost', script: succeeding, cluster: 'cluster-1' } as const;
       node.commands.set('kubeadm', { ...interrupted });
@@ -136,7 +136,7 @@ describe('a command', () => {
     expect(node.trips.flat()).not.toContain('start');
   });
 
-  it('is repeated with other arguments only after an interrupted or failed attempt for the same cluster', async () => {
+  it('uses its retry arguments only after an interrupted or failed attempt for the same cluster', async () => {
     node.script = () => succeeding;
     for (const [state, cluster, isReady, argv] of [
       ['lost', 'cluster-1', false, ['kubeadm', 'join', '--again']],
@@ -152,7 +152,7 @@ describe('a command', () => {
     }
   });
 
-  describe('that fails while the condition of a resume command becomes true', () => {
+  describe('that fails although its node becomes Ready', () => {
     const failing = { output: 'a Node with this name already exists\n', status: 1 };
     const becomingReady = () => {
       ready = true;
@@ -162,14 +162,14 @@ describe('a command', () => {
       node.commands.set('kubeadm', { argv: [], state: 'finished', script: failing, cluster: 'cluster-1' });
     const starts = () => node.trips.flat().filter((verb) => verb === 'start').length;
 
-    it('is retried with the resume command if the failed attempt was already a retry', async () => {
+    it('runs its remaining phases if the failed attempt was already a retry', async () => {
       failedBefore();
       node.script = (argv) => (argv.includes('--rest') ? succeeding : becomingReady());
       expect(await reconcile([command], context)).toBe('changed');
       expect(starts()).toBe(2);
     });
 
-    it('is retried only once, even if the condition flaps', async () => {
+    it("is retried only once, even if the node's readiness flaps", async () => {
       failedBefore();
       node.script = () => failing;
       let calls = 0;
@@ -184,7 +184,7 @@ describe('a command', () => {
       expect(starts()).toBe(1);
     });
 
-    it('is not repeated if the condition stays false', async () => {
+    it('is not repeated if the node never becomes Ready', async () => {
       failedBefore();
       node.script = () => failing;
       expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
@@ -252,7 +252,7 @@ describe('a command', () => {
     expect(node.commands.get('kubeadm')?.state).toBe('lost');
   });
 
-  it('that was stopped externally is reported as lost', async () => {
+  it('that was killed by another process is reported as lost', async () => {
     node.commands.set('kubeadm', {
       argv: [],
       state: 'running',

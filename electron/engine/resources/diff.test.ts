@@ -51,7 +51,7 @@ describe('a file that must not replace an existing one', () => {
     unlessPresent: true,
   };
 
-  it('differs only if it is missing; an existing file is left alone', () => {
+  it('needs a change only if it is missing; an existing file is left alone', () => {
     const contents = new Map([[resource, Buffer.from('ours')]]);
     const foundWith = (paths: ObservedState['paths']) =>
       diffResource(resource, { layout: barqueLayout, observed: { ...emptyState, paths }, contents }).detail.map((d) => d.found);
@@ -60,7 +60,7 @@ describe('a file that must not replace an existing one', () => {
   });
 });
 
-describe('a link', () => {
+describe('a symlink', () => {
   const resource = (unlessPresent: boolean): Resource => ({
     kind: 'link',
     path: '/etc/crictl.yaml',
@@ -68,22 +68,22 @@ describe('a link', () => {
     unlessPresent,
   });
 
-  it('leaves an existing file alone only with `unlessPresent`', () => {
+  it('replaces an existing file, unless `unlessPresent` is set', () => {
     const paths = new Map([file('/etc/crictl.yaml')]);
     expect(differences(resource(true), { paths })).toEqual([]);
     expect(differences(resource(false), { paths })).toEqual(['type: file -> link']);
   });
 });
 
-describe('a kernel setting', () => {
-  it('is compared word by word', () => {
+describe('a sysctl', () => {
+  it('is compared ignoring differences in whitespace', () => {
     const resource: Resource = { kind: 'sysctl', key: 'net.ipv4.ip_local_port_range', value: '32768\t60999' };
     expect(differences(resource, { sysctls: new Map([[resource.key, '32768 60999']]) })).toEqual([]);
     expect(differences(resource, {})).toEqual(['value: no such setting -> 32768 60999']);
   });
 });
 
-describe('a kernel setting with a minimum', () => {
+describe('a sysctl with a minimum value', () => {
   const resource: Resource = { kind: 'sysctl', key: 'fs.file-max', value: '1000000', atLeast: true };
   const differencesAt = (found: string) => differences(resource, { sysctls: new Map([[resource.key, found]]) });
 

@@ -42,7 +42,7 @@ describe("a backup copy of a host's original file", () => {
     },
   );
 
-  test('that holds a private key and was made by an earlier version is deleted at the handover', () => {
+  test('that holds a private key and was made by an earlier version is deleted at the end of a deployment', () => {
     const absent = (host: string) =>
       buildTestPlan(external)
         .steps.filter((step) => step.phase === 'hand-over' && step.host === host)

@@ -12,7 +12,7 @@ it('shows a new file and an emptied file', () => {
   expect(lineDiff('a\n', '')).toBe('@@ line 1 @@\n-a');
 });
 
-it('shows nothing if nothing has changed', () => {
+it('shows an empty diff if nothing has changed', () => {
   expect(lineDiff('a\nb\n', 'a\nb\n')).toBeUndefined();
   expect(lineDiff('', '')).toBeUndefined();
 });

@@ -32,7 +32,7 @@ describe('a manifest', () => {
     };
   });
 
-  it('is applied with its digest as an annotation on every object, and is satisfied while all objects have it', async () => {
+  it('is applied with its digest as an annotation on every object, and is up to date while all objects have it', async () => {
     expect(await reconcile([manifest], context)).toBe('changed');
     expect(applied?.match(/barque\/digest: sha256:[0-9a-f]{64}/g)).toEqual([
       `barque/digest: ${sha256(content)}`,

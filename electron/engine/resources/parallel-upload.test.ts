@@ -26,7 +26,7 @@ function recordingNode(answer: () => Promise<void> = () => Promise.resolve()) {
   return { request, exchanges };
 }
 
-it('sends every payload once, and about the same amount in each channel', async () => {
+it('a parallel upload sends every payload once, and about the same amount in each channel', async () => {
   const node = recordingNode();
   await expect(uploadInParallel(node, [10, 60, 20, 50, 5].map(uploadRequest), signal)).rejects.toThrow(ProblemError);
   expect(node.exchanges).toEqual([
@@ -35,7 +35,7 @@ it('sends every payload once, and about the same amount in each channel', async 
   ]);
 });
 
-it('uses both channels at the same time', async () => {
+it('a parallel upload uses both SSH channels at the same time', async () => {
   let both = () => {};
   const together = new Promise<void>((resolve) => (both = resolve));
   const node = recordingNode(() => {
@@ -45,13 +45,13 @@ it('uses both channels at the same time', async () => {
   await expect(uploadInParallel(node, [1, 2].map(uploadRequest), signal)).rejects.toThrow(ProblemError);
 });
 
-it('sends nothing if there is nothing to send', async () => {
+it('a parallel upload does nothing without payloads', async () => {
   const node = recordingNode();
   await uploadInParallel(node, [], signal);
   expect(node.exchanges).toEqual([]);
 });
 
-it('reports the problems of both channels', async () => {
+it('a parallel upload reports the errors of both SSH channels', async () => {
   const failed = await uploadInParallel(recordingNode(), [1, 2].map(uploadRequest), signal).catch((error: unknown) => error);
   expect(failed).toMatchObject({ problems: [{ host: 'm1' }, { host: 'm1' }] });
 });

@@ -87,7 +87,7 @@ describe('reconciling a host', () => {
     expect(node.trips[2]?.filter((verb) => verb === 'install')).toHaveLength(2);
   });
 
-  it('reports when each resource is being changed and when it is satisfied', async () => {
+  it('reports when each resource is being changed and when it is up to date', async () => {
     const resources = allResources(binary());
     await reconcile(resources, context);
     expect(eventSubjects('resource-changing')).toEqual(eventSubjects('resource-changed'));
@@ -157,7 +157,7 @@ describe('reconciling a host', () => {
     expect(healthChecksRun).toEqual(['system-pods-ready']);
   });
 
-  it('never shows a secret in a difference', async () => {
+  it('never shows a secret in a diff', async () => {
     node.put('/etc/x.conf', 'key: value of an older k', 0o600);
     const resourceDiffs = await observeAll(allResources(binary()), context);
     const diffs = await Promise.all(resourceDiffs.map(async ({ resource }) => kindOf(resource).diff?.(resource, context)));

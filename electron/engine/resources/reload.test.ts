@@ -28,7 +28,7 @@ beforeEach(() => {
 });
 
 describe('a container that reloads its configuration on SIGHUP', () => {
-  test('is satisfied if it runs with the desired configuration revision, or does not run', async () => {
+  test('is up to date if it runs with the desired configuration revision, or does not run', async () => {
     expect(await states([resource])).toEqual(['satisfied']);
     node.put(revisionFile, `${wanted}\n`);
     expect(await states([resource])).toEqual(['satisfied']);
@@ -36,7 +36,7 @@ describe('a container that reloads its configuration on SIGHUP', () => {
     expect(signalled).toEqual([]);
   });
 
-  test('is not satisfied if it runs with a different or invalid configuration revision', async () => {
+  test('is out of date if it runs with a different or invalid configuration revision', async () => {
     for (const text of [`${old}\n`, '', 'x\u001b[2J', `${wanted} and more`]) {
       node.put(revisionFile, text);
       expect(await states([resource])).toEqual(['unsatisfied']);

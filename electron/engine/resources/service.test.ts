@@ -45,7 +45,7 @@ const startUnresponsive = async () => {
 };
 
 describe('a running service', () => {
-  it('is satisfied only if its probe succeeds too', async () => {
+  it('is in the desired state only if its probe succeeds too', async () => {
     await startUnresponsive();
     expect(await states([service()])).toEqual(['unsatisfied']);
     answering.add('x');
@@ -54,7 +54,7 @@ describe('a running service', () => {
     expect(starts).toEqual([]);
   });
 
-  it('is probed in the same round trip that observes it', async () => {
+  it('is probed in the same round trip that reads its state', async () => {
     await startUnresponsive();
     node.trips.length = 0;
     await states([service()]);
@@ -160,7 +160,7 @@ describe('a service that depends on peers on other hosts', () => {
 });
 
 describe('the start of a service', () => {
-  it('is not completed while the previous process is still running', async () => {
+  it('is not complete while systemd still has a job pending for the unit', async () => {
     answering.add('x');
     node.starts = () => ({ active: 'active', job: true });
     context = {
@@ -190,7 +190,7 @@ describe('the start of a service', () => {
   });
 });
 
-it('a service without watched files is not restarted, even if a certificate renewal started it with watched files', async () => {
+it('a service that watches no files is not restarted, even if a certificate renewal recorded a file digest for it', async () => {
   node.units.set(unit, { active: 'active', enabled: 'enabled', stamp: 'sha256:of-a-renewal' });
   answering.add('x');
   expect(await states([{ ...service(), watch: [] }])).toEqual(['satisfied']);

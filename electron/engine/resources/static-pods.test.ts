@@ -91,7 +91,7 @@ describe('static pods', () => {
     expect(signalled).toEqual([]);
   });
 
-  test('that are not running are not satisfied; an exited container does not count', async () => {
+  test('that are not running are out of date; an exited container does not count', async () => {
     pods.delete('kube-scheduler');
     expect((await observeDifferences()).map(({ aspect, found }) => `${aspect}: ${found}`)).toEqual([
       'kube-apiserver: runs with older files',
@@ -111,7 +111,7 @@ describe('static pods', () => {
     expect(pod?.state).toBe('unsatisfied');
   });
 
-  describe('with flags', () => {
+  describe('with desired command-line flags', () => {
     const flagged: StaticPodsResource = {
       ...resource,
       pods: [{ component: 'kube-scheduler', watch: [files['kube-scheduler']], flags: ['--v=4'] }],
@@ -123,14 +123,14 @@ describe('static pods', () => {
     };
     const observeFlagDifferences = async () => (await observeAll([flagged], context)).flatMap(({ detail }) => detail);
 
-    test('are compared with the flags of the running container', async () => {
+    test("report how those differ from the running container's flags", async () => {
       runningWith('--bind-address=127.0.0.1', '--v=2');
       expect(await observeFlagDifferences()).toEqual([{ aspect: 'kube-scheduler', found: '--v=2', wanted: '--v=4' }]);
       runningWith('--v=4');
       expect(await observeFlagDifferences()).toEqual([]);
     });
 
-    test("show no difference if the container's flags are unknown", async () => {
+    test("report no flag difference if the container's flags cannot be read", async () => {
       expect(await observeFlagDifferences()).toEqual([]);
     });
   });

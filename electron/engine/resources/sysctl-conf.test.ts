@@ -35,7 +35,7 @@ test('comments out only the sysctl lines that set a conflicting value, and is id
 });
 
 test.skipIf(process.platform !== 'linux')(
-  "the runbook's script comments out the same conflicting sysctl lines as a deployment",
+  'the generated shell script comments out the same conflicting sysctl lines as a deployment',
   () => {
     const directory = mkdtempSync(join(tmpdir(), 'barque-sysctl-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));

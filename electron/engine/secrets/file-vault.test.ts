@@ -226,7 +226,7 @@ describe('the encrypted vault', () => {
   });
 });
 
-it('defers locking a vault until the last hold is released', async () => {
+it('locking a vault is deferred until the last operation has finished using it', async () => {
   const vault = await encrypted();
   const release = vault.hold();
   vault.lock();
@@ -236,7 +236,7 @@ it('defers locking a vault until the last hold is released', async () => {
 });
 
 describe('a vault with an idle timeout', () => {
-  it('counts the time since its last use, but not while it is held', async () => {
+  it('counts the time since its last use, but not while an operation is using it', async () => {
     const armed = new Set<() => void>();
     const timer = (ms: number, work: () => void) => {
       expect(ms).toBe(60_000);

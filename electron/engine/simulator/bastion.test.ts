@@ -4,7 +4,7 @@ import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { startPractice } from './practice.fixture.ts';
 
-test('deploys 33 nodes through a bastion without port forwarding, with one one-time code and no failed login', async () => {
+test('deploys 33 nodes through a bastion without port forwarding, with a single one-time code and no failed login', async () => {
   const practice = await startPractice(3, 30);
   const { access, nodes } = practice.spec;
   const { password } = practice.hosts.credentials;

@@ -15,7 +15,7 @@ const rejectSecrets = () => Promise.reject(new Error('no secret is wanted'));
 let practice: Practice | undefined;
 afterEach(() => practice?.close());
 
-describe('deploying to practice hosts', () => {
+describe('deploying to simulated hosts', () => {
   it("installs certificates that the cluster's CAs signed", async () => {
     practice = await startPractice(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');

@@ -32,7 +32,7 @@ afterEach(async () => {
   await practice.close();
 });
 
-describe('a practice cluster with an external etcd', () => {
+describe('a simulated cluster with an external etcd', () => {
   beforeEach(() => deployCluster('external'));
 
   it('reports the same uid, namespaces and nodes on every master', async () => {
@@ -116,7 +116,7 @@ describe('a practice cluster with an external etcd', () => {
     expect([again.result.problems, again.changes]).toEqual([[], 0]);
   });
 
-  it('splits in two when a member has the data of another etcd cluster', async () => {
+  it('splits into two etcd clusters when a member has the data of another one', async () => {
     const before = await waitForView('master-1');
     onHost('master-3').replaceEtcd();
     const other = await waitForView('master-3');
@@ -148,7 +148,7 @@ describe('a practice cluster with an external etcd', () => {
   });
 });
 
-describe('a practice cluster with a stacked etcd', () => {
+describe('a simulated cluster with a stacked etcd', () => {
   beforeEach(() => deployCluster('stacked'));
 
   it('has the members that kubeadm added, also after a power cut', async () => {
@@ -165,7 +165,7 @@ describe('a practice cluster with a stacked etcd', () => {
     ]);
   });
 
-  it('splits in two when kubeadm init runs on a first master whose disk was erased', async () => {
+  it('splits into two etcd clusters when kubeadm init runs on a first master whose disk was erased', async () => {
     const before = await waitForView('master-2');
     const first = onHost('master-1');
     first.stopUnit(layout.kubeletUnit);

@@ -39,7 +39,7 @@ async function cancelAfter(step: string): Promise<void> {
   expect(result.outcome).toBe('cancelled');
 }
 
-describe.each(['external', 'stacked'] as const)('an existing practice cluster with %s etcd', (topology) => {
+describe.each(['external', 'stacked'] as const)('an existing simulated cluster with %s etcd', (topology) => {
   beforeEach(async () => {
     ({ practice, spec } = await savedCluster(3, 2, { topology, spare: ['worker-2'] }));
     await createSentinel(practice, 'master-1');
@@ -161,14 +161,14 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     expect(masters.map((host) => onHost(host).readFile(manifest))).toEqual(texts);
   });
 
-  it('is reported as split, and refuses apply, if one master has a different etcd cluster', async () => {
+  it('is reported as split-brain, and refuses apply, if one master belongs to a different etcd cluster', async () => {
     onHost('master-3').replaceEtcd();
     expect((await practice.readState(spec)).kind).toBe('split');
     expect(await apply(spec)).toBe('cluster.split');
   });
 });
 
-describe('a partly deployed practice cluster', () => {
+describe('a partly deployed simulated cluster', () => {
   it('accepts a different pod subnet before kubeadm init has run', async () => {
     practice = await startPractice(3, 1, 1000, 'memory');
     ({ spec } = practice);

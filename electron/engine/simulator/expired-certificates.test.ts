@@ -25,24 +25,27 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose ce
     await createSentinel(practice, 'master-1');
   });
 
-  it.each(['while it runs', 'while it was without power'])('%s, is repaired by a renewal and keeps its data', async (when) => {
-    const hosts = [...masters, 'worker-1'];
-    const before = await readClusterView(practice, 'master-2');
-    const isOff = when === 'while it was without power';
-    if (isOff) for (const host of hosts) onHost(host).cutPower();
-    for (const host of hosts) onHost(host).expireCertificates();
-    if (isOff) for (const host of hosts) await onHost(host).start();
+  it.each(['while it runs', 'while it was without power'])(
+    'is repaired by a renewal and keeps its data if they expired %s',
+    async (when) => {
+      const hosts = [...masters, 'worker-1'];
+      const before = await readClusterView(practice, 'master-2');
+      const isOff = when === 'while it was without power';
+      if (isOff) for (const host of hosts) onHost(host).cutPower();
+      for (const host of hosts) onHost(host).expireCertificates();
+      if (isOff) for (const host of hosts) await onHost(host).start();
 
-    const kubelet = await practice.run('master-3', 'systemctl', 'is-active', layout.kubeletUnit);
-    expect(kubelet.output).toBe(isOff ? 'failed\n' : 'active\n');
-    expect((await practice.readState(spec)).kind).toBe('locked-out');
-    expect(await collectCodes(practice.deploy({ spec }))).toEqual(['cluster.locked-out']);
-    expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect((await practice.readState(spec)).kind).toBe('standing');
-    const after = await readClusterView(practice, 'master-2');
-    expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
-    expect((await practice.deploy({ spec })).changes).toBe(0);
-  });
+      const kubelet = await practice.run('master-3', 'systemctl', 'is-active', layout.kubeletUnit);
+      expect(kubelet.output).toBe(isOff ? 'failed\n' : 'active\n');
+      expect((await practice.readState(spec)).kind).toBe('locked-out');
+      expect(await collectCodes(practice.deploy({ spec }))).toEqual(['cluster.locked-out']);
+      expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
+      expect((await practice.readState(spec)).kind).toBe('standing');
+      const after = await readClusterView(practice, 'master-2');
+      expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
+      expect((await practice.deploy({ spec })).changes).toBe(0);
+    },
+  );
 
   it('is repaired by a second renewal if the first was interrupted before the kubelets got their certificates', async () => {
     for (const host of masters) onHost(host).cutPower();

@@ -24,7 +24,7 @@ const findCause = (problem: Problem | undefined): string[] => {
   return first === undefined ? [] : [first.cause.id, ...first.captures];
 };
 
-describe('a fault of a practice host', () => {
+describe('a fault injected into a simulated host', () => {
   it.each<[PracticeFault, string]>([
     ['wrong-password', 'ssh.login-refused'],
     ['disk-full', 'check.space'],

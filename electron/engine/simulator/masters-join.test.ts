@@ -60,20 +60,23 @@ async function expectAllJoined(spec: ClusterSpec): Promise<void> {
   );
 }
 
-describe.each(['external', 'stacked'] as const)('masters that join a practice cluster with %s etcd', (topology) => {
+describe.each(['external', 'stacked'] as const)('masters that join a simulated cluster with %s etcd', (topology) => {
   it.each([
     [1, 3],
     [3, 5],
-  ])('from %i to %i: etcd members, nodes and VRRP peers match the spec, and a second apply changes nothing', async (from, to) => {
-    ({ practice } = await savedCluster(to, 1, { topology, spare: [`master-${from + 1}`, `master-${to}`] }));
-    const after = withMasters(to, topology);
-    await createSentinel(practice, 'master-1');
-    const environment = practice.onHost('master-1').readFile('/etc/etcd/etcd.env');
-    expect((await practice.deploy({ spec: after })).result).toMatchObject({ outcome: 'success', problems: [] });
-    await expectAllJoined(after);
-    expect(practice.onHost('master-1').readFile('/etc/etcd/etcd.env')).toBe(environment);
-    expect(await practice.deploy({ spec: after })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
-  });
+  ])(
+    'grow it from %i to %i masters: etcd members, nodes and VRRP peers match the spec, and a second apply changes nothing',
+    async (from, to) => {
+      ({ practice } = await savedCluster(to, 1, { topology, spare: [`master-${from + 1}`, `master-${to}`] }));
+      const after = withMasters(to, topology);
+      await createSentinel(practice, 'master-1');
+      const environment = practice.onHost('master-1').readFile('/etc/etcd/etcd.env');
+      expect((await practice.deploy({ spec: after })).result).toMatchObject({ outcome: 'success', problems: [] });
+      await expectAllJoined(after);
+      expect(practice.onHost('master-1').readFile('/etc/etcd/etcd.env')).toBe(environment);
+      expect(await practice.deploy({ spec: after })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
+    },
+  );
 
   it('are added despite an interruption at any step that changed something', async () => {
     ({ practice } = await savedCluster(3, 1, { topology, spare: ['master-2', 'master-3'] }));

@@ -15,7 +15,7 @@ let folder: string;
 beforeEach(async () => (folder = await mkdtemp(join(tmpdir(), 'barque-practice-'))));
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-describe('the practice bundle', () => {
+describe('the bundle for simulated hosts', () => {
   it('is complete and marked as a practice bundle', async () => {
     await makePracticeBundle(join(folder, 'one'));
     const bundle = await openBundle(join(folder, 'one'), signal);

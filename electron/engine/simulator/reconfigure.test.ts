@@ -72,7 +72,7 @@ async function expectChanged(wanted: ClusterSpec): Promise<void> {
   expect(await practice.deploy({ spec: wanted })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
 }
 
-describe.each(['external', 'stacked'] as const)('settings of a practice cluster with %s etcd', (topology) => {
+describe.each(['external', 'stacked'] as const)('settings of a simulated cluster with %s etcd', (topology) => {
   let spec: ClusterSpec;
   beforeEach(async () => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));

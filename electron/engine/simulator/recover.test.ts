@@ -64,7 +64,7 @@ describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
   });
 });
 
-it('recovers the key that encrypts Secrets at rest', async () => {
+it('workspace recovery retrieves the key that encrypts Secrets at rest', async () => {
   practice = await startPractice(1, 0, 1000, 'memory');
   const spec: ClusterSpec = { ...practice.spec, hardening: 'strict', etcd: { ...practice.spec.etcd, topology: 'stacked' } };
   expect((await practice.deploy({ spec })).result.problems).toEqual([]);
@@ -75,7 +75,7 @@ it('recovers the key that encrypts Secrets at rest', async () => {
   expect(await workspace.vault.get(encryptionKey)).toBe(before);
 });
 
-it('if the masters store no spec, requires one that matches the cluster and lists all its nodes', async () => {
+it('workspace recovery needs a spec that matches the cluster and lists all its nodes if the masters store none', async () => {
   practice = await startPractice(1, 1, 1000, 'memory');
   const { spec } = practice;
   const workspace = await newWorkspace('recovered');
@@ -93,7 +93,7 @@ it('if the masters store no spec, requires one that matches the cluster and list
   expect((await practice.recover(workspace)).record.nodes).toHaveLength(2);
 });
 
-it('does not trust a secret name stored on a host, or a node that reports another node’s address', async () => {
+it('workspace recovery does not trust a secret name stored on a host, or a node that reports another node’s address', async () => {
   practice = await startPractice(1, 1);
   const { spec } = practice;
   expect((await practice.deploy()).result.problems).toEqual([]);
@@ -110,7 +110,7 @@ it('does not trust a secret name stored on a host, or a node that reports anothe
   expect(codes(again)).toMatchObject([{ code: 'recover.unknown-nodes' }]);
 });
 
-it('refuses a spec whose node names or addresses do not match the hosts', async () => {
+it('workspace recovery refuses a spec whose node names or addresses do not match the hosts', async () => {
   practice = await startPractice(1, 1);
   const { spec } = practice;
   expect((await practice.deploy()).result.problems).toEqual([]);

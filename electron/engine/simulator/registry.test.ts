@@ -13,7 +13,7 @@ const external = { kind: 'external', address, project, port: 80, plainHttp: true
 const specWith = ({ spec }: Practice, registry: object): ClusterSpec => clusterSpec.parse({ ...spec, registry });
 const listHosts = ({ hosts }: Practice) => hosts.spec.nodes.map(({ name }) => name);
 
-describe('a registry for practice hosts', () => {
+describe('an image registry for simulated hosts', () => {
   it('if external, is checked from every host, and each kind of failure is reported', async () => {
     practice = await startPractice(1, 1);
     const deployWith = async (change: object) => {

@@ -9,7 +9,7 @@ const { signal } = new AbortController();
 let practice: Practice;
 afterEach(() => practice.close());
 
-describe('saved practice hosts', () => {
+describe('simulated hosts that were saved to disk', () => {
   it('have the same cluster, keys and ports after a restart', async () => {
     practice = await startPractice(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
@@ -57,7 +57,7 @@ describe('saved practice hosts', () => {
   });
 });
 
-describe('a practice cluster', () => {
+describe('a simulated cluster', () => {
   it('resumes a cancelled run whose commands have finished in the meantime', async () => {
     practice = await startPractice(3, 1);
     for (const step of ['images/master-2', 'init/master-1', 'join/worker-1']) {

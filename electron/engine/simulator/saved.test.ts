@@ -69,7 +69,7 @@ async function downgradeToV1(dir: string, stacked: readonly string[]): Promise<v
   }
 }
 
-it.each(['external', 'stacked'] as const)('migrates hosts with %s etcd from format v1', async (topology) => {
+it.each(['external', 'stacked'] as const)('migrates saved simulated hosts with %s etcd from format v1', async (topology) => {
   const spec = await deployCluster(topology);
   await createSentinel(practice, 'master-1');
   const { dir } = practice.hosts;

@@ -117,7 +117,7 @@ const expectedOutcome = (operation: Attempt, permission: Permission): unknown =>
 };
 
 describe.each(Object.entries(setups) as [StateKind, () => Promise<void>][])(
-  'a practice cluster in the state %s',
+  'a simulated cluster in the state %s',
   (kind, setUp) => {
     it('is detected from its hosts, and allows only the operations permitted in that state', async () => {
       await setUp();

@@ -50,7 +50,7 @@ describe('a bastion', () => {
     auth: { kind: 'keyboard-interactive' },
   });
 
-  it('uses one connection for all hosts, so that a code is typed once', async () => {
+  it('uses one connection for all hosts, so that a one-time code is typed once', async () => {
     const bastion = await server({ login: code, forwards: true });
     const hosts = await Promise.all([1, 2, 3].map(() => server()));
     let prompts = 0;

@@ -29,7 +29,7 @@ describe('CredentialGate', () => {
     expect((await problemOf(gate.enter(credential, 'm1', neverAborted))).code).toBe('ssh.credential-refused');
   });
 
-  it('lets the next host try alone if the first gave no answer', async () => {
+  it('lets the next host try the credential alone if the first did not answer', async () => {
     const gate = new CredentialGate();
     const first = await gate.enter(credential, 'm1', neverAborted);
     const second = gate.enter(credential, 'm2', neverAborted);

@@ -52,7 +52,7 @@ describe('openHostKeys', () => {
     expect(hosts.map((host) => reopened.check(host, 'ssh-rsa', 'AAAA'))).toEqual(hosts.map(() => 'known'));
   });
 
-  it('refuses a revoked key, and does not use keys with markers as host keys', async () => {
+  it('refuses a @revoked key, and does not use @cert-authority keys as host keys', async () => {
     await writeFile(file, '@revoked * ssh-rsa AAAA\n10.0.0.1 ssh-rsa AAAA\n@cert-authority 10.0.0.2 ssh-rsa BBBB\n');
     const keys = await openHostKeys(file);
     expect(keys.check('[10.0.0.1]:22', 'ssh-rsa', 'AAAA')).toEqual({ changed: fingerprint('AAAA') });

@@ -41,7 +41,7 @@ async function roundTrip(transport: Transport): Promise<void> {
 describe.each([
   ['over SSH', overSsh],
   ["on the operator's machine", locally],
-])('a root stream %s', (_, openTransport) => {
+])('a stream to a root process %s', (_, openTransport) => {
   it('transfers every byte in both directions, with any amount of data', async () => {
     const { transport } = await openTransport();
     const bytes = randomBytes(12 * 1024 * 1024);

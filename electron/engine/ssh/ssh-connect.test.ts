@@ -150,7 +150,7 @@ describe('logging in', () => {
   });
 });
 
-describe('a refused credential', () => {
+describe('a rejected SSH credential', () => {
   it('is tried once, on one of five hosts', async () => {
     const hosts = await Promise.all([1, 2, 3, 4, 5].map(() => server({ login: byPassword('another') })));
     const { deps: d } = await deps();
@@ -188,7 +188,7 @@ describe('a refused credential', () => {
     if (second.status === 'fulfilled') await second.value.close();
   });
 
-  it('is assumed if the host closes the connection instead of answering', async () => {
+  it('is the assumed cause if the host closes the connection instead of answering', async () => {
     const host = await server({
       login: (context, connection) => {
         if (context.method === 'password') connection.end();
@@ -200,7 +200,7 @@ describe('a refused credential', () => {
     expect((await problemOf(connect(target('m2', host.port), d, neverAborted))).code).toBe('ssh.credential-refused');
   });
 
-  it('is not assumed if the host disconnects during the host key prompt: the login is retried', async () => {
+  it('is not the assumed cause if the host disconnects during the host key prompt: the login is retried', async () => {
     const host = await server();
     const prompts: string[] = [];
     const { deps: d } = await deps({
@@ -215,7 +215,7 @@ describe('a refused credential', () => {
     expect([prompts, host.connections()]).toEqual([['m1'], 2]);
   });
 
-  it('is not assumed while a booting host admits only root', async () => {
+  it('is not the assumed cause while a booting host admits only root', async () => {
     let starting = true;
     const host = await server({
       config: { banner: 'System is booting up. Unprivileged users are not permitted to log in yet. See pam_nologin(8).' },
@@ -233,7 +233,7 @@ describe('a refused credential', () => {
     await (await connect(target('m1', host.port), d, neverAborted)).close();
   });
 
-  it('is not assumed if a host disconnects while waiting for another host’s login: it reconnects', async () => {
+  it('is not the assumed cause if a host disconnects while waiting for another host’s login: it reconnects', async () => {
     let acceptLogin: () => void = () => {};
     const slow = await server({
       login: (context) => {

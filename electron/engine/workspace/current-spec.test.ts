@@ -10,7 +10,7 @@ const text = yaml(applied);
 const currentSpecWith = (draft: ReturnType<typeof specToDraft> | undefined) =>
   readCurrentSpec({ readSpec: () => Promise.resolve(text), readDraft: () => Promise.resolve(draft) });
 
-test('the current spec takes the SSH login from the draft, and ignores the draft’s other changes', async () => {
+test('the current spec takes the SSH login from the unapplied draft, and ignores the draft’s other changes', async () => {
   const draft = specToDraft(applied);
   expect(await currentSpecWith(undefined)).toBe(text);
   expect(await currentSpecWith(draft)).toBe(text);

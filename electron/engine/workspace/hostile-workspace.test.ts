@@ -201,7 +201,7 @@ describe('an untrusted workspace with corrupt files or symlinks', () => {
     300 * hostileCases.numRuns,
   );
 
-  it('cannot make a handover or a key erasure touch files outside of it', async () => {
+  it('cannot make a key transfer or a key erasure touch files outside of it', async () => {
     const links = fc.constantFrom<Fault>({ how: 'link' }, { how: 'linked-directory' });
     await fc.assert(
       fc.asyncProperty(fc.nat(files.size - 1), links, async (at, fault) => {

@@ -43,7 +43,7 @@ async function contender(then: string): Promise<{ child: ChildProcess; output: s
 const keepAlive = 'setInterval(() => {}, 1 << 30);';
 const heldParams = (error: unknown) => (error instanceof ProblemError ? error.problems[0].params : error);
 
-describe('the lease of a workspace', () => {
+describe('the lock on a workspace', () => {
   it('is exclusive, and the error for other callers names the holder', async () => {
     const lease = await takeLease(dir, '20260131-093005-123-9f86d081');
     expect((await stat(join(dir, 'lease.json'))).mode & 0o777).toBe(0o600);
@@ -122,7 +122,7 @@ describe('the lease of a workspace', () => {
   });
 });
 
-describe('whether a process is gone', () => {
+describe("whether a lock holder's process has exited", () => {
   it('is determined from its start time, the boot and the machine, and never assumed', async () => {
     const self = await currentProcessIdentity();
     expect(await hasProcessExited(self, self)).toBe(false);

@@ -11,7 +11,7 @@ afterEach(() => rm(dir, { recursive: true }));
 
 const surveyed = (host: string, address: string) => ({ host, address, facts: buildHostFacts(host, address) });
 
-it('stores the latest surveyed facts of each host that still exists, with mode 0600', async () => {
+it('stores the latest gathered facts of each host that still exists, with mode 0600', async () => {
   expect(await readSeenHosts(dir)).toEqual([]);
   await saveSeenHosts(
     dir,

@@ -22,7 +22,7 @@ const filled: RequestForm = {
   systems: [debian],
 };
 
-test('the form is converted into a request, with one list entry for each line', () => {
+test('the bundle form is converted into a build request, with one list entry for each line', () => {
   const result = formToRequest(filled);
   expect(result).toMatchObject({
     request: {
@@ -62,7 +62,7 @@ test.each([
   expect(formToRequest({ ...filled, ...change })).toEqual({ missing });
 });
 
-test('the inventory of a site fills in the form; its systems are used only if it requests packages', () => {
+test('a host inventory fills in the bundle form; its operating systems are used only if it requests packages', () => {
   const host = { name: 'a', arch: 'arm64', os: { id: 'rocky', version: '9.4' }, kernel: '5.14', cgroup: 'v2' as const };
   const inventory = { schema: 'barque-inventory/v1' as const, kubernetes: '1.34.4', network: 'flannel' as const, packages: [] };
   const siteInventory = {
@@ -78,7 +78,7 @@ test('the inventory of a site fills in the form; its systems are used only if it
   expect(formToRequest(form)).toEqual({ missing: 'systems' });
 });
 
-test('the newest version is selected by default', () => {
+test('the newest Kubernetes version is selected by default', () => {
   expect(emptyForm.kubernetes).toBe(listVersions()[0]);
   expect(listVersions()[0]?.localeCompare(listVersions()[1] ?? '', 'en', { numeric: true })).toBe(1);
 });

@@ -20,7 +20,7 @@ const summariseGroups = (...args: Parameters<typeof groupFindings>) =>
     cards.map((card) => [card[0].problem.code, ...card.flatMap(({ problem: { host } }) => host ?? [])].join(' ')),
   ]);
 
-test('groups by severity: blockers, warnings, then accepted findings', () => {
+test('groups preflight findings by severity: blockers, warnings, then accepted findings', () => {
   expect(summariseGroups(all, 'severity', accepted, ['m1', 'w1'])).toEqual([
     ['blocker', ['check.firewall w1']],
     ['warning', ['check.selinux w1', 'check.quorum']],
@@ -28,7 +28,7 @@ test('groups by severity: blockers, warnings, then accepted findings', () => {
   ]);
 });
 
-test('groups by host in node order, with site-wide findings first and each group sorted by severity', () => {
+test('groups preflight findings by host in node order, with cluster-wide findings first and each group sorted by severity', () => {
   expect(summariseGroups(all, 'host', accepted, ['m1', 'w1'])).toEqual([
     ['', ['check.quorum']],
     ['m1', ['check.firewall m1']],
@@ -36,7 +36,7 @@ test('groups by host in node order, with site-wide findings first and each group
   ]);
 });
 
-test('groups by check, with no empty groups and no finding dropped', () => {
+test('groups preflight findings by check, with no empty groups and no finding dropped', () => {
   expect(summariseGroups(all, 'check', [], []).map(([name]) => name)).toEqual(['system', 'quorum']);
   expect(groupFindings([], 'check', [], ['m1'])).toEqual([]);
 });

@@ -27,7 +27,7 @@ const healthyStatus: ClusterStatus = {
 const kinds = clusterState.options.map((option) => option.shape.kind.value);
 const inState = (state: ClusterState) => ({ ...healthyStatus, state });
 
-test('every state has a name, an explanation and a suggested action, in both languages', () => {
+test('every cluster state has a name, an explanation and a suggested action, in both languages', () => {
   expect(kinds).toHaveLength(8);
   for (const language of ['en', 'zh'] as const) {
     for (const kind of [...kinds, 'founded', 'unhealthy']) expect(clusterStateLabels[language][kind]).toBeTruthy();
@@ -36,7 +36,7 @@ test('every state has a name, an explanation and a suggested action, in both lan
   }
 });
 
-test('only the verdict healthy is green', () => {
+test('the cluster status is green only if the health check reports healthy', () => {
   const verdicts = ['healthy', 'at-risk', 'unknown', 'failing'] as const;
   expect(verdicts.map((verdict) => statusHeadline({ ...healthyStatus, health: { ...health, verdict } }, 'en'))).toEqual([
     { label: 'healthy', tone: 'ok' },
@@ -77,7 +77,7 @@ test.each(['login', 'host-key'] as const)('a Ready node does not count as lost w
   expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, findings: { severity: 'unknown' } }]);
 });
 
-test('an unfinished deployment is shown differently depending on whether it may have left data', () => {
+test('an unfinished deployment is shown differently before and after kubeadm init has started', () => {
   expect(deriveDisplayState(inState({ kind: 'begun', founded: false }))).toBe('begun');
   expect(deriveDisplayState(inState({ kind: 'begun', founded: true }))).toBe('founded');
 });

@@ -15,15 +15,15 @@ test.each<[NamedRun, string]>([
   [{ operation: 'back-up' }, 'backups'],
   [{ operation: 'renew', nodes }, 'certificates'],
   [{ operation: 'reboot' }, 'overview'],
-])('a successful %j links to %s', (run, page) => {
+])('after the successful run %j, the UI links to the page %s', (run, page) => {
   expect(nextPage(run)).toBe(page);
 });
 
-test("a variant's note is not shown for other variants", () => {
+test('the note that a node stays cordoned is shown after a drain, but not after an uncordon', () => {
   expect(runResultDisplay({ operation: 'node-maintenance', variant: 'drain' }).note?.en).toContain('cordoned');
   expect(runResultDisplay({ operation: 'node-maintenance', variant: 'uncordon' }).note).toBeUndefined();
 });
 
-test('a run stored without an operation is inferred from its first step, and defaults to a deployment', () => {
+test('the operation of a run that stored none is inferred from its first step, and defaults to a deployment', () => {
   expect(['renew', 'renew-kubelet', 'prepare', undefined].map(inferOperation)).toEqual(['renew', 'renew', 'deploy', 'deploy']);
 });

@@ -3,11 +3,11 @@ import { listEntries } from './entries.ts';
 
 const entry = (id: string) => listEntries('en').find((one) => one.id === id);
 
-test('a problem entry includes the example that its remedies refer to', () => {
+test("a problem's troubleshooting entry includes the example that its remedies refer to", () => {
   expect(entry('bundle.untrusted')?.remedies.join()).toContain('the one above');
   expect(entry('bundle.untrusted')?.example?.found).toContain('ed25519:');
 });
 
-test('a cause entry includes its commands', () => {
+test("a known cause's troubleshooting entry includes its commands", () => {
   expect(entry('disk-full')?.commands.join()).toContain('df ');
 });

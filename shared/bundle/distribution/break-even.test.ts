@@ -19,7 +19,7 @@ test.each([
   ['chains four nodes over 100 Mbit/s', fourNodes, 12, true],
   ['chains fifty nodes over 1 Gbit/s', { direct: 15_000 * megabyte, chained: 300 * megabyte }, 110, true],
   ['sends directly to one node over a very slow uplink', { direct: 300 * megabyte, chained: 300 * megabyte }, 0.1, false],
-])('%s', async (_, load, rate, chain) => {
+])('blob distribution %s', async (_, load, rate, chain) => {
   expect(await decide(load, rate)).toMatchObject({ chain });
 });
 

@@ -18,7 +18,7 @@ test.each([
   ['kylin', 'V10', 'Kylin V10'],
   ['anolis', '8.8', 'Anolis OS 8'],
   ['uos', '20', 'UOS 20'],
-])('%s %s of /etc/os-release is %s', (id, version, name) => {
+])('ID %s and version %s in /etc/os-release are recognised as %s', (id, version, name) => {
   expect(systems[systemId({ os: { id, version } })]?.name).toBe(name);
 });
 
@@ -36,7 +36,7 @@ test.each([
   ['ol', '9.5', '5.15.0-302.167.6.el9uek.x86_64', 'kernel-uek-modules-extra'],
   ['ol', '9.5', '5.14.0-503.11.1.el9_5.x86_64', 'kernel-modules-extra'],
   ['ubuntu', '26.04', '7.0.0-15-generic', 'linux-modules'],
-])('%s %s with the kernel %s has its modules in %s', (id, version, kernel, name) => {
+])('%s %s with the kernel %s has its extra modules in the package %s', (id, version, kernel, name) => {
   expect(extraModulesPackage({ os: { id, version }, kernel })).toBe(name);
 });
 
@@ -44,6 +44,6 @@ test('only Kylin V10 overrides the cgroup driver, since a change would restart t
   expect(Object.keys(systems).filter((id) => systems[id]?.cgroupDriver)).toEqual(['kylinV10']);
 });
 
-test('marks only the systems that the lab runs as tested', () => {
+test('marks only the operating systems that the lab runs as tested', () => {
   expect(Object.keys(systems).filter((id) => systems[id]?.isTested)).toEqual(['debian12', 'debian13']);
 });

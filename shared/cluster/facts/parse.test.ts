@@ -12,8 +12,8 @@ const query = {
 const clock = { hostMs: 1_000_000, sentMs: 999_000, receivedMs: 999_400 };
 const facts = (sections: Readonly<Record<string, string>>) => parseFacts(new Map(Object.entries(sections)), query, clock);
 
-describe('the sections of probe output', () => {
-  it('begin only at the marker, whatever a file contains', () => {
+describe("the sections of the host probe's output", () => {
+  it("begin only at this probe's own delimiter, whatever a file contains", () => {
     const answer = '\nM1 os-release\nID=x\nM2 cluster\nevil\n\nM1 hostname\nh\n';
     expect([...splitSections(answer, 'M1')]).toEqual([
       ['os-release', 'ID=x\nM2 cluster\nevil\n'],
@@ -139,7 +139,7 @@ describe('host facts', () => {
     expect(facts({ ...both, mounts: 'cgroup2 /sys/fs/cgroup cgroup2 rw 0 0\n' }).cgroupControllers).toEqual(['cpuset', 'io']);
   });
 
-  it('give the options of the topmost mount, except key=value options', () => {
+  it('give the options of the topmost mount at a path, except key=value options', () => {
     const mounts = '/dev/sda2 /opt ext4 rw 0 0\n//nas/a /opt cifs rw,noexec,username=li 0 0\n';
     expect(facts({ mounts, space: 'Filesystem\n//nas/a 100 40 60 40% /opt\n' }).mounts[0]?.options).toEqual(['rw', 'noexec']);
   });
@@ -188,7 +188,7 @@ describe('NICs', () => {
     expect(facts({ cards: nics, addresses }).cards).toEqual(wanted);
   });
 
-  it('have the addresses of the forwarding table if there is no ip(8)', () => {
+  it("take their addresses from the kernel's forwarding table if there is no ip(8)", () => {
     const route =
       'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\n' +
       'eth0\t00000000\t0100000A\t0003\t0\t0\t100\t00000000\t0\t0\t0\neth1\t00000000\t0100010A\t0003\t0\t0\t50\t00000000\t0\t0\t0\n' +

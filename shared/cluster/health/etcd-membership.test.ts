@@ -69,7 +69,7 @@ describe('reconciling etcd membership', () => {
     ['wait etcd-majority: 1/2', 'm3', 'absent', { ...three, m2: { responsive: false } }],
     ['wait etcd-itself: m1', 'm1', 'absent', three],
     ['nothing', 'm4', 'absent', three],
-  ])('returns "%s" when %s should be %s', (expected, name, wanted, options) => {
+  ])('chooses the action "%s" when the member %s should be %s', (expected, name, wanted, options) => {
     expect(nextAction(name, wanted, options)).toBe(expected);
   });
 
@@ -97,7 +97,7 @@ describe('reconciling etcd membership', () => {
   });
 });
 
-test('reports the membership stage of an etcd member, and whether that is the desired stage', () => {
+test('reports whether an etcd member is absent, unstarted, a learner or a voter, and whether that is desired', () => {
   const { members } = buildMembership({ ...three, m4: learner, m5: unstarted });
   const stages = ['m3', 'm4', 'm5', 'm6'].map((name) => findMemberStage(members, desired(name, 'listed')));
   expect(stages.map(({ stage, isWanted }) => [stage, isWanted])).toEqual([

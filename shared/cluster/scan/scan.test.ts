@@ -33,7 +33,7 @@ const places = { layout: barqueLayout, etcdData: '/var/lib/etcd', cni: '/etc/cni
 const statesOf = (data: NodeScanData) => new Map(evaluateBenchmark(data, places).map(({ id, state }) => [id, state]));
 
 describe('the CIS scan', () => {
-  test('evaluates each item on a node, and omits items without data', () => {
+  test('evaluates each benchmark item on a node, and omits items without data', () => {
     const states = statesOf(masterWith({}));
     expect(states.get('1.1.13')).toBe('recommended');
     expect(states.get('1.2.7')).toBe('recommended');

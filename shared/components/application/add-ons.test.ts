@@ -53,7 +53,7 @@ test('the gateway add-on is refused without the Gateway API CRDs', () => {
   );
 });
 
-test("nodes get a chart's detected and listed images, unless they pull them", () => {
+test("nodes receive a chart's detected and listed images, unless `pull` is set", () => {
   const chart = { kind: 'chart', name: 'c', version: '1', arch: 'any', digest: `sha256:${'0'.repeat(64)}`, size: 1 } as const;
   const bundle = { ...baseBundle, parts: [{ ...chart, images: ['a.io/found:1'] }] };
   const settings = { kind: 'chart', chart: 'c', images: ['a.io/named:1'] };
@@ -61,7 +61,7 @@ test("nodes get a chart's detected and listed images, unless they pull them", ()
   expect(addOnFor({ ...settings, pull: true }).images(bundle)).toEqual([]);
 });
 
-describe('local-path', () => {
+describe('the local-path add-on', () => {
   const helper = (image: string) =>
     object('Pod', 'helper', { spec: { priorityClassName: 'a', containers: [{ name: 'h', image }] } });
   const bundle = (helperPod: string) =>
@@ -72,7 +72,7 @@ describe('local-path', () => {
       object('ConfigMap', 'local-path-config', { data: { setup: 'mkdir', 'helperPod.yaml': helperPod } }),
     );
 
-  test("is the default storage class, in the spec's directory, and its helper runs the bundle's busybox", () => {
+  test("is the default StorageClass, uses the spec's directory, and its helper pod runs the bundle's busybox", () => {
     const [namespace, storage, settings] = appliedObjects(
       { kind: 'local-path', path: '/data/v' },
       bundle(yaml(helper('busybox'))),
@@ -88,15 +88,15 @@ describe('local-path', () => {
     expect(parseKubernetesObjects(data['helperPod.yaml'] ?? '')).toEqual([helper(busybox)]);
   });
 
-  test.each(['', '{', yaml(object('Pod', 'helper'))])('refuses a manifest whose helper is %j', (text) => {
+  test.each(['', '{', yaml(object('Pod', 'helper'))])('refuses a manifest whose helper pod is %j', (text) => {
     expect(addOnFor({ kind: 'local-path' }).findProblems(bundle(text))).toMatchObject([
       { code: 'bundle.manifest-unfit', params: { lacks: 'ConfigMap local-path-config, helperPod.yaml' } },
     ]);
   });
 });
 
-describe('metallb', () => {
-  test('also announces from masters, and gets its address pool once it runs', () => {
+describe('the MetalLB add-on', () => {
+  test('also announces addresses from masters, and gets its IPAddressPool once it runs', () => {
     const containers = [{ name: 'speaker', image: 'quay.io/metallb/speaker:v1', args: ['--port=7472'] }];
     const bundle = bundleWith(
       'metallb-native.yaml',

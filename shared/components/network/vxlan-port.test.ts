@@ -33,7 +33,7 @@ describe.each([
     expect(cniManifest(buildTestPlan(spec))).toMatch(inManifest);
   });
 
-  test('is not added to a stored spec', () => {
+  test('is not written to a stored spec that did not set it', () => {
     expect(before.network.plugin).not.toHaveProperty('port');
   });
 

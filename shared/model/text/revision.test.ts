@@ -7,11 +7,11 @@ test.each([
   ['', 'cbf29ce484222325'],
   ['a', 'af63dc4c8601ec8c'],
   ['foobar', '85944171f73967e8'],
-])('the revision of %j is %s', (text, revision) => {
+])('the revision hash of %j is %s', (text, revision) => {
   expect(hashRevision(text)).toBe(revision);
 });
 
-test('different texts have different revisions', () => {
+test('different texts have different revision hashes', () => {
   fc.assert(
     fc.property(fc.string(), fc.string(), (a, b) => {
       expect(hashRevision(a) === hashRevision(b)).toBe(a === b);

@@ -41,8 +41,8 @@ function planDrill(
 const refusals = (...args: Parameters<typeof planDrill>) =>
   planDrill(...args).refused.map(({ code, host = '' }) => `${code} ${host}`.trim());
 
-describe('the plan of a drill', () => {
-  test('injects one fault at a time, unplugs a host last, and isolates the worker that has a DNS pod', () => {
+describe('the plan of a failover drill', () => {
+  test('injects one fault at a time, disconnects a host last, and isolates the worker that has a DNS pod', () => {
     const intent = planDrill({}, { unplug: 'm2' });
     const { steps } = buildPlan(buildFoundCluster(spec), intent.steps);
     expect(intent.refused).toEqual([]);
@@ -89,7 +89,7 @@ describe('the plan of a drill', () => {
   });
 });
 
-describe('a drill is refused', () => {
+describe('a failover drill is refused', () => {
   test('with fewer than three masters, a learner, or a node that does not answer', () => {
     expect(refusals({}, {}, buildFoundCluster(buildTestSpec({ masters: 2, workers: 1 })))).toEqual(['drill.too-few-masters']);
     const etcdView = buildEtcdMember('m1', ['m1', 'm2', 'm3']);
@@ -129,7 +129,7 @@ describe('a drill is refused', () => {
   });
 });
 
-test('probes pod-to-pod traffic between unaffected nodes, and pins reused connections to the faulty backend', () => {
+test('a failover drill probes pod-to-pod traffic between unaffected nodes, and pins reused connections to the faulty backend', () => {
   const { setup } = planDrill();
   const node = (name: string) => setup.nodes.find((one) => one.name === name) ?? expect.unreachable();
   const addresses = 'Service 10.96.0.9 \nPod 10.244.0.5 m1\nPod 10.244.1.5 w1\nPod $(x) w2\nPod 10.244.2.5 w2\n';
@@ -141,7 +141,7 @@ test('probes pod-to-pod traffic between unaffected nodes, and pins reused connec
   ]);
 });
 
-describe('with LVS', () => {
+describe('a failover drill with LVS', () => {
   const withDirectors = (inSpec: readonly number[], reachable = inSpec): FoundCluster => ({
     ...buildFoundCluster(lvsSpec(...inSpec)),
     endpointHosts: reachable.map((host) => runningDirector(host)),
@@ -155,7 +155,7 @@ describe('with LVS', () => {
     expect(cleanup.slice(0, -1).map(({ node }) => node.name)).toEqual(names);
   });
 
-  test('refuses a drill with a single director, or with an unreachable director', () => {
+  test('is refused with a single director, or with an unreachable director', () => {
     expect(refusals({}, {}, withDirectors([3]))).toEqual(['check.one-director']);
     expect(refusals({}, {}, withDirectors([3, 4], [3]))).toEqual(['drill.degraded']);
   });

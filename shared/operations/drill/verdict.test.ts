@@ -8,7 +8,7 @@ const findingCodes = (...args: Parameters<typeof buildFaultResult>) =>
 const isApi = (probe: string) => probe.startsWith('api');
 const everyThird = (probe: string, seconds: number, n: number) => probe === 'api-write-new' && seconds < 15 && n % 3 === 0;
 
-test('an outage passes up to its budget, and fails beyond it', () => {
+test('an outage passes a failover drill up to the downtime budget, and fails beyond it', () => {
   expect(findingCodes((probe, seconds) => seconds <= (isApi(probe) ? 10 : 5))).toEqual([]);
   expect(evaluateFault(buildFaultResult((probe, seconds) => isApi(probe) && seconds <= 10.1))).toEqual([
     {
@@ -40,7 +40,7 @@ test('reports split brain if two masters hold the VIP, and a missing VIP if none
   expect(findingCodes((probe, seconds) => isApi(probe) && seconds < 15, { holders: [] })).toEqual(['drill.no-vip']);
 });
 
-test('a probe that sent nothing, or a cluster that did not recover, does not pass', () => {
+test('a failover drill does not pass if a probe sent nothing or the cluster did not recover', () => {
   const unsent = probeResult({ id: 'dns', periodMs: 250, budgetMs: 5000 }, [], { from: injectedAt, to: injectedAt + 20_000 });
   expect(findingCodes(() => false, { probes: [unsent] })).toEqual(['drill.probe-failed']);
   expect(hasPassed(buildFaultResult(() => false, { recoveredAt: undefined }))).toBe(false);

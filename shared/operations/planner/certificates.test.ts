@@ -59,7 +59,7 @@ describe('the certificates installed on a master for kubeadm', () => {
   });
 });
 
-describe('the files of an external etcd member', () => {
+describe('the certificate files of an external etcd member', () => {
   const planMemberFiles = (files: 'standard' | 'classic') => {
     const site = buildTestSite({ spec: { etcd: { ...buildTestSpec().etcd, files } } });
     return { site, paths: etcdMemberPki(site, site.first).map((file) => file.path) };

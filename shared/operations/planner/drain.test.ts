@@ -129,7 +129,7 @@ describe('the drain preflight check', () => {
       [node('w2', ['pause'])],
       [],
     ],
-  ])('warns only if an evicted pod could lose its image: an image that %s', (_, one, nodes, expected) => {
+  ])('warns only if an evicted pod could not start elsewhere, given an image that %s', (_, one, nodes, expected) => {
     const volume = { spec: { claimRef: { namespace: 'mail', name: 'data' }, nodeAffinity: ['w1'] } };
     const images = { status: 0, output: [node('w1', [app]), ...nodes].join('') };
     const { warnings } = checkDrainWith({ volumes: listResult(volume), pods: listResult(one), images });

@@ -38,7 +38,7 @@ const resources = <K extends Resource['kind']>(plan: Plan, host: string, kind: K
     .filter((r): r is Extract<Resource, { kind: K }> => r.kind === kind);
 
 describe('the plan of a cluster', () => {
-  test('has the phases and steps of the golden file', async () => {
+  test('has phases and steps that match the snapshot', async () => {
     const text = plan()
       .steps.map((s) => `${s.phase.padEnd(14)} ${s.id.padEnd(22)} ${s.risk.padEnd(13)} after ${s.needs.join(', ') || 'nothing'}`)
       .join('\n');
@@ -101,7 +101,7 @@ describe('the plan of a cluster', () => {
     expect(stepOf(p, 'etcd-quorum/m1').needs).toEqual(masterSteps('etcd'));
   });
 
-  test('runs kubeadm init only if the host has no completion marker and an external etcd is empty', () => {
+  test('runs kubeadm init only if the host has not completed a deployment and an external etcd is empty', () => {
     const guardOf = (p: Plan) => resources(p, 'm1', 'command').find(({ argv }) => argv.includes('init'))?.guard;
     expect(guardOf(plan({ topology: 'stacked' }))).toEqual({ absent: layout.completed });
     const { absent, silent } = guardOf(plan()) ?? {};
@@ -125,7 +125,7 @@ describe('the plan of a cluster', () => {
     expect(resources(p, 'w1', 'binary').map((b) => b.path)).not.toContain('/opt/barque/bin/etcd');
   });
 
-  test('contains no private key: keys are deferred values, written to files that only root can read', () => {
+  test('contains no private key: keys are resolved at run time, and written to files that only root can read', () => {
     for (const topology of ['external', 'stacked'] as const) {
       const p = plan({ topology });
       const keys = ['m1', 'm2', 'm3', 'w1'].flatMap((h) => resources(p, h, 'file')).filter((f) => f.path.endsWith('.key'));
@@ -149,7 +149,7 @@ describe('the plan of a cluster', () => {
     expect(plan().steps.map((s) => s.title)).not.toContain('time');
   });
 
-  test('installs Helm after the system pods are Ready, while the handover of masters waits for neither', () => {
+  test('installs Helm after the system pods are Ready, but runs the final clean-up of masters without waiting for them', () => {
     const p = plan();
     expect(dependenciesOf(p, 'helm/m2')).toContain('system-pods-ready/m1');
     expect(dependenciesOf(p, 'hand-over/m2')).not.toContain('system-pods-ready/m1');

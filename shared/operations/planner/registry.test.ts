@@ -18,7 +18,7 @@ const runtimeResources = (site: Site, { name }: SiteNode) =>
   planSite(site).steps.find(({ title, host }) => title === 'runtime' && host === name)?.resources ?? expect.unreachable();
 
 describe('the registry in a plan', () => {
-  test('is installed and verified on every master after the nodes are Ready, before the blob store is emptied', () => {
+  test('is installed and verified on every master after the nodes are Ready, before the uploaded blobs are deleted', () => {
     const { steps } = planSite(siteWith({ kind: 'cluster' }));
     const named = (title: string) => steps.filter((step) => step.title === title);
     expect(named('registry').map(({ host, needs }) => [host, needs])).toEqual(

@@ -71,7 +71,7 @@ describe('a plan for an existing cluster', () => {
     expect(Object.fromEntries(orderingOf(plan, 'runtime'))).toMatchObject({ w1: [], w2: ['runtime/m3'] });
   });
 
-  test('defers the new spec for an unreachable master, and the new host names for every unreachable node', () => {
+  test('postpones storing the spec on an unreachable master, and updating /etc/hosts on every unreachable node', () => {
     const changed = follow({ settings: new Set(['mutualTrust']) });
     expect(deferredForUnreachable(siteFor(changed, ['m3', 'w1']))).toEqual(['hand-over/m3']);
     const deferred = deferredForUnreachable(siteFor(follow({ joining: new Set(['w2']) }), ['m3', 'w1']));
@@ -155,7 +155,7 @@ describe('a plan for an existing cluster', () => {
     });
   });
 
-  test('includes the steps that the latest run skipped, and no others', () => {
+  test('retries the steps that the latest run skipped, and plans no others', () => {
     expect(ids(planFor(follow({ skippedSteps: new Set(['helm/m2']) })))).toEqual(['helm/m2']);
   });
 });

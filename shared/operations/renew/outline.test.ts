@@ -26,7 +26,7 @@ const findRestarts = ({ steps }: Plan, host: string): string[] =>
           : [],
     );
 
-describe('the summary of a renewal', () => {
+describe('the summary of a certificate renewal', () => {
   test("lists hosts with the same changes together, masters first, and the operator's own certificates last", () => {
     const site = buildSite('external');
     const outline = renewalOutline(site, { groups: leafGroups, nodes: site.nodes.map(({ name }) => name) });

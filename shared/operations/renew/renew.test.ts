@@ -28,8 +28,8 @@ const resourceName = (resource: Resource): string =>
   resource.kind === 'proof' ? resource.proof.name : 'path' in resource ? resource.path : resource.kind;
 const resourceNames = (step: Step): string[] => step.resources.map(resourceName);
 
-describe('the plan of a renewal', () => {
-  test.each(['external', 'stacked'] as const)('has the steps of the golden file (%s etcd)', async (topology) => {
+describe('the plan of a certificate renewal', () => {
+  test.each(['external', 'stacked'] as const)('has steps that match the snapshot (%s etcd)', async (topology) => {
     const text = plan({ topology })
       .steps.map((step) =>
         [`${step.id} after ${step.needs.join(', ') || 'nothing'}`, ...resourceNames(step).map((name) => `  ${name}`)].join('\n'),
@@ -38,7 +38,7 @@ describe('the plan of a renewal', () => {
     await expect(`${text}\n`).toMatchFileSnapshot(`golden/renew-${topology}.txt`);
   });
 
-  test('is deterministic for the same site and request', () => {
+  test('is deterministic for the same hosts and request', () => {
     expect(plan()).toEqual(plan());
   });
 

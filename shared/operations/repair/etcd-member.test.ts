@@ -14,7 +14,7 @@ it.each([
     '    - etcd\n    - "--initial-cluster=m1=x"\n    - --edited=1\n',
     `    - etcd\n    - --initial-cluster=${members}\n    - --initial-cluster-state=existing\n    - --edited=1\n`,
   ],
-])('configures a rebuilt member to join the existing cluster and keeps manual edits, in %s', (_, before, after) => {
+])('configures a rebuilt etcd member to join the existing cluster and keeps manual edits, in %s', (_, before, after) => {
   expect(withJoinSettings(before, members)).toBe(after);
   expect(withJoinSettings(after, members)).toBe(after);
 });

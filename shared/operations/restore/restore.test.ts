@@ -57,7 +57,7 @@ const codes = ({ refused }: Intent): string[] => refused.map(({ code, host = '' 
 const stepIds = (cluster: FoundCluster, { steps }: Intent): string[] => buildPlan(cluster, steps).steps.map(({ id }) => id);
 
 describe('the plan of a restore', () => {
-  test.each(['external', 'stacked'] as const)('has the steps of the golden file (%s etcd)', async (topology) => {
+  test.each(['external', 'stacked'] as const)('has steps that match the snapshot (%s etcd)', async (topology) => {
     const cluster = buildCluster({ topology });
     const { steps } = buildPlan(cluster, planWith(restore, cluster, request, noneRestored).steps);
     const text = steps
@@ -268,7 +268,7 @@ describe('the version check of a restore', () => {
     expect([refused, recordAtStart?.(cluster.record).attempted]).toEqual([[], undefined]);
   });
 
-  test("treats an upgrade's later backups in the old format as newer than their recorded version", () => {
+  test('treats an old-format backup taken midway through an upgrade as newer than its recorded version', () => {
     const cluster = buildCluster();
     const earlier = cluster.backups.map((one) => ({ ...one, name: '20260131-093004-999' }));
     expect(problemCodes({ ...cluster, backups: [...earlier, ...cluster.backups] }, recorded)).toEqual(['restore.newer-version']);

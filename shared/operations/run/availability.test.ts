@@ -18,7 +18,7 @@ it.each([
   ['++--???++', 6, 2, 500],
   ['++------', 8, 6, 500],
   ['------', 6, 6, 500],
-])('counts %j as %i sent, %i failed and %i ms of downtime', (samples, sent, failed, downtimeMs) => {
+])('counts the probe samples %j as %i sent, %i failed and %i ms of downtime', (samples, sent, failed, downtimeMs) => {
   const result = tallySamples(samples);
   expect([result.sent, result.failed, longestOutage(result)]).toEqual([sent, failed, downtimeMs]);
 });

@@ -26,7 +26,7 @@ const finish = (at: number, id: string, outcome: Outcome = 'changed'): RunEvent 
 const matrixRows = ({ phases, hosts, cells }: RunState) =>
   phases.map((phase, row) => ({ phase, cells: [...cells].slice(row * hosts.length, (row + 1) * hosts.length) }));
 
-describe('reduce', () => {
+describe("reducing run events to a run's state", () => {
   it('arranges steps in a matrix of phases and hosts', () => {
     const state = stateAfter();
     expect(state).toMatchObject({ status: 'running', run: 'r1', cluster: 'c1', startedAt: 1000, hosts: ['m1', 'w1'] });
@@ -207,8 +207,8 @@ describe('statusOf', () => {
   });
 });
 
-describe('the schema of events', () => {
-  it('matches the type of events', () => {
+describe('the schema of run events', () => {
+  it('matches their TypeScript type', () => {
     expectTypeOf<z.infer<typeof runEvent>>().toEqualTypeOf<RunEvent>();
   });
 

@@ -21,7 +21,7 @@ describe("removed APIs in the API server's metrics", () => {
     ]);
   });
 
-  test('of the core group have no slash', () => {
+  test('of the core group are named without a group prefix', () => {
     expect(parseRemovedApis(line('things', '1.32', '', ''), 32)).toEqual([{ api: 'v1beta3 things', minor: 32 }]);
   });
 

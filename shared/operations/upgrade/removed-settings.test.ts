@@ -32,7 +32,7 @@ describe('a removed flag', () => {
     [33, 37, 1],
     [35, 35, 0],
     [35, 36, 0],
-  ])('of 1.35, in an upgrade from 1.%i to 1.%i, is reported %i times', (from, to, count) => {
+  ])('that 1.35 dropped is, in an upgrade from 1.%i to 1.%i, reported %i times', (from, to, count) => {
     expect(findRemoved({ init }, from, to)).toHaveLength(count);
   });
 

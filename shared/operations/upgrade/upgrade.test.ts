@@ -285,10 +285,13 @@ describe('upgrading a customised cluster', () => {
       ]);
     });
 
-    test.each(['registry.k8s.io/coredns/coredns:v9.0.0', 'example.com/coredns:v1.0.0'])('keeps the image %s', (image) => {
-      const { steps, warnings } = planUpgrade(running(image));
-      expect([findDnsPatches(steps), codes(warnings).includes('upgrade.own-image')]).toEqual([[], true]);
-    });
+    test.each(['registry.k8s.io/coredns/coredns:v9.0.0', 'example.com/coredns:v1.0.0'])(
+      'is left on its custom or newer image %s, with a warning',
+      (image) => {
+        const { steps, warnings } = planUpgrade(running(image));
+        expect([findDnsPatches(steps), codes(warnings).includes('upgrade.own-image')]).toEqual([[], true]);
+      },
+    );
 
     test('is not re-created if the operator has deleted it', () => {
       expect(findDnsPatches(planUpgrade({ answers: { 'deployment/coredns': '' } }).steps)).toEqual([]);

@@ -37,7 +37,7 @@ const cgroupfs = plugin('cri.v1.runtime', 'containerd: { runtimes: { runc: { opt
 type Case = [merge: string, finding: string, spec?: Partial<ClusterSpec>];
 
 const testFindings = (cases: Case[]): void =>
-  test.each(cases)('reports %s', (...[text, finding, spec]) => {
+  test.each(cases)('a `merge` override is reported: %s', (...[text, finding, spec]) => {
     expect(findings(text, spec)).toEqual([expect.stringContaining(finding)]);
   });
 
@@ -81,7 +81,7 @@ describe('an override that may work is a warning', () =>
     [apiServer('{ emulated-version: "1.33", feature-gates: NodeSwap=false }'), 'warns removed'],
   ]));
 
-describe('flags, feature gates and admission plugins that the Kubernetes version does not have', () =>
+describe('flags, feature gates and admission plugins that the Kubernetes version does not have are reported', () =>
   testFindings([
     [apiServer('{ insecure-port: "0" }'), 'refuses removed cluster.apiServer.extraArgs flag insecure-port 1.30'],
     ['cluster: { controllerManager: { extraArgs: [{ name: address, value: 0.0.0.0 }] } }', 'flag address 1.30 bind-address'],
@@ -112,7 +112,7 @@ describe('flags, feature gates and admission plugins that the Kubernetes version
     ],
   ]));
 
-describe('unknown fields and wrong types', () =>
+describe('unknown fields and wrong types are reported', () =>
   testFindings([
     ['kubelet: { imagefs.available: 5% }', 'warns field kubelet.imagefs.available 1.34 kubelet.evictionHard.imagefs.available'],
     ['kubelet: { max-pods: 200 }', 'warns field kubelet.max-pods 1.34 kubelet.maxPods'],
@@ -201,7 +201,7 @@ test.each<[merge: string, spec?: Partial<ClusterSpec>]>([
   expect(findings(text, spec)).toEqual([]);
 });
 
-describe('on an existing cluster', () => {
+describe('`merge` overrides on an existing cluster', () => {
   const text = 'kubelet: { clusterDNS: [10.233.0.3] }';
   const record = buildTestRecord({ ...baseSpec, ...withVersion('1.34.4'), merge: parseMerge(text) });
   const existingCluster: SiteOverrides = { known: { record, scope: buildFollowScope({}) } };
@@ -220,7 +220,7 @@ describe('on an existing cluster', () => {
     ]);
   });
 
-  test('a rebuilt cluster may keep the settings of a backup of the same minor version', () => {
+  test("a cluster rebuilt from a backup may keep the backup's settings on the same minor version", () => {
     const site = buildTestSite({ spec: { ...withVersion('1.34.4'), merge: parseMerge(text) } });
     const isAccepted = (version: string) =>
       merge.run({ ...site, backedUp: [{ ...record.spec, ...withVersion(version) }] }).every(({ acceptable }) => acceptable);

@@ -47,7 +47,7 @@ describe('the kubeadm configuration for a manual installation', () => {
     expect(second).toBe(original.replace('Address: 192.168.2.11', 'Address: 192.168.2.12'));
   });
 
-  test('includes the networks and the port if they differ from the defaults', () => {
+  test('includes the subnets and the API port if they differ from the defaults', () => {
     const other = parseClassicSite(
       classicSpecText.replace('10.96.0.0/12', '10.112.0.0/16').replace('  address: 192.168.2.5', '$&\n  port: 8443'),
     );

@@ -10,7 +10,7 @@ import { report } from '../report.fixture.ts';
 const run = failedDrill.map((event) => runEvent.parse(JSON.parse(JSON.stringify(event)))).reduce(reduce, initialRunState);
 const files = new Map(reportFiles({ ...report, runs: [...report.runs, run] }));
 
-test("the cluster's report has the latest drill with its verdict, its cause and a timeline of each fault", () => {
+test("the cluster's report has the latest failover drill with its verdict, its cause and a timeline of each fault", () => {
   const text = files.get('report.en.md') ?? '';
   expect(text).toContain('Drill of 2026-01-02 16:00 UTC+08:00: FAILED. 1 of 2 faults');
   expect(text).toContain('| Master isolated | m1 | 0.8 s (budget 10) | 0.0 s (budget 5) | 18.0 s | passed |');

@@ -17,7 +17,7 @@ describe.each(['en', 'zh'] as const)('the runbook (%s)', (language) => {
   });
 });
 
-test('the script omits satisfied steps and does not wait for them', () => {
+test('the runbook script omits steps that are already done and does not wait for them', () => {
   const script = runbookShell(
     samplePlan,
     'en',
@@ -28,7 +28,7 @@ test('the script omits satisfied steps and does not wait for them', () => {
   expect(runbookShell(samplePlan, 'en')).toContain("  wait_for 'm1: kubeadm init'\n  say 'w1: kubeadm join'");
 });
 
-test('the script reads deferred values from files, and checks that they exist before any change', () => {
+test('the runbook script reads keys and other run-time values from files, and checks that they exist before any change', () => {
   const script = runbookShell(samplePlan, 'en');
   expect([...script.matchAll(/^ {2}need (.*)$/gm)].map(([, names]) => names)).toEqual(['pki.ca.crt pki.ca.key', 'join']);
   expect(script).toContain('late join base64');

@@ -46,11 +46,11 @@ const site = buildSurveyData({
 });
 
 describe('the document of a site survey', () => {
-  test.each(['en', 'zh'] as const)('matches the golden file (%s)', async (language) => {
+  test.each(['en', 'zh'] as const)('matches its snapshot (%s)', async (language) => {
     await expect(surveyMarkdown(site, language)).toMatchFileSnapshot(`golden/survey.${language}.md`);
   });
 
-  test('consists of sheets that a workbook accepts, with a cell for each column', () => {
+  test('consists of valid Excel sheets, with a cell for each column', () => {
     for (const one of surveySheets(site, 'en')) {
       expect(sheet.safeParse(one).success).toBe(true);
       for (const row of one.rows) expect(row.length).toBeLessThanOrEqual(one.head.length);

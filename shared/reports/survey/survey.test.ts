@@ -42,7 +42,7 @@ describe('a site survey', () => {
     for (const draft of [plain, allowed]) expect(codes(draft, kylin)).toEqual(['a check.kernel']);
   });
 
-  test('checks a host for its role', () => {
+  test('checks each host against the requirements of its role', () => {
     const draft = buildDraft('a');
     const small = { a: { cpus: 1 } };
     expect(codes(draft, small)).toEqual([]);
@@ -93,7 +93,7 @@ describe('a site survey', () => {
     expect(inventory).toMatchObject({ kubernetes: newest, hosts: [{ name: 'a' }] });
   });
 
-  test('works with any input in the draft', () => {
+  test('does not throw on any wizard input', () => {
     fc.assert(
       fc.property(anyDraft, (draft) => {
         const facts = new Map(draft.nodes.map(({ name, address }) => [name, buildHostFacts(name, address)]));

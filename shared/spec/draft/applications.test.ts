@@ -21,7 +21,7 @@ test('a bundle offers its charts and manifests, but neither other files nor CNI 
 test.each([
   ['without settings go into a field', { kind: 'chart', chart: 'harbor' }, ['metrics.yaml', 'harbor']],
   ['with settings go into the extra YAML', { kind: 'chart', chart: 'harbor', values: { a: 1 } }, undefined],
-])('applications %s, and the spec round-trips', (_, chart, names) => {
+])('charts %s, and the spec round-trips through the wizard', (_, chart, names) => {
   const spec = clusterSpec.parse({ ...fixture(), applications: [{ kind: 'manifest', file: 'metrics.yaml' }, chart] });
   const draft = specToDraft(spec);
   expect(draft.applications).toEqual(names);
@@ -29,7 +29,7 @@ test.each([
   expect(draftToSpec(draft)).toMatchObject({ spec: { applications: spec.applications } });
 });
 
-test("offers an upstream manifest as an add-on, but not the operator's file of the same name", () => {
+test("the wizard offers a bundled upstream manifest as an add-on, but not the operator's file of the same name", () => {
   const bundle = buildTestBundle(fixture());
   const parts = [
     { kind: 'file', name: 'metallb-native.yaml', text: 'kind: List', source: 'https://example.org/metallb-native.yaml', ...blob },
@@ -51,7 +51,7 @@ test('reports an invalid address pool at its field', () => {
   expect(result).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, locations: [{ field: 'addressPool' }] }] });
 });
 
-test('NFS is the default storage class if there is no other, and add-ons without settings are a list', () => {
+test('NFS is the default StorageClass if there is no other, and add-ons without settings round-trip as a list of names', () => {
   const typed = { nfsExport: ' 10.9.0.9：/data/k8s/', addOns: ['monitoring', 'gateway'] };
   const spec = clusterSpec.parse({ ...fixture(), ...buildApplications(typed) });
   expect(spec.applications).toMatchObject([

@@ -11,6 +11,6 @@ test.each([
   ['certificates.authorities', 'never'],
   ['network.dnsDomain', 'never'],
   ['podNetwork', 'not-yet'],
-])('the field %s has the mutability of its spec setting: %s', (field, rule) => {
+])('the form field %s follows the change policy of the spec setting %s', (field, rule) => {
   expect(findChangePolicy({ path: pathOfField(field), node: undefined })).toBe(rule);
 });

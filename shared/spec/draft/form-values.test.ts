@@ -21,7 +21,7 @@ function specFrom(input: Draft): ClusterSpec {
   return 'spec' in result ? result.spec : expect.unreachable(JSON.stringify(result.problems));
 }
 
-test('no two settings share a field of the draft', () => {
+test('no two spec settings share a form field', () => {
   const fields = formFields.map(({ draftField }) => draftField);
   expect(fields).toEqual([...new Set(fields)]);
 });
@@ -38,7 +38,7 @@ test.each(formFields.filter(({ type }) => type === 'boolean' || type === 'choice
 );
 
 test.each(formFields.filter(({ type }) => type !== 'boolean' && type !== 'choice'))(
-  'input for $path reaches the document, and its errors map to its field',
+  'form input for $path is written to the spec, and its errors map to its field',
   (field) => {
     const { document, extraYaml } = draftToDocument(draft.parse(withValue(minimalDraft, field, ' ７ ')));
     expect(valueAt(document, field.path.split('.'))).toEqual(field.type === 'list' ? ['7'] : field.type === 'number' ? 7 : '7');
@@ -66,7 +66,7 @@ test.each([
   },
 );
 
-test('setting one field of a group creates its siblings, and a default choice is stored as empty', () => {
+test('setting one certificate field stores the others as empty, and so does choosing a default value', () => {
   const typed = withValue(minimalDraft, formField('certificates.validity.leaves'), '90');
   const chosen = withValue(typed, formField('certificates.algorithm'), 'rsa-2048');
   expect(chosen.certificates).toEqual({ algorithm: '', authorities: '', leaves: '90' });

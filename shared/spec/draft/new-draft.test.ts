@@ -33,7 +33,7 @@ test.each<[string, Partial<Draft>]>([
   ['Kubernetes 1.30', { kubernetes: '1.30.14' }],
   ['strict hardening', { more: 'hardening: strict' }],
   ['certificates for a week', { certificates: { algorithm: '', authorities: '', leaves: '7' } }],
-])('with %s the spec is valid, with backups and without renewal', (_, choice) => {
+])('with %s a new spec is valid, with backups and without automatic certificate renewal', (_, choice) => {
   const { backup, certificates } = specFrom(withoutImpossibleRenewal({ ...filled, ...choice }));
   expect([backup?.interval, certificates.autoRenew]).toEqual(['6h', undefined]);
 });

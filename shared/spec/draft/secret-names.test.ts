@@ -28,7 +28,7 @@ describe('the secrets that a draft needs', () => {
       { become: 'sudo', becomeSamePassword: false, secrets: { login: 'ssh', become: 'root' } },
       ['ssh', 'root'],
     ],
-  ])('are named for %s', (_, change, expected) => {
+  ])('have the names that the spec refers to when logging in with %s', (_, change, expected) => {
     expect(names({ access: access(change) })).toEqual(expected);
     // the spec refers to the same names
     const result = draftToSpec(draftWith({ access: access(change) }));

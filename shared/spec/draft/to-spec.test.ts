@@ -71,7 +71,7 @@ nodes:
     expect(spec.nodes[2]?.storage).toEqual({ etcd: '/fast' });
   });
 
-  test('reaches a node with its own login through the same bastion', () => {
+  test('connects to a node with its own login through the shared bastion', () => {
     const { access } = minimalDraft;
     const bastion = { address: '10.0.0.1', port: '', user: 'ops', auth: 'agent' } as const;
     const input = { ...withRow({ name: 'w2', address: '10.0.0.22', access: { ...access, user: 'ubuntu' } }), bastion };
@@ -199,7 +199,7 @@ describe('converting a spec to a draft', () => {
     expect(specFrom(result)).toEqual(spec);
   });
 
-  test("keeps etcd's quota, which has no field", () => {
+  test("preserves etcd's quota, which has no form field", () => {
     const parsed = parseSpec(exampleSpec(presets[0]));
     const example = 'spec' in parsed ? parsed.spec : expect.unreachable();
     const spec = { ...example, etcd: { ...example.etcd, quota: '4Gi' } };

@@ -37,6 +37,6 @@ test.each([
   ['node-a', false],
   ['master-lb', false],
   ['mysql-master-a', false],
-])('decides by a name with a letter suffix whether %s is a master: %s', (name, isMaster) => {
+])('infers from the host name %s, which has a letter suffix, whether it is a master: %s', (name, isMaster) => {
   expect(isMasterByName(name)).toBe(isMaster);
 });

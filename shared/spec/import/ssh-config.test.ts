@@ -56,7 +56,7 @@ test.each([
   ]);
 });
 
-test('a pattern that only sets options is not listed, and the jump host of other hosts is not used', () => {
+test('a Host pattern that only sets options is not reported as skipped, and the jump host of other hosts is not used', () => {
   const text = 'Host *.example.com\n  ProxyJump gate.example.com\nHost k8s-*\n  User ops\nHost k8s-m1\n  HostName 192.0.2.11';
   expect(summarizeImport(text)).toEqual([
     'ssh-config',

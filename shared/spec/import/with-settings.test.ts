@@ -49,7 +49,7 @@ test.each([
   ['cni: [multus, canal]\ntls-san: [api.example.com]', { kind: 'canal' }],
   [inventory('extra_server_args="--flannel-backend=host-gw --disable traefik"'), hostGateway],
   ['k3s_version: v1.34.4+k3s1\nserver_config_yaml: |\n  flannel-backend: host-gw\n', hostGateway],
-])('the CNI reaches the spec: %j', (text, plugin) => {
+])('an imported CNI is written to the spec: %j', (text, plugin) => {
   expect(specFrom(text).network.plugin).toEqual(plugin);
 });
 
@@ -130,6 +130,6 @@ apiServer: { extraArgs: [{ name: service-node-port-range, value: 20000-22767 }] 
       network: { nodePorts: '20000-22767' },
     },
   ],
-])('other settings reach the spec: %j', (text, expected) => {
+])('other imported settings are written to the spec: %j', (text, expected) => {
   expect(specFrom(text)).toMatchObject(expected);
 });

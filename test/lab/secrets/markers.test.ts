@@ -13,7 +13,7 @@ const encodings: readonly (readonly [string, (secret: string) => string])[] = [
   ['in base64url', (secret) => Buffer.from(`>?${secret}`).toString('base64url')],
 ];
 
-describe('searching for a password marker', () => {
+describe('searching for a planted password', () => {
   const markers = [passwordMarker('ssh', 'mark-5f3a9c-ssh?>~'), passwordMarker('sudo', 'mark-5f3a9c-sudo')];
   it.each([...encodings, ['in hexadecimal', (secret: string) => Buffer.from(secret).toString('hex')] as const])(
     'finds it %s',

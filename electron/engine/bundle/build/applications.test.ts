@@ -98,7 +98,7 @@ async function buildProblems(change: Partial<BuildOptions>) {
   return error instanceof ProblemError ? error.problems : error;
 }
 
-describe('a manifest', () => {
+describe('a Kubernetes manifest added to a bundle', () => {
   const roles = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleList\nitems:\n- metadata: { name: reader }\n---\n';
   it.each([
     ['empty annotations', `${service}${deployment()}`, 2],
@@ -156,7 +156,7 @@ describe('a manifest', () => {
 describe('the images that a Kubernetes operator starts', () => {
   const application = { kind: 'manifest', file: 'shop.yaml' };
 
-  it('are bundled from arguments, variables and custom resources, and reach the nodes', async () => {
+  it('are found in arguments, environment variables and custom resources, bundled, and sent to the nodes', async () => {
     const operator = deployment(
       `command: [run, --engine-image, '${image('engine')}'], args: ['--reloader=${image('reloader')}'], env: [{ name: ATTACHER_IMAGE, value: '${image('attacher')}' }]`,
     );
@@ -166,7 +166,7 @@ describe('the images that a Kubernetes operator starts', () => {
     expect([images, candidates, onWorker(application)]).toEqual([all.toSorted(), [], all]);
   });
 
-  it('are listed as candidates if uncertain or missing from their registry, and reach the nodes once added', async () => {
+  it('are listed as candidates if uncertain or missing from their registry, and are sent to the nodes once added', async () => {
     const files = [await writeInput('shop.yaml', deployment(`args: ['--image=${image('gone')}', '--tool=shop/extra:1.0']`))];
     const extra = 'docker.io/shop/extra:1.0';
     const first = await build({ files });
@@ -214,7 +214,7 @@ describe('the images that a Kubernetes operator starts', () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('a chart', () => {
+describe.skipIf(process.platform === 'win32')('a Helm chart added to a bundle', () => {
   /** Writes a chart, and a shell script that stands in for Helm. */
   async function chart(helm: string | undefined, files: Readonly<Record<string, string>> = {}) {
     vi.stubEnv('PATH', dir);
@@ -232,7 +232,7 @@ describe.skipIf(process.platform === 'win32')('a chart', () => {
     expect([unread, doubts, onWorker({ kind: 'chart', chart: 'shop' })]).toEqual([[], [], [image('web'), image('engine')]]);
   });
 
-  it('bundles a digest-pinned image by its tag, and names the value to clear', async () => {
+  it('has a digest-pinned image bundled by tag, with a warning that names the chart value to clear', async () => {
     const values = { 'values.yaml': `web:\n  image:\n    digest: ${digest}\n` };
     const { images, unread, doubts } = await build(
       await chart(printCommand(deployment('', `${image('web')}@${digest}`)), values),

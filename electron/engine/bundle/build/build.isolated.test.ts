@@ -269,7 +269,7 @@ describe('finding a digest in a checksum file', () => {
     [`${a}  x/runc.arm64\n${b} *x/runc.amd64\n`, 'runc.amd64', b],
     [`${a}  other\n`, 'runc', undefined],
     ['nothing', 'runc', undefined],
-  ])('in %j, the digest of %s is %s', (text, name, hex) => {
+  ])('the file content %j gives for %s the digest %s', (text, name, hex) => {
     expect(findChecksum(text, name)).toBe(hex && `sha256:${hex}`);
   });
 });

@@ -95,13 +95,13 @@ describe('the Keepalived image', () => {
     };
   };
 
-  it.each([403, 404, 410])("uses a package from Debian's snapshots if Debian answers %i", async (status) => {
+  it.each([403, 404, 410])('uses a package from snapshot.debian.org if the Debian mirror answers %i', async (status) => {
     server.files.set(inSnapshot, server.files.get(first) ?? Buffer.alloc(0));
     refuse({ [first]: status });
     expect((await buildImage()).arch).toBe('amd64');
   });
 
-  it('names both addresses if the snapshots fail too', async () => {
+  it('fails with both URLs if snapshot.debian.org fails too', async () => {
     refuse({ [first]: 404, [inSnapshot]: 501 });
     const at = `http://${server.host}`;
     expect(await problemOf(buildImage())).toEqual({

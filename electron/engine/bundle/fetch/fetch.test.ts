@@ -238,7 +238,7 @@ describe('downloading', () => {
   });
 });
 
-describe('mirrors', () => {
+describe('mirror rules', () => {
   it('replace a host or a path prefix; the most specific rule wins', () => {
     const mirrors = ['registry.k8s.io=mirror.example.com:5000/k8s', 'registry.k8s.io/coredns=http://10.0.0.1/dns/'].map(
       readMirror,
@@ -260,7 +260,7 @@ describe('mirrors', () => {
     );
   });
 
-  it.each(['', 'a', '=b', 'a=', 'a=ftp://b', 'a b=c'])('reject the invalid rule %j', (rule) => {
+  it.each(['', 'a', '=b', 'a=', 'a=ftp://b', 'a b=c'])('are rejected if invalid: %j', (rule) => {
     expect(() => readMirror(rule)).toThrow('build.mirror-invalid');
   });
 });

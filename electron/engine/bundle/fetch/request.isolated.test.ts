@@ -43,7 +43,7 @@ const getVia = async (proxy: string, url: string) => await text((await get(new U
 describe.each([
   ['http', () => createHttpServer(echo)],
   ['https', () => createHttpsServer({ cert, key }, echo)],
-])('an %s proxy', (scheme, create) => {
+])('downloading through an %s proxy', (scheme, create) => {
   async function start() {
     const site = await listen(createHttpsServer({ cert, key }, echo));
     const tunnels: string[] = [];
@@ -65,26 +65,26 @@ describe.each([
     expect(tunnels).toEqual(['files.invalid:443', 'files.invalid:8443']);
   });
 
-  it('forwards HTTP', async () => {
+  it('forwards plain HTTP requests', async () => {
     trustAnyCertificate();
     expect(await getVia((await start()).address, 'http://files.invalid/a')).toBe(
       `GET http://files.invalid/a files.invalid Basic ${btoa('ops:100%')}`,
     );
   });
 
-  it('is used for webhooks too', async () => {
+  it('also applies to webhook requests', async () => {
     trustAnyCertificate();
     vi.stubEnv('https_proxy', (await start()).address);
     expect(await text((await post(new URL('https://chat.invalid/hook'), '{}', signal)).body)).toBe('POST /hook chat.invalid');
   });
 
-  it('is named in the error when it refuses the tunnel', async () => {
+  it('names the proxy in the error if it refuses the tunnel', async () => {
     trustAnyCertificate();
     const { host } = await start();
     await expect(getVia(`${scheme}://${host}`, 'https://files.invalid/')).rejects.toThrow(`the proxy ${host} answers 407`);
   });
 
-  it('does not disable certificate verification', async () => {
+  it("still verifies the server's certificate", async () => {
     await expect(getVia((await start()).address, 'https://files.invalid/')).rejects.toThrow(/certificate|CERT/);
   });
 });

@@ -43,7 +43,7 @@ describe.each([
     }
   });
 
-  it('hashes as many blobs in parallel as it has streams', async () => {
+  it('hashes one blob per stream in parallel', async () => {
     const streams = streamsUntil(new AbortController().signal);
     try {
       const pieces = Array.from({ length: streams.width }, (__, i) => [i * 1_000_000, 10_000_000 + i] as const);
@@ -54,7 +54,7 @@ describe.each([
     }
   });
 
-  it('hashes the rest of a file that became shorter', async () => {
+  it('hashes only the remaining bytes of a file that was truncated', async () => {
     const streams = streamsUntil(new AbortController().signal);
     expect(await streams.digestOf([extent(39_999_999, 50_000_000)], ignoreProgress)).toBe(sha256(content.subarray(39_999_999)));
     await streams.end();
@@ -82,7 +82,7 @@ describe.each([
   });
 });
 
-it('starts threads only for large amounts, and never more than there are blobs', async () => {
+it('hashing starts worker threads only for large amounts of data, and never more than there are blobs', async () => {
   const { signal } = new AbortController();
   for (const [blobs, total, maxWidth] of [
     [1, 10 ** 9, 1],

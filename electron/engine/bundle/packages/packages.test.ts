@@ -112,7 +112,7 @@ async function publishRpms(change = (xml: string) => xml, times = '', app: Buffe
   server.files.set('/x86_64/repodata/repomd.xml.asc', Buffer.from(String(signature)));
 }
 
-describe('packages', () => {
+describe('OS packages', () => {
   it('from a deb repository include their dependencies', async () => {
     await publishDebs();
     const parts = await provide(debs());
@@ -186,7 +186,7 @@ describe('packages', () => {
   it.each([
     ['2026-09-07', []],
     ['2025-01-07', ['build.repository-untrusted']],
-  ])('of an end-of-life release whose index expired on %s cause the problems %j', async (until, codes) => {
+  ])('from an end-of-life release whose index expired on %s report the problem codes %j', async (until, codes) => {
     await publishDebs(undefined, `Codename: bullseye-security\nValid-Until: ${new Date(until).toUTCString()}\n`);
     for (const [path, file] of server.files) server.files.set(path.replace('stable', 'bullseye-security'), file);
     const url = `http://${server.host}/debian`;

@@ -57,7 +57,7 @@ it("stores trusted keys in the user's configuration directory", () => {
   expect(trustedKeysFile({ XDG_CONFIG_HOME: '/home/ops/etc' })).toBe('/home/ops/etc/barque/trusted-keys');
 });
 
-it('waives the signature only for a practice bundle on a practice cluster', async () => {
+it('waives the signature check only for a simulated (practice) bundle on a simulated cluster', async () => {
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(dir, 'list'));
   const part = (version: string) =>
     ({

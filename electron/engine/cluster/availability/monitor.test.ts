@@ -141,7 +141,7 @@ function startTestMonitor(probe: Probe, dialFor: (host: string) => Dial): Monito
 }
 const until = (condition: () => boolean) => vi.waitUntil(condition, { timeout: 30_000, interval: 5 });
 
-it('the monitor switches to another node before a disruptive step, and counts refused connections as an outage', async () => {
+it('the availability monitor moves to another node before a disruptive step, and counts refused connections as an outage', async () => {
   const server = createServer((socket) => socket.on('error', () => undefined));
   const senders: string[] = [];
   const monitor = startTestMonitor({ id: 'service', kind: 'tcp', ...(await listen(server)) }, (host) => {
@@ -156,7 +156,7 @@ it('the monitor switches to another node before a disruptive step, and counts re
   await until(() => monitor.results()[0]?.outages.length === 1);
 });
 
-it('the monitor records no samples if all nodes refuse port forwarding', async () => {
+it('the availability monitor records no samples if all nodes refuse port forwarding', async () => {
   let tries = 0;
   const refusing: Dial = () => {
     tries++;

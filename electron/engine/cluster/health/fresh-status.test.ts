@@ -23,7 +23,7 @@ describe('node readiness', () => {
     ['a recent Lease heartbeat alone', [900, 1003], true],
     ['heartbeats in the future, after the clock was set back', [5000, 5010], false],
     ['no heartbeat', [], false],
-  ])('with %s (%j), hasReported returns %s', (_, heartbeats, expected) => {
+  ])('hasReported, given %s (%j), returns %s', (_, heartbeats, expected) => {
     expect(hasReported({ started: 1000, now: 1020, heartbeats })).toBe(expected);
   });
 

@@ -133,7 +133,7 @@ describe("Keepalived's check script", () => {
     await eventually(async () => expect(await passes()).toBe(true));
   });
 
-  test('records the revision of the configuration that calls it', async () => {
+  test('records which revision of the Keepalived configuration called it', async () => {
     await passes('abc');
     expect(await read('revision')).toBe('abc\n');
     await passes('def');
@@ -148,7 +148,7 @@ describe("Keepalived's check script", () => {
     ['soon\n', 'not a number', true],
     ['', 'empty', true],
     ['1001; exit 1\n', 'followed by a command', true],
-  ])('with the VIP release marker %j, whose expiry is %s, returns %s', async (marker, _, result) => {
+  ])('given the VIP release file %j, whose expiry is %s, passes: %s', async (marker, _, result) => {
     await respond('api', '200');
     await writeFile(join(dir, 'aside'), marker);
     expect(await passes()).toBe(result);

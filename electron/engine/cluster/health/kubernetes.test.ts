@@ -28,7 +28,7 @@ test('a pod on a node that is unreachable is not waited for', async () => {
   expect(await waitTargets({ a: 'one Running False w1\ntwo Running False m1\n' }, ['w1'])).toEqual(['pod two -n a']);
 });
 
-test('kubectl wait is skipped in a namespace without pods', async () => {
+test('`kubectl wait` is skipped in a namespace without pods', async () => {
   expect(await waitTargets({ a: '' })).toEqual([]);
 });
 
@@ -38,7 +38,7 @@ test.each([
   ['a w1 \n', []],
   ['a w1 \nb w1 2026-01-31T09:30:00Z\nc  \n', []],
   ['a w1 \n--all w1 \n', []],
-])('to spread the DNS pods %j over nodes, deletes %j', async (output, expected) => {
+])('given the DNS pods %j, deletes %j to spread them over nodes', async (output, expected) => {
   const node = new MemoryNode();
   const deleted: string[] = [];
   node.run = (argv) => {

@@ -50,7 +50,7 @@ describe('releasing the VIP from a master', () => {
     });
   });
 
-  test("writes a marker that expires by the host's clock, and passes once the VIP has moved", async () => {
+  test("writes a release file that expires by the host's clock, and succeeds once the VIP has moved", async () => {
     expect(await runProbe(healthCheck)).toEqual(['still-held: 10.0.0.5']);
     expect(node.text(healthCheck.until)).toBe('1600\n');
     holdsVip = false;
@@ -59,12 +59,12 @@ describe('releasing the VIP from a master', () => {
     expect(node.text(healthCheck.until)).toBe('1601\n');
   });
 
-  test('also writes the marker that the check script of earlier versions reads', async () => {
+  test("also writes the release file that earlier versions of Keepalived's check script read", async () => {
     await runProbe(healthCheck);
     expect(node.text(healthCheck.marker)).toBe('');
   });
 
-  test("writes no marker if the host's clock cannot be read", async () => {
+  test("writes no release file if the host's clock cannot be read", async () => {
     for (clock of ['', 'x\n', '1000 2\n', '-5\n', '9'.repeat(30)]) expect(await runProbe(healthCheck)).toEqual(['no-clock: ']);
     expect(node.files.size).toBe(0);
   });

@@ -76,7 +76,7 @@ test('runs NGINX only while the master holds the VIP', async () => {
   expect(await runScript([false, '1 2'], [true, '1 2'], [false, '1 2'], [false, '1'])).toEqual(['', '+11 +12', '-11 -12', '']);
 });
 
-test('records the revision of the master list even without the VIP', async () => {
+test('records the revision of its backend list even on a master without the VIP', async () => {
   await runScript([false, '']);
   expect(await readFile(join(dir, 'nginx-revision'), 'utf8')).toBe(`${revision}\n`);
 });

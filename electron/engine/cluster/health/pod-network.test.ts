@@ -21,7 +21,7 @@ async function runCheck(namespaces: { readonly status: number; readonly output: 
   return { unmet, deleted, used: /namespace: (.*)/.exec(node.text(`${layout.manifests}/proof.yaml`) ?? '')?.[1] };
 }
 
-test('uses a new namespace without waiting for those of earlier checks, and deletes them all afterwards', async () => {
+test('the pod network test uses a new namespace without waiting for earlier ones, and deletes them all afterwards', async () => {
   const output = ['barque-proof', 'barque-proof-2', 'barque-proofs', 'default'].map((name) => `namespace/${name}\n`).join('');
   expect(await runCheck({ status: 0, output })).toEqual({
     unmet: [],
@@ -30,6 +30,6 @@ test('uses a new namespace without waiting for those of earlier checks, and dele
   });
 });
 
-test('creates no pod if the namespaces cannot be listed', async () => {
+test('the pod network test creates no pod if the namespaces cannot be listed', async () => {
   expect(await runCheck({ status: 1, output: '' })).toEqual({ unmet: ['api-silent: '], used: undefined, deleted: [] });
 });

@@ -60,7 +60,7 @@ describe('the certificates and keys of a cluster', () => {
     expect(await workspace.vault.get(authority.key)).toContain('PRIVATE KEY');
   });
 
-  test("do not include the operator's secrets in the same vault", async () => {
+  test("do not include the operator's passwords and SSH keys, which share the vault", async () => {
     await workspace.vault.set('ssh', 'a password');
     await ensure();
     expect(Object.keys((await loadClusterPki(workspace))?.secrets ?? {})).not.toContain('ssh');

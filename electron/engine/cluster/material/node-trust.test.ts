@@ -7,7 +7,7 @@ import { ensureNodeTrust } from './node-trust.ts';
 import { FileVault } from '../../secrets/file-vault.ts';
 import { newKeyPair } from '../../ssh/ssh-key-pair.ts';
 
-test("the nodes' SSH keys are generated once, stored only in the vault, and only with mutualTrust", async () => {
+test('SSH keys for node-to-node login are generated only with mutualTrust, once, and stored only in the vault', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'barque-trust-'));
   try {
     const vault = new FileVault(join(dir, 'vault.json'));

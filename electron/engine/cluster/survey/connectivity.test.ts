@@ -47,7 +47,7 @@ test("no test packet is sent to an existing node's Keepalived or tunnel port", a
   expect(missed('m2')).toEqual(['UDP 8472 m1 listens', 'VRRP m1 listens']);
 });
 
-test('a missing VRRP reply from a host that runs another Keepalived is not a failure', async () => {
+test('a failed VRRP test is not reported as blocked if the target already runs another Keepalived', async () => {
   const { missed } = await runCheck(buildAllFacts(spec), {
     m1: ['vrrp::10.0.0.12 failed'],
     m2: ['listens vrrp\nvrrp::10.0.0.11 failed'],

@@ -4,7 +4,7 @@ import { isPlainUser, renderTransferList, renderKnownHosts, renderSshConfig } fr
 
 const hop = { user: 'ops', address: '10.0.0.12', port: 2222, hostKeys: [] };
 
-test('the SSH configuration for relaying blobs never prompts, checks the host key strictly and uses a single identity', () => {
+test('the SSH configuration for host-to-host blob transfers never prompts, checks the host key strictly and uses a single identity', () => {
   const config = renderSshConfig(hop, '/run/barque/relay.1');
   for (const line of [
     'HostName 10.0.0.12',
@@ -31,11 +31,11 @@ test.each([
   ['%u', false],
   ['a,user=root', false],
   ['-oProxyCommand=x', false],
-])('allows the SSH user %s for relaying blobs: %s', (user, isAllowed) => {
+])('accepts the SSH user name %s for host-to-host blob transfers: %s', (user, isAllowed) => {
   expect(isPlainUser(user)).toBe(isAllowed);
 });
 
-test('the transfer list of a relay has one line for each blob', () => {
+test('the list for a host-to-host transfer has one line for each blob', () => {
   const item = { digest: 'sha256:ab', from: 3, size: 9, source: 'wire', shouldStore: true, shouldForward: false } as const;
   expect(renderTransferList([item, { ...item, source: 'store', shouldStore: false, shouldForward: true }])).toBe(
     'ab 3 9 wire take end\nab 3 9 store pass on\n',

@@ -106,7 +106,7 @@ test('every host receives its missing blobs, and the operator’s machine upload
   expect(hosts.requestLog.filter((what) => what.endsWith(' relays'))).toEqual(['m1 relays', 'm2 relays', 'w1 relays']);
 });
 
-test('the relay chain is reordered to avoid a failed connection between two hosts', async () => {
+test('the chain of host-to-host transfers is reordered to avoid a failed connection', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1'], { m1: [[20, 'Connection refused']], m2: [[22, '']], w1: [[22, '']] });
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });
   for (const host of ['m1', 'm2', 'w1']) expect(await supply.waitForBlobs(host, [blobA], signal)).toEqual({ from: 'store' });
@@ -131,7 +131,7 @@ test('falls back to a direct upload for a host whose relay failed, with the reas
   await supply.close();
 });
 
-test('an unreachable host is left out of the relay chain, and receives its blobs from another host after reconnecting', async () => {
+test('an unreachable host is left out of the transfer chain, and receives its blobs from another host after reconnecting', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1']);
   hosts.unreachable.add('m2');
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });

@@ -85,7 +85,7 @@ function setUpDrill({ outageMs = 1000, healsAfterMs = 15_000, holders = heldBySu
 }
 const failureWith = (code: string) => ({ problems: [{ code }] });
 
-test("injects the fault on the VIP's holder between two health checks, and passes after a short outage", async () => {
+test('a failover drill injects the fault on the VIP holder between two health checks, and passes after a short outage', async () => {
   const { inject, verdict, log, results } = setUpDrill();
   await inject();
   expect(log).toEqual(['healthy', 'frozen on d2', 'healthy']);
@@ -94,7 +94,7 @@ test("injects the fault on the VIP's holder between two health checks, and passe
   expect(verdict().outcome).toBe('success');
 });
 
-test('continues after an outage over budget, and fails the drill at the end', async () => {
+test('a failover drill continues after an outage that exceeds the downtime budget, and fails at the end', async () => {
   const { inject, verdict } = setUpDrill({ outageMs: 12_000 });
   await inject();
   expect(verdict()).toMatchObject({ outcome: 'failed', ...failureWith('drill.over-budget') });

@@ -23,7 +23,7 @@ async function rotateVip(deaf?: string) {
   return { released, split };
 }
 
-test('moves the VIP to the untested master, and detects a split brain if a peer misses its adverts', async () => {
+test('a failover drill moves the VIP to the untested master, and detects a split brain if a peer misses its VRRP adverts', async () => {
   expect(await rotateVip()).toEqual({ released: ['m1', 'm2'], split: undefined });
   expect((await rotateVip('m2')).split).toEqual(['m2', 'm3']);
 });

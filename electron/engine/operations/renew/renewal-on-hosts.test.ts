@@ -195,7 +195,7 @@ function expectRenewed(masters: Masters): void {
   }
 }
 
-describe('a renewal on three masters', () => {
+describe('a certificate renewal on three masters', () => {
   let masters: Masters;
   beforeEach(() => {
     masters = new Masters();

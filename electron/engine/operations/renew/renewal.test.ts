@@ -87,7 +87,7 @@ describe('renewed certificates', () => {
   });
 });
 
-describe('the renewal record', () => {
+describe('the record of an unfinished certificate renewal', () => {
   let dir = '';
   beforeEach(async () => {
     dir = await mkdtemp(join(tmpdir(), 'barque-renewal-'));

@@ -5,7 +5,7 @@ import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 let practice: Practice;
 afterEach(() => practice.close());
 
-test('an unfinished renewal blocks apply, but not a new cluster on the same hosts', async () => {
+test('an unfinished certificate renewal blocks apply, but not a new cluster on the same hosts', async () => {
   practice = await startPractice(1, 0, 1000, 'memory');
   const { dir } = practice.workspace;
   expect((await practice.deploy()).result.problems).toEqual([]);

@@ -142,7 +142,7 @@ describe('a repair', () => {
     expect((await health()).findings.map(({ problem }) => problem.code)).toEqual(['health.backups-off', 'health.renewal-off']);
   });
 
-  it('reports what needs the bundle, and repairs the rest without it', async () => {
+  it('reports what cannot be repaired without the bundle, and repairs the rest', async () => {
     const { operate, on } = await setUpCluster();
     on(w1).removeFile(`${layout.bin}/runc`);
     on(w1).disableUnit(layout.containerdUnit);
@@ -199,7 +199,7 @@ describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (
   });
 });
 
-describe('a manual edit', () => {
+describe('a manual edit of a managed file', () => {
   async function setUpEditedCluster() {
     const testCluster = await setUpCluster();
     const before = testCluster.on(w1).readFile(layout.kubeletConfig) ?? '';
@@ -266,7 +266,7 @@ describe('a manual edit', () => {
   });
 });
 
-describe('a reboot is refused for a host that would not come back', () => {
+describe('a host that would not rejoin the cluster after a reboot', () => {
   const reboot = { operation: 'reboot', ordered: '20270101-000000', nodes: [w1] } satisfies AnyRequest;
   type HostControl = ReturnType<Practice['onHost']>;
   it.each([
@@ -277,7 +277,7 @@ describe('a reboot is refused for a host that would not come back', () => {
     ],
     ['health.sysctl-overridden', (host: HostControl) => host.writeFile('/etc/sysctl.conf', 'net.ipv4.ip_forward = 0\n')],
     ['drift.unit-disabled', (host: HostControl) => host.disableUnit(layout.containerdUnit)],
-  ])('%s', async (code, injectFault) => {
+  ])('is refused a reboot with %s, and can be repaired', async (code, injectFault) => {
     const { refusal, operate, on } = await setUpCluster();
     injectFault(on(w1));
     expect(await refusal(reboot)).toEqual([`${w1} ${code}`]);
@@ -285,7 +285,7 @@ describe('a reboot is refused for a host that would not come back', () => {
   });
 });
 
-describe('the health check reports the host and the cause of', () => {
+describe('the health check', () => {
   type TestCluster = Awaited<ReturnType<typeof setUpCluster>>;
   it.each<[string, (testCluster: TestCluster) => unknown, string, object, string]>([
     ['a cordoned node', ({ kubectl }) => kubectl('cordon', w1), 'health.node-cordoned', { node: w1 }, 'healthy'],
@@ -313,7 +313,7 @@ describe('the health check reports the host and the cause of', () => {
       { flags: ['--register-schedulable'] },
       'at-risk',
     ],
-  ])('%s', async (_, injectFault, code, params, verdict) => {
+  ])('reports the host and the cause of %s', async (_, injectFault, code, params, verdict) => {
     const testCluster = await setUpCluster();
     await injectFault(testCluster);
     const health = await testCluster.health();
@@ -324,13 +324,16 @@ describe('the health check reports the host and the cause of', () => {
   it.each([
     ['wrong-password', 'login'],
     ['host-key-changed', 'host-key'],
-  ] as const)('%s, and reports the Ready node as unknown rather than lost or healthy', async (fault, reason) => {
-    const { practice, health } = await setUpCluster({ transport: 'SSH' });
-    practice.hosts.injectFault(w1, fault);
-    const report = await health();
-    expect(listFaults(report).map(({ problem }) => problem)).toEqual([
-      { code: 'health.login-refused', host: w1, params: { reason } },
-    ]);
-    expect(report).toMatchObject({ verdict: 'unknown', works: 'unknown', tolerates: 1 });
-  });
+  ] as const)(
+    'reports the SSH fault %s, and shows the Ready node as unknown rather than lost or healthy',
+    async (fault, reason) => {
+      const { practice, health } = await setUpCluster({ transport: 'SSH' });
+      practice.hosts.injectFault(w1, fault);
+      const report = await health();
+      expect(listFaults(report).map(({ problem }) => problem)).toEqual([
+        { code: 'health.login-refused', host: w1, params: { reason } },
+      ]);
+      expect(report).toMatchObject({ verdict: 'unknown', works: 'unknown', tolerates: 1 });
+    },
+  );
 });

@@ -90,7 +90,7 @@ const refusal = (work: () => unknown) => {
   }
 };
 
-describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) => {
+describe.each(['en', 'zh'] as const)('the customer acceptance document (%s)', (language) => {
   const text = extractText(deliveryDocument(report, language));
   test('lists the deployment record, assets, test results, expiry dates and accepted findings, and has places for signatures', () => {
     for (const expected of [
@@ -120,13 +120,13 @@ describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) =>
       /Customer:|客户：/,
     );
   });
-  test('has no template tag left, and escapes user input', () => {
+  test('has no unfilled placeholder, and escapes user input', () => {
     expect(text.replace('line 2 \ufffd {cluster}', '')).not.toMatch(/[{}]|undefined/);
     expect(text).toContain('line 1\nline 2 \ufffd {cluster}');
   });
 });
 
-test('the delivery document has a date, a topology drawing, page numbers, hardware, owners, open points and evidence', () => {
+test('the acceptance document has a date, a topology diagram, page numbers, hardware, owners, open issues and evidence', () => {
   const content = deliveryDocument(sample, 'en');
   const text = extractText(content);
   for (const expected of [
@@ -148,7 +148,7 @@ test('the delivery document has a date, a topology drawing, page numbers, hardwa
   expect(extractText(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('Open points\nNone.\nRenewal');
 });
 
-test('the delivery document marks a skipped test as not tested, with who skipped it and the consequence', () => {
+test('the acceptance document marks a skipped test as not tested, with who skipped it and the consequence', () => {
   const [runStarted, stepStarted, , runFinished] = events;
   if (!runStarted || !stepStarted || !runFinished) throw new Error('there are four events');
   const id = 'nodes-ready/m1';
@@ -182,7 +182,7 @@ test.each([
   expect(extractText(deliveryDocument(report, language))).toContain(passedLabel);
 });
 
-test('a custom template replaces the built-in one; unknown tags stay empty', () => {
+test('a custom Word template replaces the built-in one; unknown placeholders stay empty', () => {
   const content = wordPackage([paragraph('{cluster}: {#nodes}{name} {/nodes}{whatever}')]);
   expect(
     extractText(deliveryDocument(report, 'en', { name: 'own.docx', content }))
@@ -208,7 +208,7 @@ const failing: Report = {
   },
 };
 
-test('an unhealthy cluster is flagged on the cover, its findings are open points, and earlier test passes are marked unconfirmed', () => {
+test('an unhealthy cluster is flagged on the cover page, its findings are open issues, and earlier test passes are marked unconfirmed', () => {
   const text = extractText(deliveryDocument(failing, 'en'));
   expect(text).toMatch(/Health check at 2026-01-04 04:00: unhealthy\.[^]*Nodes Ready: 0 of 1\.[^]*\nThe cluster\n/);
   expect(text).toMatch(/Open points\nSeverity[^]*critical\nm1\n.*\{cluster\}/);
@@ -216,13 +216,13 @@ test('an unhealthy cluster is flagged on the cover, its findings are open points
   expect(text).not.toContain('None.');
 });
 
-test('a template without health tags gets the health result on top, and the findings among the open points', () => {
+test('a Word template without health placeholders gets the health result on top, and the findings among the open issues', () => {
   const content = wordPackage([paragraph('Ours'), paragraph('{#accepted}{host}: {by}{/accepted}{^accepted}None{/accepted}')]);
   const text = extractText(deliveryDocument(failing, 'en', { name: 'own.docx', content })).trim();
   expect(text).toMatch(/^Health check at .*: unhealthy\.[^]*\nOurs\nm1: not accepted$/);
 });
 
-test('a template with its own health tag shows the result once, even if Word has split the tag', () => {
+test('a Word template with a health placeholder shows the result once, even if Word has split the placeholder', () => {
   const content = wordPackage([paragraph('Ours'), '<w:p><w:r><w:t>{hea</w:t></w:r><w:r><w:t>lth}</w:t></w:r></w:p>']);
   const text = extractText(deliveryDocument(failing, 'en', { name: 'own.docx', content })).trim();
   expect(text).toBe('Ours\nHealth check at 2026-01-04 04:00: unhealthy.');
@@ -231,13 +231,13 @@ test('a template with its own health tag shows the result once, even if Word has
 test.each([
   ['a loop that is not closed', wordPackage([paragraph('{#nodes}{name}')]), 'nodes'],
   ['no Word document', Buffer.from('hello'), 'not a Word document'],
-])('%s is reported', (_, content, reason) => {
+])('a Word template is refused with the reason: %s', (_, content, reason) => {
   const problem = refusal(() => deliveryDocument(report, 'en', { name: 'own.docx', content }));
   expect(problem).toMatchObject({ code: 'document.template', params: { path: 'own.docx' } });
   expect(JSON.stringify(problem)).toContain(reason);
 });
 
-test('nothing in a template is executed', () => {
+test('no code in a Word template is executed', () => {
   const content = wordPackage([paragraph('{#never}{health}{/never}{cluster.constructor}{constructor}{__proto__}{1+1}')]);
   expect(extractText(deliveryDocument(report, 'en', { name: 'own.docx', content })).trim()).toBe('');
 });
@@ -246,7 +246,7 @@ test('the built-in Word template is reproducible', () => {
   expect(wordTemplate('delivery', 'zh').equals(wordTemplate('delivery', 'zh'))).toBe(true);
 });
 
-test('the delivery document includes a drill section with timelines only if a drill was run', () => {
+test('the acceptance document includes a failover drill section with timelines only if a drill was run', () => {
   const documentXml = (runs: Report['runs']) =>
     new PizZip(deliveryDocument({ ...report, runs }, 'zh')).file('word/document.xml')?.asText() ?? '';
   expect(documentXml(report.runs)).not.toContain('故障切换测试');

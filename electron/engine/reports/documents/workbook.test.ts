@@ -20,7 +20,7 @@ const refusal = async (content: Uint8Array): Promise<unknown> => {
   }
 };
 
-test.each(['en', 'zh'] as const)("the import recognises the template's columns (%s)", async (language) => {
+test.each(['en', 'zh'] as const)('the node import recognises the columns of the Excel template (%s)', async (language) => {
   const { content } = await nodeTemplate(language);
   expect((await readWorkbook(content, signal))[0]?.rows[0]?.map(findColumn)).toEqual(columns);
   expect(columns.map((column) => findColumn(columnTitle(column, language)))).toEqual(columns);
@@ -98,7 +98,7 @@ test('merged cells apply to every host row that they span', async () => {
   ]);
 });
 
-test('tables become a workbook in which no text is a formula', async () => {
+test('exports tables as an Excel workbook in which no text becomes a formula', async () => {
   const rows = [['=1+1', 4.2], ['+HYPERLINK("http://10.0.0.1")', 0], ['']];
   const content = await buildWorkbook([
     { title: 'Hosts', head: ['Name', 'Offset'], rows },
@@ -155,7 +155,7 @@ test('a damaged workbook is either read or refused', async () => {
   );
 });
 
-test('a sheet prints one page wide', async () => {
+test('an exported sheet prints one page wide', async () => {
   for (const content of [(await nodeTemplate('en')).content, await buildWorkbook([{ title: 'a', head: ['b'], rows: [[1]] }])])
     expect(new PizZip(content).file('xl/worksheets/sheet1.xml')?.asText()).toMatch(
       /fitToPage="1".*<\/sheetData>.*fitToWidth="1" fitToHeight="0"/s,

@@ -29,7 +29,7 @@ test('writes a master’s etcd certificates as .pem files, with keys readable on
   expect(modeOf('etcd')).toBe('700');
 });
 
-test('gives all masters the same CA', () => {
+test('the export gives all masters the same CA', () => {
   const caOf = (master: string) => readFileSync(join(written, `hosts/${master}/etc/kubernetes/pki/ca.key`), 'utf8');
   expect(caOf('master03')).toBe(caOf('master01'));
 });

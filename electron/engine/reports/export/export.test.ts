@@ -113,7 +113,7 @@ describe('an export', () => {
     for (const [name, content] of files) expect(content, name).not.toContain('a password');
   });
 
-  test('with keys has exactly the files that the plan’s script refers to', async () => {
+  test('with keys has exactly the files that the generated shell script refers to', async () => {
     const files = await unzip((await runExport({ keys: true })).path);
     const { certificates, secrets } = (await loadClusterPki(workspace)) ?? {};
     const stored = Object.entries({ ...certificates, ...secrets }).map(([name, content]) => [`values/${name}`, content]);
@@ -205,7 +205,7 @@ describe('an export', () => {
   });
 });
 
-describe('the handover summary', () => {
+describe('the summary of an export', () => {
   test('lists the node IPs, not the SSH addresses', async () => {
     const [first, ...rest] = spec.nodes;
     if (first === undefined) throw new Error('the example has nodes');

@@ -109,7 +109,7 @@ const ed25519Key = (): string =>
     .export({ type: 'pkcs8', format: 'pem' })
     .toString();
 
-describe('names, as OpenSSL reads them', () => {
+describe('certificate names, as OpenSSL reads them', () => {
   let authority: Authority;
   beforeAll(async () => {
     authority = await createAuthority({ commonName: 'kubernetes', validity, algorithm: 'ecdsa-p256' });

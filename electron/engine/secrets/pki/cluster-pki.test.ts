@@ -153,7 +153,7 @@ describe('a damaged CA is reported and never replaced', () => {
     expect(await problemOf(gone)).toEqual(['pki.authority-unusable', `${name}.crt`, 'incomplete']);
   });
 
-  test('but a missing etcd CA key, as in a recovered workspace, is tolerated until it has to sign', async () => {
+  test('except that a missing etcd CA key is tolerated until a certificate must be signed', async () => {
     const keyless = { ...pki, secrets: without(pki.secrets, 'pki.etcd-ca.key') };
     expect(changes(keyless, await ensurePki(keyless, wanted, now))).toEqual([]);
     const missingLeaf = { ...keyless, certificates: without(pki.certificates, 'pki.etcd.client.crt') };
@@ -181,6 +181,6 @@ describe('a damaged CA is reported and never replaced', () => {
   });
 });
 
-test('a cancelled run creates nothing', async () => {
+test('a cancelled PKI generation creates nothing', async () => {
   await expect(ensurePki(undefined, wanted, now, AbortSignal.abort())).rejects.toThrow('aborted');
 });

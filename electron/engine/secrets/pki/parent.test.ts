@@ -64,7 +64,7 @@ describe("a CA that the company's CA signed", () => {
     expect(isCurrent(leaf, short, member, after(101))).toBe(false);
   });
 
-  test('has a self-signed version that validates the same leaf certificates and does not name the company', async () => {
+  test('has a self-signed copy that validates the same leaf certificates and does not name the company', async () => {
     const selfSignedCopy = selfSigned(clusterCa);
     const leaf = await issue(clusterCa, member, now, 'ecdsa-p256');
     expect(isCurrent(leaf, { certificate: selfSignedCopy }, member, now)).toBe(true);
@@ -121,7 +121,7 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
     );
   });
 
-  test('certificates of the company itself are not accepted by the cluster, not even for system:masters', () => {
+  test("rejects the company's own client certificates against the cluster CA, even for system:masters", () => {
     for (const anchor of [intermediate.certificate, selfSigned(intermediate)])
       expect(accepts(impostor, '-partial_chain', '-CAfile', file('anchor.crt', anchor))).toBe(false);
     expect(accepts(impostor, '-CAfile', file('root.crt', root.certificate))).toBe(true);
@@ -134,7 +134,7 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
     expect(accepts(thirdLeaf, '-CAfile', file('root.crt', root.certificate), '-untrusted', both)).toBe(false);
   });
 
-  test('an encrypted key can be read only with its passphrase', async () => {
+  test('reads an encrypted key only with its passphrase', async () => {
     const encrypted = createPrivateKey(root.key)
       .export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'open sesame' })
       .toString();

@@ -60,8 +60,8 @@ const readStatus = async (members: Members, name: string) => {
 const listMembers = async (members: Members, name: string) =>
   list.parse(parseExactJson((await members.etcdctl(name, 'member', 'list', '-w', 'json')).output)).members;
 
-describe('members that bootstrap an etcd cluster', () => {
-  it('wait for quorum, and then belong to the same etcd', async () => {
+describe('simulated members that bootstrap an etcd cluster', () => {
+  it('wait for quorum, and then share one cluster ID', async () => {
     const members = new Members(3);
     await members.start('m1');
     expect([members.unitState('m1'), findEtcdKey(members, 'm1')]).toEqual(['activating', undefined]);
@@ -100,7 +100,7 @@ describe('members that bootstrap an etcd cluster', () => {
   });
 });
 
-describe('members that restart', () => {
+describe('simulated etcd members that restart', () => {
   it('use the identity in their data directory, whatever their settings are', async () => {
     const members = await startThreeMembers();
     const before = [findEtcdKey(members, 'm1'), (await readStatus(members, 'm1')).Status.header];
@@ -116,7 +116,7 @@ describe('members that restart', () => {
     expect(header.revision).toBe(2);
   });
 
-  it('become a different, empty etcd with the same ids if all of them get other data directories', async () => {
+  it('form a new, empty cluster with the same IDs if all of them get new data directories', async () => {
     const members = await startThreeMembers();
     write(members, 'm1');
     const [before, { header }] = [findEtcdKey(members, 'm1'), (await readStatus(members, 'm1')).Status];
@@ -188,7 +188,7 @@ describe('members that restart', () => {
   });
 });
 
-describe('an etcd cluster without quorum', () => {
+describe('a simulated etcd cluster without quorum', () => {
   it('serves only the status of a member, and is unchanged when quorum returns', async () => {
     const members = await startThreeMembers();
     const before = findEtcdKey(members, 'm1');
@@ -239,7 +239,7 @@ async function startWithLearner(): Promise<Members> {
   return members;
 }
 
-describe('a member that joins', () => {
+describe('a simulated etcd member that joins', () => {
   it('must be added first, and is a learner until it is promoted', async () => {
     const members = new Members(4);
     const three = ['m1', 'm2', 'm3'];

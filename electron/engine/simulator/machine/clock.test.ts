@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fastClock } from './clock.ts';
 
-it('never waits for less than the requested time, however short', async () => {
+it('the simulated clock never waits for less than the requested time, however short', async () => {
   const clock = fastClock(1000);
   const { signal } = new AbortController();
   for (const ms of [0, 1, 400, 1_800, 2_700])

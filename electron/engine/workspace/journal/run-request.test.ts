@@ -56,7 +56,7 @@ const earlierIntent = (more: object) =>
     { mode: 0o600 },
   );
 
-describe('the run that can be resumed', () => {
+describe('the resumable run', () => {
   it('does not exist before the first run', async () => {
     expect(await latestRequest(workspace)).toBeUndefined();
   });
@@ -69,7 +69,7 @@ describe('the run that can be resumed', () => {
     expect(await latestRequest(workspace)).toEqual(deployment('command-line'));
   });
 
-  it('is never a verification', async () => {
+  it('is never a `barque verify` run', async () => {
     await addRun(deployment('built'), 'success');
     await addRun({ ...common, operation: 'verify', spec: 'looked at', bundle: '/b', accepted: [] }, 'failed');
     expect(await latestRequest(workspace)).toEqual(deployment('built'));

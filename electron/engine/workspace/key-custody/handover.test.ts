@@ -44,7 +44,7 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 const handOver = (passphrase = 'their words') => handOverVault(workspace, { to: copy, passphrase, by }, signal, { cost });
 
-describe('a handover of a workspace', () => {
+describe('handing a workspace over to another operator', () => {
   test('copies the cluster’s keys, under the new passphrase, and the certificates, but none of the operator’s secrets', async () => {
     const { record } = await handOver();
     const copied = await openWorkspace(copy, { cost });

@@ -40,7 +40,7 @@ test('a removed master gets no HAProxy connections, although it is still a Keepa
   expect(configuration).toEqual(balancerConfiguration(settings, cluster.masters, cluster.first));
 });
 
-test('a changed list of masters changes the revision, which the health page shows', () => {
+test("a changed list of masters changes the configuration revision that HAProxy's health page shows", () => {
   const { text, revision } = balancerConfiguration(settings, cluster.masters, cluster.first);
   expect(balancerConfiguration(settings, cluster.masters.slice(1), cluster.first).revision).not.toBe(revision);
   expect(text).toContain(`string "${revision} up"`);

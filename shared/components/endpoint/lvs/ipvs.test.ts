@@ -12,14 +12,14 @@ FWM  00000001 rr
   -> C0A801FF:0000      Route   1      0          0         
 `;
 
-test('each virtual service has its own real servers', () => {
+test('parses the real servers of each virtual service from the IPVS table', () => {
   const services = parseIpvsServices(table);
   expect(services.get(ipvsName({ address: '10.77.0.5', port: 6443 }))).toEqual(['10.77.0.13', '10.77.0.11']);
   expect(services.get(ipvsName({ address: '10.77.0.5', port: 80 }))).toEqual([]);
   expect(services.get('FWM  00000001')).toEqual(['192.168.1.255']);
 });
 
-test('a truncated table never yields a wrong server', () => {
+test('a truncated IPVS table never yields a wrong real server', () => {
   const all = [...parseIpvsServices(table).values()].flat();
   for (let length = 0; length < table.length; length++)
     expect(all).toEqual(expect.arrayContaining([...parseIpvsServices(table.slice(0, length)).values()].flat()));

@@ -56,11 +56,11 @@ describe('the plan for a new cluster with LVS', () => {
     );
   });
 
-  test('inventories a director before anything is transferred to it', () => {
+  test("records a director's existing files before anything is transferred to it", () => {
     expect(onDirectors(steps)[0]?.resources.map(({ kind }) => kind)).toEqual(['inventory', 'file', 'noted']);
   });
 
-  test('writes the director files of the golden file', async () => {
+  test('writes LVS configuration and firewall rules on a director that match director.golden', async () => {
     const files = onDirectors(steps)[2]?.resources.flatMap((one) =>
       one.kind === 'file' && /lvs|rules/.test(one.path) && typeof one.content === 'string'
         ? [`# ${one.path}\n${one.content}`]
@@ -154,7 +154,7 @@ describe('the plan for an existing cluster with LVS', () => {
     ['running m1,m3', [runningDirector(3), runningDirector(4, [11, 13])], false],
     ['stopped ', [runningDirector(3), newDirector(4)], false],
     ['unknown ', [runningDirector(3)], false],
-  ])('reports the state and pool of a director as "%s"', (expected, directors, healthy) => {
+  ])('reports a director\'s state and backend pool as "%s"', (expected, directors, healthy) => {
     const spec = lvsSpec(3, 4);
     const unreached = problem('ssh.connection-lost', { address: '10.0.0.4', reason: 'closed' }, { host: 'lvs-10-0-0-4' });
     const status = buildStatusWithHealth(spec, {

@@ -91,7 +91,7 @@ describe('a change of control plane settings', () => {
     expect(files(planFor(['etcd.extraSans']))).toEqual(['server.key', 'server.crt', 'peer.key', 'peer.crt']);
   });
 
-  test('enables port sharing on the API servers before a balancer listens on their port', () => {
+  test('enables port sharing on the API servers before a load balancer listens on their port', () => {
     const plan = planFor(['endpoint.balancer']);
     expect(stepOf(plan, 'change-endpoint/m1').needs).toEqual(expect.arrayContaining(['take-part/m1', 'take-part/m3']));
     expect(stepOf(plan, 'change-control-plane/m1').resources.find(({ kind }) => kind === 'static-pods')).toMatchObject({

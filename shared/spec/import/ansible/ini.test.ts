@@ -214,9 +214,12 @@ ansible_become_password="a # b"
   ]);
 });
 
-test.each(['host_name', 'nodename', 'k8s_hostname'])('a host that is listed by its address is named by %s', (variable) => {
-  expect(summarizeImport(`[masters]\n10.0.0.11 ${variable}=red\n[workers]\n10.0.0.21 ${variable}=blue\n`).slice(1, 3)).toEqual([
-    expect.stringMatching(/^red master address=10.0.0.11/),
-    expect.stringMatching(/^blue worker address=10.0.0.21/),
-  ]);
-});
+test.each(['host_name', 'nodename', 'k8s_hostname'])(
+  'a host that is listed by its address takes its name from the variable %s',
+  (variable) => {
+    expect(summarizeImport(`[masters]\n10.0.0.11 ${variable}=red\n[workers]\n10.0.0.21 ${variable}=blue\n`).slice(1, 3)).toEqual([
+      expect.stringMatching(/^red master address=10.0.0.11/),
+      expect.stringMatching(/^blue worker address=10.0.0.21/),
+    ]);
+  },
+);

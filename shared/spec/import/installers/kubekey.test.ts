@@ -134,7 +134,7 @@ test.each([
   ['indented', rows('  ')],
   ['below their key', `  hosts:\n${rows('  ')}`],
   ['below spec', `spec:\n  hosts:\n${rows('  ')}`],
-])('the rows of hosts are read %s', (_, text) => {
+])('reads a pasted KubeKey host list %s', (_, text) => {
   expect(summarizeImport(text).slice(0, 3)).toEqual([
     'kubekey',
     'k8s-master1 master address=172.16.0.2',
@@ -142,7 +142,7 @@ test.each([
   ]);
 });
 
-test('pasted groups decide the roles of pasted rows', () => {
+test('pasted KubeKey role groups set the roles of pasted hosts', () => {
   const text = `hosts:\n${rows('')}roleGroups: { control-plane: [db], worker: [k8s-master1] }\n`;
   expect(summarizeImport(text).slice(1, 3)).toEqual([
     expect.stringMatching(/^k8s-master1 worker/),

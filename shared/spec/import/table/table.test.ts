@@ -216,7 +216,7 @@ describe('a table without a header', () => {
     expect(imported.nodes[0]?.address).toBe('10.0.0.11');
   });
 
-  test('does not mistake the size of a host for a login', () => {
+  test("does not mistake a host's CPU and memory size for a login", () => {
     expect(summarizeImport('k8s-master1 192.168.1.11 4C8G\n192.168.1.21 k8s-node1 4核 8G 100G')).toEqual([
       'table',
       'k8s-master1 master address=192.168.1.11',
@@ -284,7 +284,7 @@ describe('column headers', () => {
     ['#,Name,IP,Role\n1,m1,10.0.0.11,master', ['m1 master address=10.0.0.11', 'left column #: unused']],
     ['| # | 主机名 | IP |\n|---|---|---|\n| 1 | m1 | 10.0.0.11 |', ['m1 worker address=10.0.0.11', 'left column #: unused']],
     ['# name address role\nm1 10.0.0.11 master', ['m1 master address=10.0.0.11']],
-  ])('are corrected by the content of their columns: %j', (text, expected) => {
+  ])("are reinterpreted if their column's content contradicts them: %j", (text, expected) => {
     expect(summarizeImport(text).slice(1)).toEqual(expected);
   });
 

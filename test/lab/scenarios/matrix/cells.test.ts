@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cells, cellName } from './cells.ts';
 
-test('the matrix covers every pair of values of two settings', () => {
+test("the lab's test matrix covers every pair of values of any two settings", () => {
   const kinds = ['endpoint', 'firewall', 'network', 'etcd', 'version', 'card'] as const;
   const choices = (kind: (typeof kinds)[number]) => new Set(cells.map((cell) => cell[kind]));
   for (const one of kinds)

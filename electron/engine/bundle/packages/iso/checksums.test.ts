@@ -31,7 +31,7 @@ it.each([
 });
 
 it.each([`SHA256  ${upper.slice(0, 50)}...  D:\\kubelet`, `SHA512  ${upper}${upper}  kubelet`, `# ${sum}  kubelet`])(
-  'refuses a file with only `%s`',
+  'refuses a checksum file that contains only `%s`',
   async (text) => {
     await expect(read(Buffer.from(text))).rejects.toMatchObject({ problems: [{ code: 'build.file-unreadable' }] });
   },

@@ -120,7 +120,7 @@ describe('an invalid ISO image', () => {
     expect(await failureReason(withImage(bytes, (image) => image.find('a/b')))).toMatch(reason);
   });
 
-  it('is refused if a continued name refers to itself', async () => {
+  it('is refused if a Rock Ridge name continuation refers to itself', async () => {
     const bytes = isoImage({ [long]: Buffer.from('x') });
     const at = bytes.indexOf('CE\x1c\x01');
     const rest = bytes.readUInt32LE(at + 4) * SECTOR;
