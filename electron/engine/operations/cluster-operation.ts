@@ -84,7 +84,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const { health } = deletedRecord ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);
-  const { observed } = found.initialObservation;
+  const { observed } = found.observation;
   const key = await readEncryptionKey(site, fleet, signal);
   const secretsKey = key === undefined ? undefined : keyFingerprint(key);
   const manifest = needsBundle(request) ? context.bundle.manifest : undefined;

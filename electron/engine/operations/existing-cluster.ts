@@ -16,7 +16,7 @@ import { refuseStaleRecord } from './current-record.ts';
 /** An existing cluster, with the node names from its record. */
 export interface ExistingCluster {
   /** What was observed on the hosts. */
-  readonly initialObservation: Observation;
+  readonly observation: Observation;
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly site: Site;
@@ -69,7 +69,7 @@ export async function findCluster(
     knownState,
   );
   return {
-    initialObservation: observation,
+    observation,
     record,
     state,
     site,

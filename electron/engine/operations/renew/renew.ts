@@ -59,7 +59,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   refuseWipedMasters(state);
   const { record, site, deriveState } = found;
   const now = new Date();
-  refuseWrongClock([...found.initialObservation.facts.values()]);
+  refuseWrongClock([...found.observation.facts.values()]);
   const leaves = renewedLeaves(site, renewal);
   // certificates that were issued with a wrong clock, or have expired since, must be reissued
   const isValid = ({ names }: (typeof leaves)[number]) => {
@@ -137,7 +137,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
 };
 
 /** If any master has an expired certificate, the masters reject each other, so they must all be renewed at once. */
-const chooseStrategy = ({ state, initialObservation: observation }: ExistingCluster): RenewalStrategy =>
+const chooseStrategy = ({ state, observation }: ExistingCluster): RenewalStrategy =>
   state.kind === 'locked-out' || observation.observed.hosts.some(({ expired = [] }) => expired.length > 0)
     ? 'together'
     : 'in-turns';
@@ -157,7 +157,7 @@ export function refuseWrongClock(facts: readonly HostFacts[]): void {
   throw new ProblemError(problem('check.operator-clock', params));
 }
 
-const hasUnresponsiveMaster = ({ record: { nodes }, initialObservation: observation }: ExistingCluster): boolean =>
+const hasUnresponsiveMaster = ({ record: { nodes }, observation }: ExistingCluster): boolean =>
   observation.observed.hosts.some(
     ({ host, api }) => api?.kind === 'silent' && nodes.some(({ name, master, joined }) => name === host && master && joined),
   );

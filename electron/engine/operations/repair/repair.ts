@@ -56,7 +56,7 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   const options = { ...context, spec, fleet, secrets: context.connectOptions.secrets };
   const deployment = await buildRepairDeployment(
     options,
-    buildRepair(options, health, found.initialObservation.facts, request),
+    buildRepair(options, health, found.observation.facts, request),
     signal,
   );
   const changes = listChangingSteps(deployment);
