@@ -26,7 +26,7 @@ test('the workflow tests the oldest Node.js that package.json accepts', () => {
   expect(read('.github/workflows/ci.yml')).toContain(`node-version: '${manifest.engines.node.replace('>=', '')}.0'`);
 });
 
-test('the documents and the launcher name the Electron and the Node.js that the desktop application needs', () => {
+test('the documents and the launcher state the Electron and Node.js versions that the desktop application needs', () => {
   const electron = z
     .object({ engines: z.object({ node: z.string() }) })
     .parse(JSON.parse(read('node_modules/electron/package.json')));

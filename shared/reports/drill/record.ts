@@ -12,10 +12,6 @@ import { drillMessages } from './messages.ts';
 /** The fields of a run that a drill's report needs. */
 export type DrillRun = Pick<RunState, 'run' | 'cluster' | 'status' | 'startedAt' | 'finishedAt' | 'problems' | 'faults'>;
 
-/** The latest drill that measured anything. */
-export const latestDrill = (runs: readonly RunState[]): RunState | undefined =>
-  runs.findLast(({ faults }) => faults !== undefined);
-
 export function drillSummary(
   { status, startedAt = 0, faults = [] }: DrillRun,
   generatedAt: DocumentTime,

@@ -54,11 +54,7 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   throwAll(unknownNodes(found, request.nodes ?? []));
   stage('plan');
   const options = { ...context, spec, fleet, secrets: context.connectOptions.secrets };
-  const deployment = await buildRepairDeployment(
-    options,
-    buildRepair(options, health, found.observation.facts, request),
-    signal,
-  );
+  const deployment = await buildRepairDeployment(options, buildRepair(options, health, found.observation.facts, request), signal);
   const changes = listChangingSteps(deployment);
   return {
     deployment,

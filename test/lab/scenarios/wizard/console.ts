@@ -11,7 +11,13 @@ const open = (page: Page, name: string): Promise<void> =>
 /** Opens the overview, which refreshes itself, and waits until it shows all these texts. */
 export async function waitForOverviewTexts(page: Page, ...texts: readonly string[]): Promise<void> {
   await open(page, 'Overview');
-  for (const text of texts) await page.locator('main').getByText(text, { exact: true }).first().waitFor({ timeout });
+  // a sentence shares its element with the answer that it explains
+  for (const text of texts)
+    await page
+      .locator('main')
+      .getByText(text, { exact: !text.endsWith('.') })
+      .first()
+      .waitFor({ timeout });
 }
 
 /** Every node is Ready, with its version, and its use of memory and disk. */
