@@ -129,7 +129,7 @@ describe('the scenarios of the lab', () => {
 test('with the recorded durations, every lab round covers every feature area within its time limit, and every scenario eventually runs', () => {
   const results: Record<string, Result> = { ...readResults() };
   const unplayed = new Set(rotating);
-  for (let round = 1; round <= 12; round++) {
+  for (let round = 1; round <= 20; round++) {
     const chosen = chooseRound(areas, results);
     const absent = Object.entries(areas).filter(([, behaviours]) => !behaviours.flat().some((one) => chosen.includes(one)));
     expect(absent.map(([area]) => area)).toEqual([]);
