@@ -9,7 +9,7 @@ import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { apiServerResources, controlPlaneLeaves, kubeletStep, registryResources } from './resources.ts';
 import { affectsApiServer, nodeCertificates, type RestartSite, withEtcdRestart } from '../planner/restart.ts';
 import { allAtOnceStep } from './all-at-once.ts';
-import { renewalStrategies } from '../../cluster/certificates/leaf-groups.ts';
+import type { renewalStrategies } from '../../cluster/certificates/leaf-groups.ts';
 
 /** What to renew. The certificates are issued before the run starts. */
 export interface Renewal {
