@@ -6,6 +6,8 @@ const mantine = resolve('node_modules/@mantine/core/esm/index.mjs');
 
 const literal = String.raw`(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")`;
 const settingText = new RegExp(String.raw`\babout: \{\s*en: ${literal},\s*zh: ${literal},?\s*\}`, 'g');
+/** The same as the first key of `setting(schema, {…})`: a component's own `about` is shown in the UI. */
+const componentSettingText = new RegExp(String.raw`(?<=,\s*\{\s*)${settingText.source}`, 'g');
 const fieldText = new RegExp(String.raw`\.describe\(\s*${literal},?\s*\)`, 'g');
 const commandLineText = new RegExp(String.raw`\bcli:\s*${literal}(?=\s*[,}])`, 'g');
 
@@ -15,7 +17,9 @@ const withoutCommands = (path: string, source: string): string =>
 
 /** Strips schema descriptions that only docs/spec.md and docs/json.md show: the UI loads all schemas with its first page. */
 const withoutReference = (path: string, source: string): string =>
-  (path.endsWith('cluster-spec.ts') ? source.replace(settingText, "about: { en: '', zh: '' }") : source).replace(fieldText, '');
+  source
+    .replace(path.endsWith('cluster-spec.ts') ? settingText : componentSettingText, "about: { en: '', zh: '' }")
+    .replace(fieldText, '');
 
 /**
  * Rewrites two imports in the UI's sources, which would make its first load a third larger. Through Mantine's index, esbuild

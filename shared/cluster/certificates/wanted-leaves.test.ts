@@ -45,7 +45,7 @@ describe('choosing the leaf certificates that a deployment issues', () => {
       return namesMatching(all, /^(scheduler|kubelet-server)/).map((name) => `${name} ${all[name] ?? ''}`);
     };
     expect(selfIssued(['m2', 'm3', 'w1'], 'preparing')).toHaveLength(7);
-    expect(selfIssued(['w1'], 'standing')).toEqual(['kubelet-server.w1 in-time']);
+    expect(selfIssued(['w1'], 'standing')).toEqual(['kubelet-server.w1 before-expiry']);
     expect(selfIssued(['m2'], 'founding')).toContain('scheduler.m1 never');
   });
 
