@@ -1,7 +1,7 @@
 import type { FaultResource } from '../../../shared/plan/resources/fault.ts';
 import type { HealthCheckKind } from './kind.ts';
 
-/** Injects and measures a fault of a failover drill. It always counts as unsatisfied, so it runs every time. */
+/** The operation's handler injects and measures the fault. It always counts as unsatisfied, so it runs every time. */
 export const fault: HealthCheckKind<FaultResource> = {
   probes: () => ({}),
   differences: () => [{ aspect: 'fault', found: 'not injected in this run', wanted: 'measured' }],
