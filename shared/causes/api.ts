@@ -7,9 +7,9 @@ export const certificateNameMismatch: KnownCause = {
   pattern: /x509: certificate is valid for .{1,600}, not ([\w.:-]{1,253})/,
   messages: {
     en: (address = '') => ({
-      what: `The certificate of the server does not name ${address}`,
+      what: `The server certificate is not valid for ${address}`,
       remedies: [
-        `If clients are to use ${address}, add it to the names of the certificate (\`extraSans\`) and renew it`,
+        `If clients should use ${address}, add it to the certificate’s SANs (\`extraSans\`) and renew it`,
         'Otherwise another server answers at this address: find out which',
       ],
     }),
@@ -27,13 +27,13 @@ export const unknownAuthority: KnownCause = {
   pattern: /x509: certificate signed by unknown authority/,
   messages: {
     en: () => ({
-      what: 'The certificate is from a CA that the program does not trust',
+      what: 'The certificate is signed by an untrusted CA',
       remedies: [
         {
           cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
           window: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
         },
-        'If it is that of a registry, name its CA in the settings (`registry.ca`)',
+        'For a registry’s certificate, add its CA to the settings (`registry.ca`)',
       ],
     }),
     zh: () => ({
@@ -56,8 +56,8 @@ export const webhookUnreachable: KnownCause = {
   pattern: /failed calling webhook \\{0,3}"([\w.-]{1,253})\\{0,3}"/,
   messages: {
     en: (name = '') => ({
-      what: `The admission webhook ${name} does not answer, and nothing is created without it`,
-      remedies: ['Start the pods behind it, or remove its webhook configuration until they run'],
+      what: `The admission webhook ${name} is unreachable, so objects cannot be created`,
+      remedies: ['Start its pods, or remove its webhook configuration until they run'],
     }),
     zh: (name = '') => ({
       what: `准入 webhook ${name} 无应答，导致无法创建对象`,
@@ -90,7 +90,7 @@ export const storageClassMissing: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `A PersistentVolumeClaim asks for the StorageClass ${name}, which the cluster does not have`,
-      remedies: ['Name a StorageClass of the cluster in the application’s values, or create this one'],
+      remedies: ['Set an existing StorageClass in the application’s values, or create this one'],
     }),
     zh: (name = '') => ({
       what: `PersistentVolumeClaim 请求的 StorageClass ${name} 在集群中不存在`,
@@ -174,8 +174,8 @@ export const noRouteToHost: KnownCause = {
     en: (address = '', port = '') => ({
       what: `${address} is unreachable on port ${port}: it is off, or a firewall rejects it`,
       remedies: [
-        `Check whether ${address} runs`,
-        `Let the hosts reach each other on port ${port}; firewalld rejects connections with this error`,
+        `Check that ${address} is up`,
+        `Open port ${port} between the hosts; firewalld rejects connections with this error`,
       ],
     }),
     zh: (address = '', port = '') => ({
@@ -195,7 +195,7 @@ export const connectionTimedOut: KnownCause = {
   messages: {
     en: (address = '', port = '') => ({
       what: `${address} does not answer on port ${port}: a firewall drops it, or it is off`,
-      remedies: [`Let the hosts reach each other on port ${port}`],
+      remedies: [`Open port ${port} between the hosts`],
     }),
     zh: (address = '', port = '') => ({
       what: `${address} 的端口 ${port} 无应答：被防火墙丢弃，或主机关机`,

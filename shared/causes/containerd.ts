@@ -92,10 +92,10 @@ export const containerdDataDamaged: KnownCause = {
     /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
   messages: {
     en: () => ({
-      what: 'A database was damaged, most likely by a loss of power',
+      what: 'A database was damaged, most likely by a power failure',
       remedies: [
-        'If it is that of containerd: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run, which imports the images again',
-        'If it is that of etcd: remove this master from the cluster and let it join again, while the others are healthy',
+        'If it is containerd’s: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run, which imports the images again',
+        'If it is etcd’s: while the other masters are healthy, remove this master from the cluster and rejoin it',
       ],
     }),
     zh: () => ({
@@ -132,7 +132,7 @@ export const registryRefuses: KnownCause = {
       what: 'The registry denies the pull: the image does not exist, or the login is refused',
       remedies: [
         'Check whether the image is in the registry, in the project that the settings name (`registry.project`)',
-        'Check whether the login may read there (`registry.login`)',
+        'Check that the login has pull access (`registry.login`)',
       ],
     }),
     zh: () => ({
@@ -175,10 +175,10 @@ export const imageMissing: KnownCause = {
       what: `The image ${image} is not on the node and cannot be pulled`,
       remedies: [
         {
-          cli: 'Check whether the bundle has it (`barque doctor`), and resume the run, which brings missing images again',
-          window: 'Check whether the bundle has it, and resume the run, which brings missing images again',
+          cli: 'Check whether the bundle has it (`barque doctor`), and resume the run, which reimports missing images',
+          window: 'Check whether the bundle has it, and resume the run, which reimports missing images',
         },
-        'If it comes from a registry, see whether the node reaches that',
+        'If it comes from a registry, check that the node can reach it',
       ],
     }),
     zh: (image = '') => ({
@@ -205,7 +205,7 @@ export const runtimeUnreachable: KnownCause = {
     en: (socket = '') => ({
       what: `containerd does not answer at ${socket}`,
       remedies: [
-        'See in its log why it does not run',
+        'Check its log for why it is down',
         'If it runs, the client uses the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
       ],
     }),

@@ -11,9 +11,9 @@ export const routerIdTaken: KnownCause = {
       remedies: [
         'Change the ID of the other group: the cluster’s ID is fixed once its first master is deployed',
         {
-          cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose another `endpoint.virtualRouterId`, one that nobody in this network has, and deploy again',
+          cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
           window:
-            'If there is no data in the cluster yet, delete it, choose another `endpoint.virtualRouterId`, one that nobody in this network has, and deploy again',
+            'If there is no data in the cluster yet, delete it, choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
         },
       ],
     }),
@@ -42,7 +42,7 @@ export const nicMissing: KnownCause = {
   messages: {
     en: (nic = '') => ({
       what: `The NIC ${nic} does not exist on the host`,
-      remedies: ['If the NIC was renamed, check the hosts again and resume the run: the configuration follows'],
+      remedies: ['If the NIC was renamed, check the hosts again and resume the run: this updates the NIC name'],
     }),
     zh: (nic = '') => ({
       what: `主机上不存在网卡 ${nic}`,
@@ -61,7 +61,7 @@ export const balancerCannotListen: KnownCause = {
     en: (address = '') => ({
       what: `HAProxy cannot listen on ${address}`,
       remedies: [
-        'Check whether another program has the port, and whether the host may listen on an address that it does not hold (`net.ipv4.ip_nonlocal_bind`)',
+        'Check whether another process uses the port, and whether the host may bind a non-local address (`net.ipv4.ip_nonlocal_bind`)',
       ],
     }),
     zh: (address = '') => ({

@@ -10,7 +10,7 @@ export const etcdFull: KnownCause = {
   pattern: /mvcc: database space exceeded|etcdserver: no space\b|alarm:NOSPACE/,
   messages: {
     en: () => ({
-      what: 'The database of etcd has reached its limit and refuses writes',
+      what: 'The etcd database has reached its quota and rejects writes',
       remedies: [
         { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
         'Find out what fills it: often events, or objects that an operator keeps creating',
@@ -38,10 +38,10 @@ export const etcdDataDamaged: KnownCause = {
       what: 'The data of this etcd member is damaged',
       remedies: [
         {
-          cli: 'While the other members are healthy: run `barque repair`, which rebuilds this one from them',
-          window: 'While the other members are healthy: choose “Repair”, which rebuilds this one from them',
+          cli: 'While the other members are healthy: run `barque repair`, which rebuilds this member',
+          window: 'While the other members are healthy: choose “Repair”, which rebuilds this member',
         },
-        'If quorum is lost for good: restore a snapshot. Do not empty the data of more than one member',
+        'If quorum is permanently lost, restore a snapshot. Do not wipe the data of more than one member',
       ],
     }),
     zh: () => ({
@@ -64,9 +64,9 @@ export const etcdDataGone: KnownCause = {
   pattern: /member ([0-9a-f]{1,16}) has already been bootstrapped/,
   messages: {
     en: () => ({
-      what: 'This etcd member has lost its data, and the cluster still knows it',
+      what: 'This etcd member has lost its data, but is still in the member list',
       remedies: [
-        'If its disk was only not mounted: mount it and resume the run',
+        'If its disk is just not mounted, mount it and resume the run',
         {
           cli: 'Otherwise run `barque repair`, which rebuilds the member from the others',
           window: 'Otherwise choose “Repair”, which rebuilds the member from the others',
@@ -97,7 +97,7 @@ export const etcdClusterIdMismatch: KnownCause = {
           cli: 'One of the masters has data of another cluster: compare `barque status` of each',
           window: 'One of the masters has data of another cluster: see the page “Overview”',
         },
-        'Do not empty anything before it is certain which cluster is in use',
+        'Do not wipe any data until you know which cluster is in use',
       ],
     }),
     zh: () => ({
@@ -123,8 +123,8 @@ export const etcdMembersDiffer: KnownCause = {
       what: 'This etcd member’s member list differs from the cluster’s',
       remedies: [
         {
-          cli: 'See which members the cluster lists (`barque status`); remove those that no longer exist',
-          window: 'See which members the cluster lists on the page “Overview”; remove those that no longer exist',
+          cli: 'Check the member list (`barque status`), and remove members that no longer exist',
+          window: 'Check the member list on the page “Overview”, and remove members that no longer exist',
         },
         'Then resume the run: it rewrites the member’s configuration',
       ],
@@ -150,7 +150,7 @@ export const etcdMemberRemoved: KnownCause = {
   messages: {
     en: () => ({
       what: 'This master was removed from etcd, and its old data is still there',
-      remedies: ['Remove the master from the cluster completely, which deletes its data, and let it join again'],
+      remedies: ['Remove the master from the cluster completely, which deletes its data, and rejoin it'],
     }),
     zh: () => ({
       what: '此 master 已从 etcd 移除，但旧数据仍在',
@@ -167,7 +167,7 @@ export const etcdDowngrade: KnownCause = {
   messages: {
     en: () => ({
       what: 'This etcd is older than the one that wrote the data',
-      remedies: ['Choose a bundle whose etcd is as new as that of the cluster'],
+      remedies: ['Choose a bundle with at least the cluster’s etcd version'],
     }),
     zh: () => ({ what: '此 etcd 的版本低于写入数据的版本', remedies: ['选用 etcd 版本不低于集群现有版本的离线包'] }),
   },
@@ -182,7 +182,7 @@ export const etcdCertificateRefused: KnownCause = {
     /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|(?:etcd|:23(?:79|80)|authentication handshake failed).{0,600}remote error: )tls: (?:bad certificate|unknown certificate authority)/,
   messages: {
     en: () => ({
-      what: 'Members of etcd refuse each other’s certificates',
+      what: 'etcd members reject each other’s certificates',
       remedies: [
         {
           cli: 'Compare the certificates of the masters (`barque certs list`): all must be signed by the same CA and name the current addresses',
@@ -237,7 +237,7 @@ export const etcdNoQuorum: KnownCause = {
       what: 'etcd has no quorum',
       remedies: [
         'Start the unreachable masters, and check that they reach each other on port 2380',
-        'Do not empty the data of any member',
+        'Do not wipe the data of any member',
       ],
     }),
     zh: () => ({

@@ -7,7 +7,7 @@ export const releasePending: KnownCause = {
   pattern: /another operation \(install\/upgrade\/rollback\) is in progress/,
   messages: {
     en: () => ({
-      what: 'Helm still counts an earlier change of this release as running, perhaps because it was interrupted',
+      what: 'An earlier Helm operation on this release is still pending, and may have been interrupted',
       remedies: [
         'If nobody else is working on it, undo that change with `helm rollback`, or a first installation with `helm uninstall`',
         'Then continue the run',
@@ -29,8 +29,8 @@ export const objectNotOwnedByRelease: KnownCause = {
     /([A-Z][A-Za-z]{1,60}) \\{0,3}"([\w.:-]{1,253})\\{0,3}" in namespace \\{0,3}"[\w.-]{0,253}\\{0,3}" exists and cannot be imported/,
   messages: {
     en: (kind = '', name = '') => ({
-      what: `The chart contains ${kind} ${name}, but the cluster has one already that belongs to no or another release`,
-      remedies: ['Use the name of the release that it belongs to, or delete it if nobody needs it'],
+      what: `The chart contains ${kind} ${name}, which already exists and is not owned by this release`,
+      remedies: ['Use the name of the release that owns the object, or delete it if it is unused'],
     }),
     zh: (kind = '', name = '') => ({
       what: `Chart 中的 ${kind} ${name} 在集群中已存在，且不属于该 Release`,

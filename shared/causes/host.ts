@@ -61,7 +61,7 @@ export const diskFails: KnownCause = {
     /^(?!.*(?: \/(?:proc|sys)\/|\/dev\/(?:ptmx|pts|tty))).*?(?:: input\/output error|blk_update_request: I\/O error|Buffer I\/O error on dev)/i,
   messages: {
     en: () => ({
-      what: 'A disk of the host fails',
+      what: 'A host disk is failing',
       remedies: ['Look in the kernel log for the disk, and replace it', 'On a virtual machine, ask the storage administrator'],
     }),
     zh: () => ({ what: '主机磁盘发生故障', remedies: ['在内核日志中找出该磁盘并更换', '如果是虚拟机，请联系底层存储的管理员'] }),
@@ -77,7 +77,7 @@ export const outOfMemory: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `The host ran out of memory (${name})`,
-      remedies: ['See what uses the memory, and stop what does not belong there', 'Or give the host more memory'],
+      remedies: ['Check the memory usage, and stop unneeded processes', 'Or give the host more memory'],
     }),
     zh: (name = '') => ({
       what: `主机内存耗尽（${name}）`,
@@ -99,7 +99,7 @@ export const killed: KnownCause = {
   messages: {
     en: () => ({
       what: 'The program was killed, most likely for lack of memory',
-      remedies: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop what does not belong there'],
+      remedies: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop unneeded processes'],
     }),
     zh: () => ({
       what: '程序被强制终止，很可能是内存不足',
@@ -123,7 +123,7 @@ export const execDenied: KnownCause = {
       what: `The host forbids starting ${path}`,
       remedies: [
         'Check whether SELinux or fapolicyd denied it, and allow it there',
-        'Check whether the file system is mounted with `noexec`, and mount it without',
+        'Check whether the file system is mounted with `noexec`, and remove that option',
       ],
     }),
     zh: (path = '') => ({
@@ -144,10 +144,10 @@ export const binaryMissing: KnownCause = {
   pattern: /(?:Failed at step EXEC spawning|Failed to locate executable) ([\w.\/-]{1,200}): No such file or directory/,
   messages: {
     en: (path = '') => ({
-      what: `A program is gone from the host: ${path}`,
+      what: `A binary is missing on the host: ${path}`,
       remedies: [
         'Find out what removed it (a virus scanner, configuration management), and add an exception there',
-        'Resume the run: Barque puts it in place again',
+        'Resume the run: Barque reinstalls it',
       ],
     }),
     zh: (path = '') => ({
@@ -167,8 +167,8 @@ export const wrongArchitecture: KnownCause = {
     en: () => ({
       what: 'A program or image is for another processor architecture',
       remedies: [
-        'See the architecture of the host (`uname -m`), and choose a bundle that was made for it',
-        'If it is the right one, the host lost its power while images were unpacked: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run',
+        'Check the host’s architecture (`uname -m`), and choose a bundle that was built for it',
+        'If they match, the host lost power while images were unpacked: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run',
       ],
     }),
     zh: () => ({
@@ -266,7 +266,7 @@ export const iptablesMissing: KnownCause = {
     en: (table = '') => ({
       what: `The kernel lacks the iptables table ${table}`,
       remedies: [
-        'Load the modules of iptables; the run does so for those that it needs',
+        'Load the iptables modules; a run loads the modules that it needs',
         'If the host has only nftables, install `iptables-nft`',
       ],
     }),
@@ -306,8 +306,8 @@ export const conntrackTableFull: KnownCause = {
   pattern: /nf_conntrack: table full, dropping packet/,
   messages: {
     en: () => ({
-      what: 'The host drops new connections: its connection table is full',
-      remedies: ['Raise `net.netfilter.nf_conntrack_max`', 'Find out who opens so many connections'],
+      what: 'The host drops new connections: its conntrack table is full',
+      remedies: ['Raise `net.netfilter.nf_conntrack_max`', 'Find what opens so many connections'],
     }),
     zh: () => ({
       what: '主机正在丢弃新连接：连接跟踪表已满',
@@ -326,8 +326,8 @@ export const requestsViaProxy: KnownCause = {
   messages: {
     en: (proxy = '') => ({
       what: proxy
-        ? `Requests go through a proxy (${proxy}), and do not arrive`
-        : 'Requests probably go through a proxy that does not pass them on',
+        ? `Requests go through a proxy (${proxy}) and fail`
+        : 'Requests probably go through a proxy that does not forward them',
       remedies: [
         'Find where the proxy is set on the host: in the environment of systemd, in a drop-in of the unit, or in /etc/environment',
         'Remove it, or add the nodes, the endpoint, the registry and the pod and service networks to `NO_PROXY`; then restart the service',
@@ -356,7 +356,7 @@ export const clockBehind: KnownCause = {
     en: () => ({
       what: 'The clock of the host is behind',
       remedies: [
-        'Let all hosts take their time from the same servers (`time.servers`)',
+        'Synchronise all hosts with the same NTP servers (`time.servers`)',
         'Check on the host whether its clock is synchronised',
       ],
     }),
@@ -420,8 +420,8 @@ export const addressNotOnHost: KnownCause = {
     en: (address = '') => ({
       what: `The host does not have the address ${address}`,
       remedies: [
-        'Compare the address of the node in the settings (`nodes`) with those that the host has',
-        'Give the host the address back, if it has lost it',
+        'Compare the node’s address in the settings (`nodes`) with the host’s addresses',
+        'If the host has lost the address, add it again',
       ],
     }),
     zh: (address = '') => ({
@@ -443,7 +443,7 @@ export const noDefaultRoute: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host has no default route',
-      remedies: ['Give it one, even if the gateway leads nowhere: kubeadm and Flannel choose the address of the host by it'],
+      remedies: ['Add one, even with a dummy gateway: kubeadm and Flannel use it to select the host’s address'],
     }),
     zh: () => ({
       what: '主机没有默认路由',
@@ -461,7 +461,7 @@ export const containerOomKilled: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `A container has reached its memory limit: ${name} was killed`,
-      remedies: ['Raise the memory limit of its pod', 'Or find out what fills it; the host itself has memory left'],
+      remedies: ['Raise the memory limit of its pod', 'Or find out what uses the memory; the host itself has enough'],
     }),
     zh: (name = '') => ({
       what: `容器达到内存上限：${name} 被终止`,

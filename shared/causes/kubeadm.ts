@@ -85,7 +85,7 @@ export const hostTooSmall: KnownCause = {
   messages: {
     en: (minimum = '') => ({
       what: `The host is too small for a master: at least ${minimum} needed`,
-      remedies: ['Give the host more processors or memory, or make another one a master'],
+      remedies: ['Add CPUs or memory to the host, or use another host as a master'],
     }),
     zh: (minimum = '') => ({
       what: `主机配置过低，不能作为 master：至少需要 ${minimum}`,
@@ -142,7 +142,7 @@ export const tokenExpired: KnownCause = {
     /(?:could not find a JWS signature in the cluster-info ConfigMap|there is no JWS signed token in the cluster-info ConfigMap)/i,
   messages: {
     en: () => ({
-      what: 'The cluster does not know the token of this join',
+      what: 'The bootstrap token of this join is not valid',
       remedies: [
         'Resume the run: it joins with a new token',
         'If it happens again, see whether `kube-controller-manager` runs on the masters: it signs the tokens',
@@ -169,7 +169,7 @@ export const etcdLearnerStuck: KnownCause = {
       what: 'The new etcd member did not start, or does not reach the other members',
       remedies: [
         'Read the log of etcd on the joining master',
-        'Let the masters reach each other on port 2380 in both directions, then resume the run',
+        'Open port 2380 between the masters in both directions, then resume the run',
       ],
     }),
     zh: () => ({
@@ -187,10 +187,10 @@ export const etcdMemberDead: KnownCause = {
   pattern: /etcd cluster is not healthy(?:: .{0,200}?dial tcp ([\d.]{7,15}):)?/,
   messages: {
     en: (address = '') => ({
-      what: `A member of etcd is dead${address ? `: ${address}` : ''}`,
+      what: `An etcd member is down${address ? `: ${address}` : ''}`,
       remedies: [
         'Start the unreachable master, or remove its node from the cluster',
-        'Then resume the run: no master joins before all members are healthy',
+        'Then resume the run: no master can join until all members are healthy',
       ],
     }),
     zh: (address = '') => ({
@@ -225,7 +225,7 @@ export const controlPlaneUnhealthy: KnownCause = {
   messages: {
     en: (component = '') => ({
       what: `${component || 'A component of the control plane'} does not come up`,
-      remedies: ['See how its container exited, and what it printed last'],
+      remedies: ['Check its container’s exit status and last log lines'],
     }),
     zh: (component = '') => ({
       what: `${component || '控制平面组件'} 未能启动`,

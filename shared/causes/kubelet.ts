@@ -15,7 +15,7 @@ export const configMissing: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is missing',
-      remedies: [repair.en('a node of the cluster gets the file again'), 'If the host was still joining, resume the run instead'],
+      remedies: [repair.en('it restores the file on a joined node'), 'If the host was still joining, resume the run instead'],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件不存在',
@@ -32,7 +32,7 @@ export const configDamaged: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
-      remedies: [repair.en('it writes an empty file again, and shows an edit by hand'), 'Check that the disk is not full'],
+      remedies: [repair.en('it restores the file if empty, and reports manual edits'), 'Check that the disk is not full'],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件为空或已损坏',
@@ -69,8 +69,8 @@ export const clientCertificateExpired: KnownCause = {
         'Check first that the clock of the host is right',
         repair.en('the kubelet gets a new certificate'),
         {
-          cli: 'If those of the control plane have expired too, run `barque certs renew`',
-          window: 'If those of the control plane have expired too, renew them on the page “Certificates”',
+          cli: 'If control plane certificates have also expired, run `barque certs renew`',
+          window: 'If control plane certificates have also expired, renew them on the page “Certificates”',
         },
       ],
     }),
@@ -98,7 +98,7 @@ export const kubeconfigUnusable: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet has no credentials: `kubelet.conf` or its client certificate is missing, empty or expired',
-      remedies: [repair.en('it writes both again')],
+      remedies: [repair.en('it restores both')],
     }),
     zh: () => ({
       what: 'kubelet 没有可用的凭据：`kubelet.conf` 或其客户端证书缺失、为空或已过期',
@@ -115,7 +115,7 @@ export const clientCaGone: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The CA certificate ${path} is missing or empty`,
-      remedies: [repair.en('it writes the file again')],
+      remedies: [repair.en('it restores the file')],
     }),
     zh: (path = '') => ({ what: `CA 证书 ${path} 缺失或为空`, remedies: [repair.zh('重新写入该文件')] }),
   },
@@ -130,7 +130,7 @@ export const manifestDamaged: KnownCause = {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
       remedies: [
-        repair.en('it writes an empty manifest of the cluster again, and shows an edit by hand'),
+        repair.en('it restores a cluster manifest if empty, and reports manual edits'),
         'Move any other file out of that directory',
       ],
     }),
@@ -153,7 +153,7 @@ export const resolverFileGone: KnownCause = {
       what: `Pods cannot start: the kubelet’s resolvConf, ${path}, is missing`,
       remedies: [
         path.startsWith('/etc/barque/')
-          ? repair.en('it writes the file again')
+          ? repair.en('it restores the file')
           : 'Start the service that writes it, usually systemd-resolved, or create it with the nameservers of the site',
         'Or name another file in `merge.kubeadm.kubelet.resolvConf`',
       ],
@@ -181,7 +181,7 @@ export const swapOn: KnownCause = {
       what: 'Swap is on',
       remedies: [
         'Resume the run: it turns swap off',
-        'If it comes back, take it out of `/etc/fstab` and of the units of systemd (`systemctl --type swap`)',
+        'If swap returns, remove it from `/etc/fstab` and from the systemd units (`systemctl --type swap`)',
       ],
     }),
     zh: () => ({
@@ -202,7 +202,7 @@ export const cgroupDriver: KnownCause = {
       what: `The kubelet uses the cgroup driver ${kubelet}, but the container runtime uses ${runtime}`,
       remedies: [
         'Find out who changed `/var/lib/kubelet/config.yaml` or the configuration of containerd',
-        'Both must say `systemd`; resume the run, which writes its own files again',
+        'Both must be `systemd`; resume the run, which restores Barque’s files',
       ],
     }),
     zh: (kubelet = '', runtime = '') => ({
@@ -272,10 +272,10 @@ export const hostRenamed: KnownCause = {
     /node \\?"(\w[\w.-]{0,252})\\?" (?:is not allowed to|cannot) modify node \\?"(\w[\w.-]{0,252})|node '(\w[\w.-]{0,252})' cannot read '(\w[\w.-]{0,252})', only its own Node object/,
   messages: {
     en: (before = '', now = '') => ({
-      what: `The host is called ${now} now, and is ${before} in the cluster`,
+      what: `The host name is now ${now}, but its node name is ${before}`,
       remedies: [
-        `Call the host ${before} again, and restart the kubelet`,
-        'To rename a node, remove it from the cluster and let it join again',
+        `Rename the host to ${before}, and restart the kubelet`,
+        'To rename a node, remove it from the cluster and rejoin it',
       ],
     }),
     zh: (before = '', now = '') => ({
@@ -296,7 +296,7 @@ export const checkpointDamaged: KnownCause = {
     en: (path = '') => ({
       what: `A state file of the kubelet is damaged${path && `: ${path}`}`,
       remedies: [
-        'Move the file that its log names away, and restart the kubelet, which recreates it',
+        'Rename the file named in its log, and restart the kubelet, which recreates it',
         'If pods on this node have exclusive CPUs or memory, drain it first',
       ],
     }),
@@ -342,7 +342,7 @@ export const diskPressure: KnownCause = {
   messages: {
     en: () => ({
       what: 'The disk of the node is nearly full: pods are being evicted',
-      remedies: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet wants 10 to 15 % free'],
+      remedies: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet needs 10 to 15 % free'],
     }),
     zh: () => ({
       what: '节点磁盘即将用尽：Pod 正被驱逐',
@@ -359,7 +359,7 @@ export const memoryPressure: KnownCause = {
   pattern: /The node was low on resource: memory|node (?:has|had) conditions?: \[MemoryPressure\]|KubeletHasInsufficientMemory/,
   messages: {
     en: () => ({
-      what: 'The node has hardly any memory left: pods are being evicted',
+      what: 'The node is low on memory: pods are being evicted',
       remedies: ['See what uses the memory, or give the node more'],
     }),
     zh: () => ({ what: '节点内存几乎耗尽：Pod 正被驱逐', remedies: ['查看内存被什么占用，或为节点增加内存'] }),

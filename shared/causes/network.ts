@@ -27,8 +27,8 @@ export const cniPluginMissing: KnownCause = {
     en: (name = '') => ({
       what: `The CNI plugin ${name} is missing on the node`,
       remedies: [
-        'Resume the run: it brings what is missing in `/opt/cni/bin`',
-        'If the network is your own, install its program there',
+        'Resume the run: it installs missing plugins in `/opt/cni/bin`',
+        'For a custom CNI, install its plugin binary there',
       ],
     }),
     zh: (name = '') => ({
@@ -67,7 +67,7 @@ export const flannelSubnetMismatch: KnownCause = {
     en: (network = '', range = '') => ({
       what: `Flannel’s manifest has the network ${network}, but the node’s pod range is ${range}`,
       remedies: [
-        'In your manifest, set `Network` in net-conf.json to the value of `network.podSubnet`, make the bundle again, and deploy with it',
+        'In your manifest, set `Network` in net-conf.json to the value of `network.podSubnet`, rebuild the bundle, and deploy with it',
       ],
     }),
     zh: (network = '', range = '') => ({
@@ -153,9 +153,9 @@ export const noNameserver: KnownCause = {
   pattern: /plugin\/forward: no nameservers found/,
   messages: {
     en: () => ({
-      what: 'CoreDNS does not start: its node names no DNS server',
+      what: 'CoreDNS does not start: its node has no nameserver',
       remedies: [
-        'Name one in `/etc/resolv.conf` of the host or, where there is none, the address of the node itself',
+        'Add one to the host’s `/etc/resolv.conf`; if the site has none, use the node’s own address',
         'Then delete the pod of CoreDNS: the new one reads the file again',
       ],
     }),
@@ -180,10 +180,10 @@ export const dnsLoop: KnownCause = {
   pattern: /plugin\/loop: (?:Loop \(.{1,100}\) detected|Seen .{1,200} more than twice, loop detected)/,
   messages: {
     en: () => ({
-      what: 'CoreDNS forwards queries to itself: the host names itself as its DNS server',
+      what: 'CoreDNS forwards queries to itself: the host is its own nameserver',
       remedies: [
-        'Name a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
-        'Without any DNS server, name the address of the node itself there, never 127.0.0.1: CoreDNS does not start with an empty file',
+        'Set a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
+        'Without any DNS server, use the node’s own address there, never 127.0.0.1: CoreDNS does not start with an empty file',
       ],
     }),
     zh: () => ({
@@ -238,7 +238,7 @@ export const flannelNotRunning: KnownCause = {
   messages: {
     en: () => ({
       what: 'Flannel does not run on the node',
-      remedies: ['Look at its pod there, in the namespace `kube-flannel`: why it does not start is in its log'],
+      remedies: ['Check the log of its pod on that node, in the namespace `kube-flannel`'],
     }),
     zh: () => ({
       what: '节点上的 Flannel 未运行',
@@ -259,8 +259,8 @@ export const podNetworkMissing: KnownCause = {
     en: () => ({
       what: 'The pod network is not set up on the node',
       remedies: [
-        'Check whether the pods of the pod network run there, and why not',
-        'If the network is your own, install it now: the node is Ready once it is there',
+        'Check whether the CNI pods run on the node, and if not, why',
+        'If you use a custom CNI, install it now: the node then becomes Ready',
       ],
     }),
     zh: () => ({
@@ -281,7 +281,7 @@ export const upstreamDns: KnownCause = {
     en: (address = '') => ({
       what: `The nameserver ${address} does not answer CoreDNS`,
       remedies: [
-        'Only names outside the cluster need it. Name one that answers in `/etc/resolv.conf` of the nodes, then delete the pods of CoreDNS',
+        'Only names outside the cluster need it. Set a working one in `/etc/resolv.conf` of the nodes, then delete the pods of CoreDNS',
         'If it answers the host, check that firewalls let pods reach it on port 53, by UDP and TCP',
       ],
     }),

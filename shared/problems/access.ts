@@ -99,7 +99,7 @@ export const accessProblems = {
   'token.failed': kind<{ verb: keyof typeof verbs }>({
     retry: true,
     en: (p) => ({
-      what: `The cluster did not ${verbs[p.verb].en} join tokens`,
+      what: `Failed to ${verbs[p.verb].en} join tokens`,
       found: 'kubeadm or kubectl failed on this master',
       expected: 'an API server that answers',
       remedies: [{ cli: 'Check the cluster: barque status', window: 'Open the page “Overview”' }],

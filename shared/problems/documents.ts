@@ -12,7 +12,7 @@ export const documentProblems = {
       what: 'The template of the document cannot be used',
       found: `${p.path === '' ? "Barque's own" : p.path}: ${p.reasons.map((reason) => describeReason(reason, 'en')).join('; ')}`,
       expected: 'a Word document (.docx) whose tags, such as {cluster} and {#nodes} … {/nodes}, are opened and closed',
-      remedies: ["Correct the template, beginning with Barque's own", "Leave the template out to use Barque's own"],
+      remedies: ['Correct the template, based on the built-in one', 'Omit the template to use the built-in one'],
     }),
     zh: (p) => ({
       what: '文档模板无法使用',

@@ -32,10 +32,7 @@ export const engineProblems = {
       what: 'The engine did not understand a request',
       found: `${p.call}: ${p.issues.join('; ')}`,
       expected: 'a request of the same version',
-      remedies: [
-        'Reload the page: it may have another version than the engine',
-        'Otherwise this is a defect of Barque: report it',
-      ],
+      remedies: ['Reload the page: its version may differ from the engine’s', 'Otherwise this is a defect of Barque: report it'],
     }),
     zh: (p) => ({
       what: '引擎拒绝了无法识别的请求',

@@ -33,15 +33,15 @@ const kinds = {
     },
   },
   template: {
-    name: { en: 'a template, which its tool has yet to fill in', zh: '尚未填充的模板' },
+    name: { en: 'an unrendered template', zh: '尚未填充的模板' },
     remedy: { en: 'Use the file that the tool renders from it', zh: '请使用该工具由模板生成的文件' },
   },
   'private-key': {
     name: { en: 'a key or a certificate', zh: '密钥或证书' },
-    remedy: { en: 'A private key belongs into the field of the login', zh: '私钥请填入登录方式的私钥栏' },
+    remedy: { en: 'Enter a private key in the login’s key field', zh: '私钥请填入登录方式的私钥栏' },
   },
   barque: {
-    name: { en: 'a spec of Barque', zh: 'Barque 的集群配置' },
+    name: { en: 'a Barque spec', zh: 'Barque 的集群配置' },
     remedy: { en: 'Open the workspace of its cluster', zh: '请打开该集群的工作区' },
   },
   kubeconfig: {
@@ -52,7 +52,7 @@ const kinds = {
     },
   },
   kubernetes: {
-    name: { en: 'an object of Kubernetes', zh: 'Kubernetes 资源对象' },
+    name: { en: 'a Kubernetes object', zh: 'Kubernetes 资源对象' },
     remedy: {
       en: 'Use a list of hosts: a table, or the configuration of another installer',
       zh: '请使用节点清单：表格，或其他安装工具的配置',
@@ -67,7 +67,7 @@ const kinds = {
     remedy: { en: 'Paste the nodes as a table: name, address, role', zh: '以表格形式粘贴节点：名称、地址、角色' },
   },
   'old-workbook': {
-    name: { en: 'a workbook in the form of Excel 97 (.xls)', zh: 'Excel 97 格式的工作簿（.xls）' },
+    name: { en: 'an Excel 97 workbook (.xls)', zh: 'Excel 97 格式的工作簿（.xls）' },
     remedy: { en: 'Save it as .xlsx or CSV', zh: '另存为 .xlsx 或 CSV' },
   },
   binary: {

@@ -17,7 +17,7 @@ const codesWithoutCause: readonly ProblemCode[] = [
   'resource.failed',
   'service.failed',
   'service.silent', // a unit runs but does not answer
-  'service.waits',
+  'service.waits', // a unit waits for its peers
 ];
 
 /** Every kubelet logs these while kubeadm runs, because the CNI is installed later. */

@@ -21,7 +21,7 @@ export const formatsEn: Record<Format, string> = {
   addressRange:
     'a lower and a higher IPv4 address, in this order, such as 10.0.0.200-10.0.0.220, or a network, such as 10.0.0.192/28',
   releaseName: 'lower-case letters, digits and `-`, at most 53 characters',
-  packageChoice: 'the name of an OS package, perhaps after its system and `/`, such as chrony or rocky9/conntrack-tools',
+  packageChoice: 'the name of an OS package, optionally after its OS and `/`, such as chrony or rocky9/conntrack-tools',
   secretName:
     'the name of a secret (not the secret): lower-case letters, digits, `.` and `-`, at most 63 characters, such as ssh.password',
   certificate:
@@ -32,9 +32,10 @@ export const formatsEn: Record<Format, string> = {
   quota: 'a size from 64Mi to 64Gi: a whole number with Mi or Gi, such as 8Gi',
   user: 'a user name without spaces or colons, at most 128 characters, such as root',
   bastionLogin:
-    'how the bastion wants the login name, with `{host}` and perhaps `{user}` and `{bastion}`, such as {bastion}@{user}@{host}',
+    'the bastion’s login name format, with `{host}` and optionally `{user}` and `{bastion}`, such as {bastion}@{user}@{host}',
   version: 'a Kubernetes version of three numbers without `v`, such as 1.34.4',
-  labelKey: 'a label key: at most 63 letters, digits, `-`, `_` and `.`, perhaps after a domain and `/`, such as example.com/disk',
+  labelKey:
+    'a label key: at most 63 letters, digits, `-`, `_` and `.`, optionally after a domain and `/`, such as example.com/disk',
   labelValue: 'a label value as text: at most 63 letters, digits, `-`, `_` and `.` (quote numbers, true and false)',
   labels: 'labels as key=value, separated by commas, such as disk=ssd, zone=a',
   taints: 'taints as key=value:effect, separated by commas; the effect is NoSchedule, PreferNoSchedule or NoExecute',

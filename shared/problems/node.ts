@@ -2,7 +2,7 @@ import { kind } from './define.ts';
 import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
 /** The state of the run that holds a host's lease, by the `life` parameter. */
-const holderStates = { alive: 'is connected now', busy: 'is gone, but its commands still run', gone: 'is gone' };
+const holderStates = { alive: 'is connected now', busy: 'disconnected, but its commands still run', gone: 'disconnected' };
 const holderStatesZh = { alive: '仍在连接中', busy: '已断开，但其命令仍在运行', gone: '已断开' };
 const describeHolder = <V>(labels: Readonly<Record<keyof typeof holderStates, V>>, key: string): V =>
   key === 'alive' || key === 'busy' ? labels[key] : labels.gone;
@@ -32,7 +32,7 @@ export const nodeProblems = {
       found: `nothing for ${p.seconds} s after "${p.verb}"`,
       expected: 'an answer',
       remedies: [
-        'Check the host for a full or failing disk, no memory left, a service that hangs while it starts',
+        'Check the host for a full or failing disk, low memory, or a service that hangs at startup',
         'Then resume the run: finished work is not repeated',
         raiseTimeoutsRemedy.en,
       ],
@@ -105,29 +105,29 @@ export const nodeProblems = {
   // another run holds the host's lease: `who` started it, and `life` is a key of `holderStates`
   'node.held': kind<{ who: string; run: string; life: string; session?: string }>({
     retry: true,
-    en: (p) => ({
+    en: ({ who: holder, run, life: holderState, session }) => ({
       what: 'Another run is working on this host',
-      found: `${p.who} (run ${p.run}), who ${describeHolder(holderStates, p.life)}`,
+      found: `${holder} (run ${run}), who ${describeHolder(holderStates, holderState)}`,
       expected: 'one run at a time on a host',
       remedies: [
         'Wait until that run has ended',
-        'Or end it where it runs, and try again',
-        ...(p.life === 'alive' && p.session !== undefined
+        'Or stop it on its machine, and retry',
+        ...(holderState === 'alive' && session !== undefined
           ? [
-              `If its connection was cut off, the host may not notice for two hours: end the session there with \`kill ${p.session}\``,
+              `If its connection was cut off, the host may not notice for two hours: end the session there with \`kill ${session}\``,
             ]
           : []),
       ],
     }),
-    zh: (p) => ({
+    zh: ({ who: holder, run, life: holderState, session }) => ({
       what: '其他人正在操作这台主机',
-      found: `${p.who}（运行 ${p.run}），${describeHolder(holderStatesZh, p.life)}`,
+      found: `${holder}（运行 ${run}），${describeHolder(holderStatesZh, holderState)}`,
       expected: '一台主机上同一时间只能有一次运行',
       remedies: [
         '等待该运行结束',
         '或在启动该运行的电脑上将其停止，然后重试',
-        ...(p.life === 'alive' && p.session !== undefined
-          ? [`如果该连接已经中断，主机可能两小时后才会发现：请在主机上用 \`kill ${p.session}\` 结束该会话`]
+        ...(holderState === 'alive' && session !== undefined
+          ? [`如果该连接已经中断，主机可能两小时后才会发现：请在主机上用 \`kill ${session}\` 结束该会话`]
           : []),
       ],
     }),

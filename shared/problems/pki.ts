@@ -5,11 +5,11 @@ export type AuthorityFault = 'incomplete' | 'unreadable' | 'mismatch';
 
 const faults: Record<AuthorityFault, { en: string; zh: string }> = {
   incomplete: {
-    en: 'its certificate or its key is missing while other parts of the cluster are there',
+    en: 'its certificate or its key is missing, but other parts of the cluster exist',
     zh: '集群的其他证书仍在，但它的证书或私钥缺失',
   },
   unreadable: { en: 'its certificate or its key cannot be read', zh: '它的证书或私钥无法读取' },
-  mismatch: { en: 'its certificate and its key do not belong together', zh: '它的证书与私钥不匹配' },
+  mismatch: { en: 'its certificate and its key do not match', zh: '它的证书与私钥不匹配' },
 };
 
 /** Why the company's CA cannot sign the cluster's CAs. */
@@ -26,13 +26,13 @@ const parentFaults: Record<ParentFault, { en: string; zh: string }> = {
     en: 'its key is neither RSA nor ECDSA (P-256, P-384, P-521)',
     zh: '其密钥既不是 RSA，也不是 ECDSA（P-256、P-384、P-521）',
   },
-  mismatch: { en: 'its certificate and its key do not belong together', zh: '其证书与私钥不匹配' },
+  mismatch: { en: 'its certificate and its key do not match', zh: '其证书与私钥不匹配' },
   'not-an-authority': {
     en: 'its certificate is not a CA certificate: it may not sign others',
     zh: '该证书不是 CA 证书，不能签发其他证书',
   },
   'no-room': {
-    en: 'its certificate does not allow CAs below it (path length 0)',
+    en: 'its certificate allows no subordinate CAs (path length 0)',
     zh: '该证书不允许下级 CA（路径长度为 0）',
   },
   'out-of-date': { en: 'its certificate is not valid now', zh: '该证书当前不在有效期内' },
@@ -81,7 +81,7 @@ export const pkiProblems = {
     en: (p) => ({
       what: "The company's CA cannot sign the CAs of this cluster",
       found: `${p.subject === '' ? 'certificates.parent' : p.subject}: ${parentFaults[p.fault].en}`,
-      expected: 'a CA certificate that allows CAs below it, and its private key',
+      expected: 'a CA certificate that allows subordinate CAs, and its private key',
       remedies: [
         {
           cli: 'Check certificates.parent in the spec, and the secrets that it names: a key of several lines is given by --secrets FILE, such as YAML with the PEM as a block',

@@ -20,7 +20,7 @@ export const recoverProblems = {
   'recover.no-cluster': kind<{ hosts: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'There is no cluster of Barque on these hosts',
+      what: 'There is no Barque cluster on these hosts',
       found: `no cluster marker on ${list(p.hosts)}`,
       expected: 'at least one master of the cluster',
       remedies: ['Check the addresses in the spec'],
@@ -35,15 +35,15 @@ export const recoverProblems = {
   // `marks` are the cluster markers found on the hosts
   'recover.several': kind<{ marks: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ marks: markers }) => ({
       what: 'These hosts belong to different clusters',
-      found: list(p.marks),
+      found: list(markers),
       expected: 'the hosts of one cluster',
       remedies: ['Remove the hosts of other clusters from the spec'],
     }),
-    zh: (p) => ({
+    zh: ({ marks: markers }) => ({
       what: '这些主机属于不同的集群',
-      found: list(p.marks, '、'),
+      found: list(markers, '、'),
       expected: '同一个集群的主机',
       remedies: ['从配置中删除其他集群的主机'],
     }),
@@ -52,9 +52,9 @@ export const recoverProblems = {
   'recover.not-standing': kind<{ state: string }>({
     retry: true,
     en: (p) => ({
-      what: 'A workspace can only be recovered from a cluster that answers',
+      what: 'A workspace can only be recovered from a running cluster',
       found: `its state: ${p.state}`,
-      expected: 'a completed cluster, and an API server that answers on a master that was reached',
+      expected: 'a fully deployed cluster, and a responding API server on a reachable master',
       remedies: ['Start the masters that are off, and try again'],
     }),
     zh: (p) => ({

@@ -64,7 +64,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: 'A disk of the host is full',
       found: `no space left on it for: ${translateResourceName(p.resource, 'en')}`,
-      expected: 'enough space, as the checks had found before',
+      expected: 'enough space, as at the preflight checks',
       remedies: [
         'See on the host which file system is full (`df -h`; `df -i` for inodes) and what has filled it, and free space there',
         'Then try again: files that arrived completely are not sent again',
@@ -102,8 +102,8 @@ export const resourceProblems = {
   'service.silent': kind<{ unit: string; seconds: number }>({
     retry: true,
     en: (p) => ({
-      what: `A service runs but does not work: ${p.unit}`,
-      found: `it was started, and ${p.seconds} s later it still did not answer; the test and the end of its log are below`,
+      what: `A service runs but is not ready: ${p.unit}`,
+      found: `no response ${p.seconds} s after it started; the probe result and the end of its log are below`,
       expected: 'the service answering',
       remedies: [
         `Correct the cause that its log names (full log: \`journalctl -u ${p.unit}\` on the host)`,
@@ -125,32 +125,32 @@ export const resourceProblems = {
   // the unit waits for its peers; `others` are those that do not answer
   'service.waits': kind<{ unit: string; others: readonly string[]; seconds: number }>({
     retry: true,
-    en: (p) => ({
-      what: `A service waits for other nodes: ${p.unit}`,
+    en: ({ unit, others: unreachablePeers, seconds }) => ({
+      what: `A service waits for other nodes: ${unit}`,
       found:
-        p.others.length === 0
-          ? `all others answered it, and after ${p.seconds} s it still did not work; the end of its log is below`
-          : `after ${p.seconds} s there was still no answer from ${list(p.others)}; the end of its log is below`,
+        unreachablePeers.length === 0
+          ? `all peers responded, but it was still not ready after ${seconds} s; the end of its log is below`
+          : `after ${seconds} s there was still no answer from ${list(unreachablePeers)}; the end of its log is below`,
       expected: 'a quorum of members that run and can reach each other',
       remedies: [
-        p.others.length === 0
-          ? `Find out from its log what it waits for (full log: \`journalctl -u ${p.unit}\` on the host)`
-          : `Check on ${list(p.others)} whether ${p.unit} runs (\`systemctl status ${p.unit}\`), and whether the hosts reach each other`,
-        'Do not empty its data directory: it is not damaged',
-        'Then resume the run: the service continues by itself as soon as the others are there',
+        unreachablePeers.length === 0
+          ? `Find out from its log what it waits for (full log: \`journalctl -u ${unit}\` on the host)`
+          : `Check on ${list(unreachablePeers)} whether ${unit} runs (\`systemctl status ${unit}\`), and whether the hosts reach each other`,
+        'Do not wipe its data directory: it is not damaged',
+        'Then resume the run: the service recovers as soon as its peers are reachable',
       ],
     }),
-    zh: (p) => ({
-      what: `服务在运行，但缺少其他成员而无法工作：${p.unit}`,
+    zh: ({ unit, others: unreachablePeers, seconds }) => ({
+      what: `服务在运行，但缺少其他成员而无法工作：${unit}`,
       found:
-        p.others.length === 0
-          ? `其他成员均有应答，但 ${p.seconds} 秒后仍未正常工作，日志末尾见下`
-          : `${p.seconds} 秒后 ${list(p.others, '、')} 仍无应答，日志末尾见下`,
+        unreachablePeers.length === 0
+          ? `其他成员均有应答，但 ${seconds} 秒后仍未正常工作，日志末尾见下`
+          : `${seconds} 秒后 ${list(unreachablePeers, '、')} 仍无应答，日志末尾见下`,
       expected: '多数成员在运行且能互相访问',
       remedies: [
-        p.others.length === 0
-          ? `在日志中查看它在等待什么（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`
-          : `在 ${list(p.others, '、')} 上检查 ${p.unit} 是否在运行（\`systemctl status ${p.unit}\`），以及主机之间能否互相访问`,
+        unreachablePeers.length === 0
+          ? `在日志中查看它在等待什么（在主机上用 \`journalctl -u ${unit}\` 查看完整日志）`
+          : `在 ${list(unreachablePeers, '、')} 上检查 ${unit} 是否在运行（\`systemctl status ${unit}\`），以及主机之间能否互相访问`,
         '不要清空它的数据目录：数据没有损坏，它只是在等待',
         '然后继续运行：其他成员就绪后，该服务会自动恢复工作',
       ],
@@ -249,7 +249,7 @@ export const resourceProblems = {
       expected: 'no objects of these names, or ones with the annotation barque/digest',
       remedies: [
         'To keep them, leave out the add-on, manifest or runtime class that has the same objects',
-        'Or uninstall what they belong to. Deleting a CustomResourceDefinition deletes all objects of its kind',
+        'Or uninstall their application. Deleting a CustomResourceDefinition deletes all objects of its kind',
         'Or let Barque overwrite them, possibly with an older version. On a master, for each: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
       ],
     }),

@@ -5,40 +5,40 @@ export const rootProblems = {
   // in these problems, `how` is the way to become root, such as sudo or su
   'root.refused': kind<{ user: string; how: string; secret: string }>({
     retry: false,
-    en: (p) => ({
-      what: `${p.how} refuses the password`,
-      found: `user ${p.user}, password${savedAs(p.secret, 'en')}: refused by ${p.how}`,
-      expected: p.how === 'su' ? "root's password" : `the password of ${p.user}`,
+    en: ({ how: method, user, secret }) => ({
+      what: `${method} refuses the password`,
+      found: `user ${user}, password${savedAs(secret, 'en')}: refused by ${method}`,
+      expected: method === 'su' ? "root's password" : `the password of ${user}`,
       remedies: ['Correct the secret; it was tried once and on this host only, so that no account is locked'],
     }),
-    zh: (p) => ({
-      what: `${p.how} 拒绝了密码`,
-      found: `用户 ${p.user}，密码${savedAs(p.secret, 'zh')}：被 ${p.how} 拒绝`,
-      expected: p.how === 'su' ? 'root 的密码' : `${p.user} 的密码`,
+    zh: ({ how: method, user, secret }) => ({
+      what: `${method} 拒绝了密码`,
+      found: `用户 ${user}，密码${savedAs(secret, 'zh')}：被 ${method} 拒绝`,
+      expected: method === 'su' ? 'root 的密码' : `${user} 的密码`,
       remedies: ['更正该凭据；只在这一台主机上尝试了一次，以免账号被锁定'],
     }),
   }),
   'root.not-allowed': kind<{ user: string; how: string }>({
     retry: false,
-    en: (p) => ({
-      what: `The user may not become root with ${p.how}`,
-      found: `${p.how} does not allow it for ${p.user}`,
+    en: ({ how: method, user }) => ({
+      what: `The user may not become root with ${method}`,
+      found: `${method} does not allow it for ${user}`,
       expected: 'a user that may run any command as root',
       remedies: [
-        p.how === 'su'
-          ? `Add ${p.user} to the group that may use su (often wheel)`
-          : `Allow it in sudoers, for example: \`${p.user} ALL=(ALL) ALL\``,
+        method === 'su'
+          ? `Add ${user} to the group that may use su (often wheel)`
+          : `Allow it in sudoers, for example: \`${user} ALL=(ALL) ALL\``,
         'Or log in as another user',
       ],
     }),
-    zh: (p) => ({
-      what: `该用户不能通过 ${p.how} 成为 root`,
-      found: `${p.how} 不允许 ${p.user} 这样做`,
+    zh: ({ how: method, user }) => ({
+      what: `该用户不能通过 ${method} 成为 root`,
+      found: `${method} 不允许 ${user} 这样做`,
       expected: '可以 root 身份执行任意命令的用户',
       remedies: [
-        p.how === 'su'
-          ? `将 ${p.user} 加入允许使用 su 的组（通常是 wheel）`
-          : `在 sudoers 中允许，例如：\`${p.user} ALL=(ALL) ALL\``,
+        method === 'su'
+          ? `将 ${user} 加入允许使用 su 的组（通常是 wheel）`
+          : `在 sudoers 中允许，例如：\`${user} ALL=(ALL) ALL\``,
         '或使用其他用户登录',
       ],
     }),
@@ -46,24 +46,24 @@ export const rootProblems = {
   // sudo or su is not installed
   'root.missing': kind<{ how: string }>({
     retry: false,
-    en: (p) => ({
-      what: `The host has no ${p.how}`,
-      found: `${p.how}: command not found`,
-      expected: `${p.how} on the host, as the spec says`,
-      remedies: [`Install ${p.how}, or choose another way to become root in the spec (none, sudo, su)`],
+    en: ({ how: method }) => ({
+      what: `The host has no ${method}`,
+      found: `${method}: command not found`,
+      expected: `${method} on the host, as the spec says`,
+      remedies: [`Install ${method}, or choose another way to become root in the spec (none, sudo, su)`],
     }),
-    zh: (p) => ({
-      what: `主机上没有 ${p.how}`,
-      found: `${p.how}：找不到命令`,
-      expected: `主机上有配置中指定的 ${p.how}`,
-      remedies: [`安装 ${p.how}，或在配置中选择其他成为 root 的方式（none、sudo、su）`],
+    zh: ({ how: method }) => ({
+      what: `主机上没有 ${method}`,
+      found: `${method}：找不到命令`,
+      expected: `主机上有配置中指定的 ${method}`,
+      remedies: [`安装 ${method}，或在配置中选择其他成为 root 的方式（none、sudo、su）`],
     }),
   }),
   'root.password-needed': kind<{ user: string }>({
     retry: false,
     en: (p) => ({
       what: 'sudo asks for a password, but the spec names none',
-      found: `sudo wants the password of ${p.user}`,
+      found: `sudo needs the password of ${p.user}`,
       expected: 'the name of a secret in access.become.secret, or NOPASSWD in sudoers',
       remedies: ['Name the secret in the spec', `Or allow it without a password: ${p.user} ALL=(ALL) NOPASSWD: ALL`],
     }),
@@ -76,18 +76,18 @@ export const rootProblems = {
   }),
   'root.shell-failed': kind<{ how: string; exit: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ how: method, exit }) => ({
       what: 'No root shell could be started on the host',
-      found: `${p.how}: ${p.exit === 'timeout' ? 'no answer in time' : `ended early (${p.exit})`}`,
+      found: `${method}: ${exit === 'timeout' ? 'no answer in time' : `ended early (${exit})`}`,
       expected: '/bin/sh running as root',
       remedies: [
         'Read what the host printed',
         'Check that the user has a login shell and that its profile does not exit or wait without a terminal',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ how: method, exit }) => ({
       what: '无法在主机上启动 root shell',
-      found: `${p.how}：${p.exit === 'timeout' ? '未及时应答' : `提前结束（${p.exit}）`}`,
+      found: `${method}：${exit === 'timeout' ? '未及时应答' : `提前结束（${exit}）`}`,
       expected: '以 root 身份运行的 /bin/sh',
       remedies: ['查看主机的输出', '检查该用户有登录 shell，且其 profile 在没有终端时不会退出或等待'],
     }),

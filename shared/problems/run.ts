@@ -100,24 +100,24 @@ export const runProblems = {
   // `may` lists the steps that can be skipped
   'run.cannot-skip': kind<{ step: string; reason: 'unknown' | 'needed' | 'not-failed'; may: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ step, reason, may: skippable }) => ({
       what: 'This step cannot be skipped',
       found: {
-        unknown: `the latest run has no step ${p.step}`,
-        needed: `${p.step}: a cluster does not work without it, or data would be lost`,
-        'not-failed': `${p.step} has not failed`,
-      }[p.reason],
-      expected: p.may.length > 0 ? `one of: ${p.may.join(', ')}` : 'a failed step that a cluster can do without',
+        unknown: `the latest run has no step ${step}`,
+        needed: `${step}: a cluster does not work without it, or data would be lost`,
+        'not-failed': `${step} has not failed`,
+      }[reason],
+      expected: skippable.length > 0 ? `one of: ${skippable.join(', ')}` : 'a failed step that is optional',
       remedies: ['Fix the problem of the step, then resume: finished work is not repeated'],
     }),
-    zh: (p) => ({
+    zh: ({ step, reason, may: skippable }) => ({
       what: '此步骤不能跳过',
       found: {
-        unknown: `最近一次运行中没有步骤 ${p.step}`,
-        needed: `${p.step}：没有它集群无法工作，或会丢失数据`,
-        'not-failed': `${p.step} 并没有失败`,
-      }[p.reason],
-      expected: p.may.length > 0 ? `以下之一：${p.may.join('、')}` : '已失败、且没有它集群也能建成的步骤',
+        unknown: `最近一次运行中没有步骤 ${step}`,
+        needed: `${step}：没有它集群无法工作，或会丢失数据`,
+        'not-failed': `${step} 并没有失败`,
+      }[reason],
+      expected: skippable.length > 0 ? `以下之一：${skippable.join('、')}` : '已失败、且没有它集群也能建成的步骤',
       remedies: ['按其问题说明排除故障后继续：已完成的工作不会重做'],
     }),
   }),

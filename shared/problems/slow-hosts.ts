@@ -15,7 +15,7 @@ export const raiseTimeoutsRemedy: Readonly<Record<Language, FrontEndMessage>> = 
 
 const timeoutCodes = [
   'command.failed',
-  'command.not-shown',
+  'command.not-shown', // a command succeeded, but its result is not visible
   'command.timeout',
   'etcd.member-unchanged',
   'leave.held-up', // a drain timed out
@@ -24,10 +24,10 @@ const timeoutCodes = [
   'node.verb-failed',
   'node.workloads-unavailable',
   'proof.failed', // a health check failed
-  'resource.not-in-place',
+  'resource.not-in-place', // a resource still differs after it was applied
   'service.failed',
   'service.silent', // a unit runs but does not answer
-  'service.waits',
+  'service.waits', // a unit waits for its peers
 ];
 
 /** Whether a problem may be caused by a timeout, either Barque's or that of a program it runs. */

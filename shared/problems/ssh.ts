@@ -11,7 +11,7 @@ const unreachableReasons = {
   'not-ssh': { en: 'the service on that port is not SSH', zh: '该端口上的服务不是 SSH' },
   silent: { en: 'the connection is accepted, but no SSH server answers on it', zh: '连接已建立，但没有 SSH 服务应答' },
   closed: {
-    en: 'the connection is closed before anyone could log in (too many connections, or an address filter?)',
+    en: 'the connection was closed before login (too many connections, or an address filter?)',
     zh: '连接在登录之前被关闭（连接数过多或有地址过滤？）',
   },
   'turned-away': {
@@ -40,7 +40,7 @@ const methodLabel = (name: string, language: 'en' | 'zh') => methods[name]?.[lan
 
 const keyFaults = {
   'passphrase-missing': { en: 'it is encrypted and the spec names no passphrase', zh: '私钥已加密，但配置中没有指定口令' },
-  'passphrase-wrong': { en: 'the passphrase does not open it', zh: '口令无法解开私钥' },
+  'passphrase-wrong': { en: 'the passphrase is wrong', zh: '口令无法解开私钥' },
   format: { en: 'it is not a private key in OpenSSH or PEM form', zh: '不是 OpenSSH 或 PEM 格式的私钥' },
 };
 const agentFaults = {
@@ -61,7 +61,7 @@ export const sshProblems = {
       remedies:
         p.reason === 'turned-away'
           ? [
-              'Wait, and try again: a penalty usually ends within ten minutes, and holds even for the right password',
+              'Wait, and try again: a penalty usually ends within ten minutes, and also blocks the right password',
               'Or add the address of this machine, or of the bastion, to PerSourcePenaltyExemptList in the host’s sshd_config',
             ]
           : [
@@ -94,7 +94,7 @@ export const sshProblems = {
       what: 'The SSH connection to the host was lost',
       found:
         (p.reason === 'silent' ? `${p.address} no longer answers` : `the connection to ${p.address} was closed`) +
-        (p.attempts === undefined ? '' : `; ${p.attempts} attempts to connect again in ${p.seconds ?? 0} s did not help`),
+        (p.attempts === undefined ? '' : `; ${p.attempts} attempts to reconnect in ${p.seconds ?? 0} s failed`),
       expected: 'a connection that stays up for the whole run',
       remedies: ['Check the network and that the host is on, then try again: work on the host continues without the connection'],
     }),
@@ -110,7 +110,7 @@ export const sshProblems = {
   'ssh.host-key-changed': kind<{ address: string; port: number; algorithm: string; pinned: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host shows another host key than before; nothing was sent to it',
+      what: 'The host key has changed; nothing was sent to the host',
       found: `${p.address}:${p.port}: ${p.algorithm} \`${p.found}\``,
       expected: `\`${p.pinned}\``,
       remedies: [
@@ -323,7 +323,7 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The SSH server does not allow something that Barque needs',
-      found: p.request === 'command' ? 'it does not run commands' : 'it gives no terminal (pty)',
+      found: p.request === 'command' ? 'it does not run commands' : 'it allocates no pty',
       expected: p.request === 'command' ? 'a server that runs commands' : 'a terminal, which sudo or su ask for here',
       remedies:
         p.request === 'command'

@@ -20,7 +20,7 @@ describe('the reasons why a health check has not passed', () => {
 
   test('are joined into one text for a waiting step and for a failed health check', () => {
     const all = [unmet('etcd-members', '2/3'), 'w1'];
-    expect(describeWaiting(waitingFor(all), 'en')).toBe('2/3 members of etcd, w1');
+    expect(describeWaiting(waitingFor(all), 'en')).toBe('2/3 etcd members, w1');
     expect(describeWaiting(waitingFor(all), 'zh')).toBe('etcd 成员 2/3、w1');
     expect(explain(problem('proof.failed', { proof: 'etcd-quorum', amiss: all, seconds: 30 }), 'zh').found).toBe(
       '30 秒后仍异常：etcd 成员 2/3、w1',

@@ -7,7 +7,7 @@ const kinds = {
   'api-silent': { en: () => 'the API does not answer', zh: () => 'API 无应答' },
   'not-healthy': { en: (name) => `${name} is not healthy yet`, zh: (name) => `${name} 尚未恢复健康` },
   'etcd-silent': { en: () => 'etcd does not answer', zh: () => 'etcd 无应答' },
-  'etcd-members': { en: (counts) => `${counts} members of etcd`, zh: (counts) => `etcd 成员 ${counts}` },
+  'etcd-members': { en: (counts) => `${counts} etcd members`, zh: (counts) => `etcd 成员 ${counts}` },
   'etcd-differs': {
     en: (count) => `${count} different versions of the etcd data`,
     zh: (count) => `etcd 数据存在 ${count} 种不同状态`,
@@ -20,7 +20,7 @@ const kinds = {
   'etcd-away': { en: (name) => `the etcd member ${name} does not answer`, zh: (name) => `etcd 成员 ${name} 无应答` },
   // a learner is still catching up
   'etcd-learns': {
-    en: (detail) => `the etcd member ${detail.replace(' ', ' has ')} of the log`,
+    en: (detail) => `the etcd learner ${detail.replace(' ', ' has ')} of the log`,
     zh: (detail) => `etcd 成员 ${detail.replace(' ', ' 已同步日志 ')}`,
   },
   'etcd-unlisted': { en: (name) => `etcd does not list ${name}`, zh: (name) => `etcd 成员列表中没有 ${name}` },
@@ -44,7 +44,7 @@ const kinds = {
   },
   'etcd-itself': { en: (name) => `${name} cannot remove itself from etcd`, zh: (name) => `${name} 不能将自身移出 etcd` },
   'no-other-member': { en: () => 'no other etcd member can become leader', zh: () => '没有其他 etcd 成员可任 leader' },
-  'leader-stays': { en: () => 'the leadership of etcd did not move', zh: () => 'etcd 的 leader 未能转移' },
+  'leader-stays': { en: () => 'etcd leadership was not transferred', zh: () => 'etcd 的 leader 未能转移' },
   'no-certificate': { en: (detail) => `no certificate: ${detail}`, zh: (detail) => `没有证书：${detail}` },
   'certificate-validity': {
     en: (detail) => `not valid for as long as the spec says: ${detail.replace(/ (\S+)$/, ' (until $1)')}`,
@@ -71,15 +71,17 @@ const kinds = {
     zh: (name) => `${name} 的 kubelet 启动后尚未上报状态`,
   },
   'stale-status': {
-    en: (name) => `the status of ${name} is about containers that no longer run`,
+    en: (name) => `the status of ${name} still lists stopped containers`,
     zh: (name) => `${name} 的状态已过时，其中的容器已不在运行`,
   },
   'not-running': { en: (name) => `${name} is not running`, zh: (name) => `${name} 未在运行` },
-  'older-files': { en: (name) => `${name} runs with older files`, zh: (name) => `${name} 仍在使用旧文件` },
+  'older-files': { en: (name) => `${name} runs with outdated files`, zh: (name) => `${name} 仍在使用旧文件` },
   'no-clock': { en: () => "cannot read the host's clock", zh: () => '无法读取主机的时钟' },
+  // the next three are about which host holds the VIP
   'still-held': { en: (address) => `it still holds ${address}`, zh: (address) => `仍持有 ${address}` },
   'held-by-none': { en: (address) => `no host holds ${address}`, zh: (address) => `没有主机持有 ${address}` },
   'held-by-several': { en: (hosts) => `held by several: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
+  // a director is an LVS load balancer
   'not-in-pool': {
     en: (detail) => `not in the pool of a director: ${detail}`,
     zh: (detail) => `不在调度器的后端池中：${detail}`,
@@ -89,6 +91,7 @@ const kinds = {
     en: (host) => `the connection to ${host} is lost`,
     zh: (host) => `与 ${host} 的连接已断开`,
   },
+  // the next two are shown during a failover drill
   'fault-heals': { en: (host) => `the fault on ${host} heals by itself`, zh: (host) => `${host} 上的故障将自行恢复` },
   'pull-the-plug': {
     en: (host) => `CUT THE POWER OF ${host} NOW, and switch it on again after 30 s`,

@@ -77,7 +77,7 @@ export const vaultProblems = {
     retry: false,
     en: (p) => ({
       what: 'Somebody has changed the vault',
-      found: `parts of ${p.path} do not belong together, or it was replaced by a plain one`,
+      found: `parts of ${p.path} do not match, or an unencrypted file replaced it`,
       expected: 'a file in which every part was written with the same key',
       remedies: ['Find out who can write to the workspace', 'Restore vault.json from a backup that nobody could change'],
     }),
@@ -128,9 +128,9 @@ export const vaultProblems = {
     retry: true,
     en: (p) => ({
       what: 'The copy for the handover differs from the original',
-      found: `${p.path} was opened again, and some of it is different`,
+      found: `${p.path} was read back, and its content differs`,
       expected: 'every key and every certificate of the workspace',
-      remedies: ['Check the medium, and hand over to another one', 'Nothing was erased: the workspace has all of it'],
+      remedies: ['Check the medium, and hand over to another one', 'Nothing was erased: the workspace is intact'],
     }),
     zh: (p) => ({
       what: '移交副本与原件不一致',
@@ -143,7 +143,7 @@ export const vaultProblems = {
     retry: false,
     en: (p) => ({
       what: 'The erasure was not confirmed',
-      found: 'another name than the cluster’s, or none',
+      found: 'a wrong cluster name, or none',
       expected: p.name,
       remedies: [
         { cli: `Type the cluster's name, or give --confirm ${p.name}`, window: "Type the cluster's name" },
@@ -166,9 +166,9 @@ export const vaultProblems = {
   // the keys were erased: `at` is when, `by` is who did it, and `to` lists the copies handed over before
   'vault.forgotten': kind<{ at: string; by: string; to: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ by: erasedBy, at: erasedAt, to: copies }) => ({
       what: 'The keys of this cluster are no longer in this workspace',
-      found: `${p.by} erased them at ${p.at}; ${p.to.length === 0 ? 'no copy was handed over before' : `handed over before: ${p.to.join(', ')}`}`,
+      found: `${erasedBy} erased them at ${erasedAt}; ${copies.length === 0 ? 'no copy was handed over before' : `handed over before: ${copies.join(', ')}`}`,
       expected: 'the keys of the cluster’s CAs, which this operation needs',
       remedies: [
         {
@@ -177,9 +177,9 @@ export const vaultProblems = {
         },
       ],
     }),
-    zh: (p) => ({
+    zh: ({ by: erasedBy, at: erasedAt, to: copies }) => ({
       what: '该集群的密钥已不在此工作区',
-      found: `${p.by} 于 ${p.at} 擦除；${p.to.length === 0 ? '此前未移交副本' : `此前已移交：${p.to.join('、')}`}`,
+      found: `${erasedBy} 于 ${erasedAt} 擦除；${copies.length === 0 ? '此前未移交副本' : `此前已移交：${copies.join('、')}`}`,
       expected: '集群 CA 的私钥（本操作需要）',
       remedies: [
         { cli: '使用已移交的工作区及其口令：barque … -w 目录 --passphrase 文件', window: '打开已移交的工作区，并使用其口令' },

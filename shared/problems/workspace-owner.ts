@@ -48,7 +48,7 @@ export const workspaceOwnerProblems = {
     retry: false,
     en: (p) => ({
       what: 'A file or folder of the workspace was replaced by a link or something else',
-      found: `${p.path} is ${p.found === 'link' ? 'a symbolic link' : `no ${p.wanted === 'file' ? 'plain file' : 'folder'}`}`,
+      found: `${p.path} is ${p.found === 'link' ? 'a symbolic link' : `not a ${p.wanted === 'file' ? 'plain file' : 'folder'}`}`,
       expected: p.wanted === 'file' ? 'a plain file' : 'a folder',
       remedies: [
         'Find out who put it there: Barque makes no links in a workspace',

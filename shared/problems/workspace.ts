@@ -15,11 +15,11 @@ const immutableSettingRemedies = {
     zh: '当前版本的 Barque 不支持就地更改此项',
   },
   rejoin: {
-    en: 'A node gets another value when it joins. One node at a time: remove it, set the value in its own row, and deploy again',
+    en: 'The value is set when a node joins. One node at a time: remove it, set the value in its own row, and deploy again',
     zh: '节点只有在加入集群时才会采用新值。请逐台处理：移除节点，在该节点自己的条目中设置新值，然后重新部署',
   },
   'once-finished': {
-    en: 'Finish the cluster first, then change it and apply again',
+    en: 'Finish the deployment first, then change it and apply again',
     zh: '请先完成集群部署，再修改此项并重新部署',
   },
 } as const satisfies Readonly<Record<string, LocalizedText>>;
@@ -120,7 +120,7 @@ export const workspaceProblems = {
   'workspace.held': kind<{ path: string; pid: number; machine: string; user: string; since: string; run: string }>({
     retry: true,
     en: (p) => ({
-      what: 'Another Barque is working on this cluster',
+      what: 'Another Barque process is changing this cluster',
       found: `run ${p.run}, started by ${p.user} on ${p.machine} at ${p.since} (process ${p.pid})`,
       expected: 'one run at a time',
       remedies: [
@@ -138,26 +138,26 @@ export const workspaceProblems = {
   // `was` is the deployed value, and `way` selects the remedy
   'spec.cannot-change': kind<{ path: string; was: string; wanted: string; way: keyof typeof immutableSettingRemedies }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, wanted, was: deployed, way: remedy }) => ({
       what: 'The spec changes something that cannot be changed in an existing cluster',
-      found: `${p.path} is now ${p.wanted}`,
-      expected: `${p.was}, as the cluster was built`,
+      found: `${path} is now ${wanted}`,
+      expected: `${deployed}, as the cluster was built`,
       remedies: [
-        `Set ${p.path} back to ${p.was}`,
-        p.path === 'kubernetes.version'
+        `Set ${path} back to ${deployed}`,
+        path === 'kubernetes.version'
           ? 'To change the version, upgrade the cluster. After an upgrade, the spec must have the new version'
-          : immutableSettingRemedies[p.way].en,
+          : immutableSettingRemedies[remedy].en,
       ],
     }),
-    zh: (p) => ({
+    zh: ({ path, wanted, was: deployed, way: remedy }) => ({
       what: '配置修改了已建成集群中不可更改的内容',
-      found: `${p.path} 现在是 ${p.wanted}`,
-      expected: `${p.was}（集群建成时的值）`,
+      found: `${path} 现在是 ${wanted}`,
+      expected: `${deployed}（集群建成时的值）`,
       remedies: [
-        `将 ${p.path} 改回 ${p.was}`,
-        p.path === 'kubernetes.version'
+        `将 ${path} 改回 ${deployed}`,
+        path === 'kubernetes.version'
           ? '要更改版本请升级集群。升级之后，配置中必须是新版本'
-          : immutableSettingRemedies[p.way].zh,
+          : immutableSettingRemedies[remedy].zh,
       ],
     }),
   }),

@@ -345,7 +345,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await injectFaultDuringRun(page, 'The connection is lost', 'master-3');
       const card = page.getByRole('alert').getByRole('article').first();
       const lost = await readCardInBothLanguages(page, card, 'connection-lost');
-      expect(lost).toMatchObject({ host: 'master-3', found: expect.stringMatching(/attempts to connect again/) as unknown });
+      expect(lost).toMatchObject({ host: 'master-3', found: expect.stringMatching(/attempts to reconnect/) as unknown });
       await clearFault(page);
       await card.getByRole('button', { name: 'Resume' }).click();
       await finishDeployment(page);

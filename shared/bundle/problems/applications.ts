@@ -41,19 +41,19 @@ export const bundleApplicationProblems = {
   // `most`: the size limit in bytes
   'build.manifest-too-large': kind<{ path: string; size: number; most: number }>({
     retry: false,
-    en: (p) => ({
-      what: 'A manifest is too large, or all of them together are',
-      found: `${p.path}: ${mebibytes(p.size)}`,
-      expected: `at most ${mebibytes(p.most)}`,
+    en: ({ path, size, most: maxSize }) => ({
+      what: 'A manifest, or all manifests together, are too large',
+      found: `${path}: ${mebibytes(size)}`,
+      expected: `at most ${mebibytes(maxSize)}`,
       remedies: [
         'Split a single large file at a --- line, or bundle the application as a Helm chart',
         'To bundle it as a plain file, give it another extension, such as .txt',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ path, size, most: maxSize }) => ({
       what: '单个清单或全部清单的总量过大',
-      found: `${p.path}：${mebibytes(p.size)}`,
-      expected: `不超过 ${mebibytes(p.most)}`,
+      found: `${path}：${mebibytes(size)}`,
+      expected: `不超过 ${mebibytes(maxSize)}`,
       remedies: ['单个文件过大时，请在 --- 处拆分；也可以改用 Helm chart', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
     }),
   }),
@@ -114,7 +114,7 @@ export const bundleApplicationProblems = {
     retry: false,
     en: (p) => ({
       what: 'An operator may start images that its manifest or chart does not name',
-      found: `${p.source} has ${list(p.kinds)} with a field about images, but names no image for it`,
+      found: `${p.source} has ${list(p.kinds)} with an image field, but no image is set`,
       expected: 'every image that the application starts at the site',
       remedies: ["Look up the default images in the vendor's documentation", ...addImages.en],
     }),
@@ -219,7 +219,7 @@ export const bundleApplicationProblems = {
   'build.manifest-digests': kind<{ file: string; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A manifest gives an operator images by digest, which nodes cannot find without a registry',
+      what: 'A manifest passes an operator images by digest, which nodes cannot find without a registry',
       found: `${p.file}: ${list(p.images)}`,
       expected: 'images with a tag and no digest',
       remedies: ['Write these images with a tag and without @sha256:…, and build again'],
@@ -249,18 +249,18 @@ export const bundleApplicationProblems = {
   // not treated as a manifest; `why` is `name` if only the file extension is wrong
   'build.plain-file': kind<{ file: string; why: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ why: mismatch, file }) => ({
       what: 'A file is bundled as a plain file: it cannot be an application, and no images were bundled for it',
       found:
-        p.why === 'name' ? `${p.file} looks like a manifest, but has another extension` : `${p.file} has no Kubernetes objects`,
+        mismatch === 'name' ? `${file} looks like a manifest, but has another extension` : `${file} has no Kubernetes objects`,
       expected: 'for a manifest: objects with apiVersion, kind and metadata, in a .yaml, .yml or .json file',
-      remedies: [`If it is meant as a manifest, ${p.why === 'name' ? 'rename it' : 'check its content'} and build again`],
+      remedies: [`If it is meant as a manifest, ${mismatch === 'name' ? 'rename it' : 'check its content'} and build again`],
     }),
-    zh: (p) => ({
+    zh: ({ why: mismatch, file }) => ({
       what: '文件仅作为普通文件放入离线包：不能用作应用，也未为它添加镜像',
-      found: p.why === 'name' ? `${p.file} 看起来是清单，但扩展名不符` : `${p.file} 中没有 Kubernetes 对象`,
+      found: mismatch === 'name' ? `${file} 看起来是清单，但扩展名不符` : `${file} 中没有 Kubernetes 对象`,
       expected: '清单应为 .yaml、.yml 或 .json 文件，其中的对象带有 apiVersion、kind 和 metadata',
-      remedies: [`如果它应当是清单，请${p.why === 'name' ? '重命名' : '检查其内容'}后重新制作`],
+      remedies: [`如果它应当是清单，请${mismatch === 'name' ? '重命名' : '检查其内容'}后重新制作`],
     }),
   }),
 };

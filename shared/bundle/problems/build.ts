@@ -22,7 +22,7 @@ export const bundleBuildProblems = {
       what: 'The catalogue does not have this Kubernetes version',
       found: p.version,
       expected: `up to one of ${p.known.join(', ')}`,
-      remedies: ['Choose a version that is known', { cli: 'Refresh the catalogue: npm run catalog' }],
+      remedies: ['Choose a listed version', { cli: 'Refresh the catalogue: npm run catalog' }],
     }),
     zh: (p) => ({
       what: '版本目录中没有该 Kubernetes 版本',
@@ -71,13 +71,13 @@ export const bundleBuildProblems = {
   'build.mirror-unproven': kind<{ url: string; program: string; version: string; checksum?: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A program would come from a mirror without encryption, and nothing proves that it is genuine',
+      what: 'A binary from an unencrypted mirror cannot be verified',
       found: `${p.program} ${p.version} from ${p.url}`,
       expected: 'a mirror with HTTPS, or a checksum from another source',
       remedies: [
         'Use the mirror over HTTPS',
         {
-          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and give the sum or the file with --program-sha256`,
+          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and pass the sum or file with --program-sha256`,
           window: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and enter the sum or the file under “Checksums of programs”`,
         },
       ],
@@ -127,10 +127,10 @@ export const bundleBuildProblems = {
   'build.image-name': kind<{ image: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This is not the name of an image',
+      what: 'Invalid image name',
       found: p.image,
       expected: '[HOST/]REPOSITORY:TAG',
-      remedies: ['Give it with a tag; with only a digest it would have no name on the nodes'],
+      remedies: ['Add a tag: an image with only a digest has no name on the nodes'],
     }),
     zh: (p) => ({
       what: '这不是镜像名称',
@@ -146,7 +146,7 @@ export const bundleBuildProblems = {
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a file that this user may read',
       remedies: [
-        p.reason.includes('SHA-256') ? 'Give a file with whole SHA-256 sums, as sha256sum prints them' : 'Check the path',
+        p.reason.includes('SHA-256') ? 'Use a file of complete SHA-256 sums, as sha256sum prints them' : 'Check the path',
       ],
     }),
     zh: (p) => ({
@@ -185,7 +185,7 @@ export const bundleBuildProblems = {
     retry: false,
     en: (p) => ({
       what: 'A download was refused',
-      found: `${p.url} answers ${p.status}`,
+      found: `${p.url} returned ${p.status}`,
       expected: 'the requested file',
       remedies:
         p.status === 404
@@ -203,7 +203,7 @@ export const bundleBuildProblems = {
     retry: true,
     en: (p) => ({
       what: 'Debian has replaced a package of the Keepalived image, and the download from its snapshot archive failed',
-      found: `${p.url} answers ${p.status}; ${p.snapshot}: ${describeReason(p.reason, 'en')}`,
+      found: `${p.url} returned ${p.status}; ${p.snapshot}: ${describeReason(p.reason, 'en')}`,
       expected: 'the pinned version of the package at one of these addresses',
       remedies: [
         'Try again later: snapshot.debian.org limits downloads, and finished downloads stay in the cache',
@@ -250,7 +250,7 @@ export const bundleBuildProblems = {
       what: 'No package repository is known for this system',
       found: `${p.system}: the catalogue has no repository for it`,
       expected: `a repository for ${p.system}`,
-      remedies: ['Name one: deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)'],
+      remedies: ['Add one: deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)'],
     }),
     zh: (p) => ({
       what: '不知道该系统的软件包在哪里',
@@ -263,7 +263,7 @@ export const bundleBuildProblems = {
   'build.repository-unclear': kind<{ text: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The address of a package repository cannot be understood',
+      what: 'The address of a package repository is invalid',
       found: p.text,
       expected: 'deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)',
       remedies: ['Write it in this form, such as: deb https://deb.example.com/debian bookworm main'],
@@ -294,25 +294,25 @@ export const bundleBuildProblems = {
   // authentication failed; `known` is `yes` if credentials are configured for the host
   'build.login': kind<{ host: string; known: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ known: hasLogin, host }) => ({
       what: 'A login is needed',
-      found: p.known === 'yes' ? `${p.host} rejects the configured login` : `${p.host} requires a login, and none is configured`,
-      expected: `a login for ${p.host}`,
+      found: hasLogin === 'yes' ? `${host} rejects the configured login` : `${host} requires a login, and none is configured`,
+      expected: `a login for ${host}`,
       remedies: [
         {
-          cli: `Put it into a file of mode 0600, {"${p.host}": {"user": "…", "password": "…"}}, and give it with --credentials FILE`,
-          window: `Enter it under “Logins” for ${p.host}`,
+          cli: `Put it into a file of mode 0600, {"${host}": {"user": "…", "password": "…"}}, and give it with --credentials FILE`,
+          window: `Enter it under “Logins” for ${host}`,
         },
       ],
     }),
-    zh: (p) => ({
+    zh: ({ known: hasLogin, host }) => ({
       what: '需要登录',
-      found: p.known === 'yes' ? `${p.host} 拒绝了所给的登录信息` : `${p.host} 要求登录，但没有提供登录信息`,
-      expected: `${p.host} 的登录信息`,
+      found: hasLogin === 'yes' ? `${host} 拒绝了所给的登录信息` : `${host} 要求登录，但没有提供登录信息`,
+      expected: `${host} 的登录信息`,
       remedies: [
         {
-          cli: `写入权限为 0600 的文件，{"${p.host}": {"user": "…", "password": "…"}}，并用 --credentials 文件 指定`,
-          window: `在“登录信息”中为 ${p.host} 填写`,
+          cli: `写入权限为 0600 的文件，{"${host}": {"user": "…", "password": "…"}}，并用 --credentials 文件 指定`,
+          window: `在“登录信息”中为 ${host} 填写`,
         },
       ],
     }),
@@ -321,7 +321,7 @@ export const bundleBuildProblems = {
     retry: true,
     en: (p) => ({
       what: 'A download has the wrong content',
-      found: `${p.url} has another digest`,
+      found: `${p.url} has a wrong digest`,
       expected: p.expected,
       remedies: ['Start again', 'If it happens again, the file on the server or a proxy in between has changed it'],
     }),
@@ -350,16 +350,16 @@ export const bundleBuildProblems = {
   // `held`: the platforms that the image is published for
   'build.no-platform': kind<{ image: string; arch: string; held: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ image, held: platforms, arch }) => ({
       what: 'An image does not exist for this architecture',
-      found: `${p.image}: ${p.held.join(', ') || 'for none'}`,
-      expected: `linux/${p.arch}`,
+      found: `${image}: ${platforms.join(', ') || 'no platforms'}`,
+      expected: `linux/${arch}`,
       remedies: ['Choose another tag', 'Leave out the architecture or the image'],
     }),
-    zh: (p) => ({
+    zh: ({ image, held: platforms, arch }) => ({
       what: '镜像没有该架构的版本',
-      found: `${p.image}：${p.held.join('、') || '无'}`,
-      expected: `linux/${p.arch}`,
+      found: `${image}：${platforms.join('、') || '无'}`,
+      expected: `linux/${arch}`,
       remedies: ['选择其他标签', '去掉该架构或该镜像'],
     }),
   }),

@@ -4,14 +4,14 @@ import { kind, list } from '../../problems/define.ts';
 import { describeReason } from '../../problems/failure-reasons.ts';
 
 const copyAgain = {
-  en: 'Copy the bundle again from where it was made, and compare the two copies',
+  en: 'Copy the bundle again from its source, and compare the two copies',
   zh: '从制作处重新拷贝离线包，并比对两份拷贝',
 };
 
 /** Why something is not a bundle: the path is empty, a file is missing (`lacks`), or Barque did not write it (`foreign`). */
 export type NoBundle = 'nothing-there' | 'lacks' | 'foreign';
 const noBundleReasons = {
-  'nothing-there': { en: 'there is nothing', zh: '不存在' },
+  'nothing-there': { en: 'does not exist', zh: '不存在' },
   lacks: { en: 'it lacks', zh: '其中没有' },
   foreign: { en: 'Barque did not write it', zh: '不是 Barque 生成的文件' },
 } as const satisfies Record<NoBundle, Record<'en' | 'zh', string>>;
@@ -45,21 +45,21 @@ export const bundleProblems = {
   // `lies`: some entries of `folder`; `others`: the number of entries that are not listed
   'bundle.missing': kind<{ path: string; folder: string; lies: readonly string[]; others: number }>({
     retry: true,
-    en: (p) => ({
+    en: ({ path, folder, lies: entries, others: omittedCount }) => ({
       what: 'This path does not exist',
-      found: `no ${p.path}; in ${p.folder} ${p.lies.length === 0 ? 'there is nothing' : `there is ${list(p.lies)}${p.others > 0 ? ` and ${p.others} more` : ''}`}`,
+      found: `no ${path}; in ${folder} ${entries.length === 0 ? 'there is nothing' : `there is ${list(entries)}${omittedCount > 0 ? ` and ${omittedCount} more` : ''}`}`,
       expected: 'a .barque file, its first part (.001), or a folder',
       remedies: [
         {
           cli: 'Choose it again, or correct the path (on the command line: --bundle)',
           window: 'Choose it again, or correct the path',
         },
-        'If it is on a removable medium, check that this is connected and mounted',
+        'If it is on a removable medium, check that it is connected and mounted',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ path, folder, lies: entries, others: omittedCount }) => ({
       what: '该路径不存在',
-      found: `没有 ${p.path}；${p.folder} 中${p.lies.length === 0 ? '没有内容' : `有 ${list(p.lies, '、')}${p.others > 0 ? `，另有 ${p.others} 项` : ''}`}`,
+      found: `没有 ${path}；${folder} 中${entries.length === 0 ? '没有内容' : `有 ${list(entries, '、')}${omittedCount > 0 ? `，另有 ${omittedCount} 项` : ''}`}`,
       expected: '.barque 文件、其第一个分卷（.001）或文件夹',
       remedies: [
         { cli: '重新选择，或更正路径（命令行中为 --bundle）', window: '重新选择，或更正路径' },
@@ -100,15 +100,15 @@ export const bundleProblems = {
   // `at`: the byte offset of the first unexpected content
   'bundle.not-canonical': kind<{ path: string; at: number }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, at: offset }) => ({
       what: 'The bundle file is not in the form that Barque writes',
-      found: `${p.path}: unexpected content at byte ${p.at}`,
+      found: `${path}: unexpected content at byte ${offset}`,
       expected: 'the documents, then every blob of the manifest in the order of digests, and nothing else',
       remedies: ['Do not use this bundle unless you know who changed it', copyAgain.en],
     }),
-    zh: (p) => ({
+    zh: ({ path, at: offset }) => ({
       what: '离线包文件的排列与 Barque 写入的不同',
-      found: `${p.path}：第 ${p.at} 字节处是其他内容`,
+      found: `${path}：第 ${offset} 字节处是其他内容`,
       expected: '先是各文档，然后按摘要顺序排列清单中的全部数据，此外没有其他内容',
       remedies: ['在弄清是谁改动之前，不要使用该离线包', copyAgain.zh],
     }),
@@ -240,10 +240,10 @@ export const bundleProblems = {
   'bundle.program-wrong': kind<{ path: string; part: string; expected: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A program of the bundle does not match the manifest',
+      what: 'A binary in the bundle does not match the manifest',
       found: `${p.part} in ${p.path}, decompressed: ${p.found}`,
       expected: p.expected,
-      remedies: ['Do not use this bundle: its manifest is wrong', 'Make the bundle again'],
+      remedies: ['Do not use this bundle: its manifest is wrong', 'Rebuild the bundle'],
     }),
     zh: (p) => ({
       what: '离线包中的程序与清单不符',
@@ -258,7 +258,7 @@ export const bundleProblems = {
       what: 'An image of the bundle does not match the manifest',
       found: `${p.image} in ${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'an image manifest whose configuration and layers are all listed, with their sizes',
-      remedies: ['Do not use this bundle: its manifest is wrong', 'Make the bundle again'],
+      remedies: ['Do not use this bundle: its manifest is wrong', 'Rebuild the bundle'],
     }),
     zh: (p) => ({
       what: '离线包中的镜像与清单不符',
@@ -270,69 +270,69 @@ export const bundleProblems = {
   // `wanted`: the spec's Kubernetes version; `held`: the bundle's
   'bundle.version-missing': kind<{ wanted: string; held: string }>({
     retry: false,
-    en: (p) => ({
-      what: 'The bundle has another Kubernetes version than the spec',
-      found: `the bundle has ${p.held}`,
-      expected: p.wanted,
-      remedies: [`Set kubernetes.version to ${p.held} in the spec`, `Use a bundle made for ${p.wanted}`],
+    en: ({ held: bundled, wanted }) => ({
+      what: 'The bundle’s Kubernetes version differs from the spec’s',
+      found: `the bundle has ${bundled}`,
+      expected: wanted,
+      remedies: [`Set kubernetes.version to ${bundled} in the spec`, `Use a bundle made for ${wanted}`],
     }),
-    zh: (p) => ({
+    zh: ({ held: bundled, wanted }) => ({
       what: '离线包不含配置中指定的 Kubernetes 版本',
-      found: `离线包中的版本是 ${p.held}`,
-      expected: p.wanted,
-      remedies: [`将配置中的 kubernetes.version 改为 ${p.held}`, `使用为 ${p.wanted} 制作的离线包`],
+      found: `离线包中的版本是 ${bundled}`,
+      expected: wanted,
+      remedies: [`将配置中的 kubernetes.version 改为 ${bundled}`, `使用为 ${wanted} 制作的离线包`],
     }),
   }),
   // `held`: the parts that the bundle does contain
   'bundle.part-missing': kind<{ part: string; arch: string; held: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ held: bundled, part, arch }) => ({
       what: 'The bundle lacks a part that the spec needs',
-      found: p.held.length > 0 ? `of this kind the bundle has ${p.held.join(', ')}` : 'the bundle has nothing of this kind',
-      expected: `${p.part} for ${p.arch}`,
-      remedies: [`Make the bundle again with ${p.part} for ${p.arch} in it`],
+      found: bundled.length > 0 ? `bundled parts of this kind: ${bundled.join(', ')}` : 'the bundle has no such parts',
+      expected: `${part} for ${arch}`,
+      remedies: [`Rebuild the bundle with ${part} for ${arch}`],
     }),
-    zh: (p) => ({
+    zh: ({ held: bundled, part, arch }) => ({
       what: '离线包缺少配置所需的部件',
-      found: p.held.length > 0 ? `离线包中同类部件有 ${p.held.join('、')}` : '离线包中没有同类部件',
-      expected: `${p.part}（${p.arch}）`,
-      remedies: [`重新制作离线包，并包含 ${p.arch} 架构的 ${p.part}`],
+      found: bundled.length > 0 ? `离线包中同类部件有 ${bundled.join('、')}` : '离线包中没有同类部件',
+      expected: `${part}（${arch}）`,
+      remedies: [`重新制作离线包，并包含 ${arch} 架构的 ${part}`],
     }),
   }),
   // a Kubernetes manifest is missing; `held`: those that the bundle does contain
   'bundle.manifest-lacking': kind<{ file: string; held: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ held: bundled, file }) => ({
       what: 'The bundle lacks a manifest that the spec needs',
-      found: p.held.length > 0 ? `the bundle has ${list(p.held)}` : 'the bundle has no manifests',
-      expected: p.file,
+      found: bundled.length > 0 ? `the bundle has ${list(bundled)}` : 'the bundle has no manifests',
+      expected: file,
       remedies: [
         'For a CNI or an add-on, rebuild the bundle with it',
-        `For a manifest of your own, add the file ${p.file} when you make the bundle`,
+        `For a manifest of your own, add the file ${file} when building the bundle`,
       ],
     }),
-    zh: (p) => ({
+    zh: ({ held: bundled, file }) => ({
       what: '离线包缺少配置所需的清单',
-      found: p.held.length > 0 ? `离线包中有 ${list(p.held, '、')}` : '离线包中没有清单',
-      expected: p.file,
-      remedies: ['如为 Pod 网络或附加组件，请重新制作包含它的离线包', `如为自备清单，请在制作离线包时加入文件 ${p.file}`],
+      found: bundled.length > 0 ? `离线包中有 ${list(bundled, '、')}` : '离线包中没有清单',
+      expected: file,
+      remedies: ['如为 Pod 网络或附加组件，请重新制作包含它的离线包', `如为自备清单，请在制作离线包时加入文件 ${file}`],
     }),
   }),
   // a Kubernetes manifest cannot be patched; `lacks`: the missing object or field
   'bundle.manifest-unfit': kind<{ file: string; lacks: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ file, lacks: missingField }) => ({
       what: 'A manifest in the bundle has an unexpected structure',
-      found: `${p.file} lacks a valid ${p.lacks}`,
+      found: `${file} lacks a valid ${missingField}`,
       expected: 'a manifest that can be adapted to this cluster',
       remedies: [
-        'Make the bundle again with this version of Barque, which knows which manifest it needs',
-        'Or choose the pod network by its manifest: that is applied as it is',
+        'Rebuild the bundle with this version of Barque, which selects the right manifest',
+        'Or use a custom CNI manifest, which is applied unchanged',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ file, lacks: missingField }) => ({
       what: 'Pod 网络清单的格式与预期不同',
-      found: `${p.file} 中没有有效的 ${p.lacks}`,
+      found: `${file} 中没有有效的 ${missingField}`,
       expected: '可以适配此集群的清单',
       remedies: ['用当前版本的 Barque 重新制作离线包，它会选用正确的清单', '或选择“使用自备清单”的 Pod 网络，清单将原样应用'],
     }),

@@ -59,9 +59,9 @@ export const repositoryProblems = {
   // the ISO image cannot be verified; `lacks`: the missing signed metadata
   'build.iso-unproven': kind<{ path: string; lacks: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, lacks: missingMetadata }) => ({
       what: 'The content of an ISO image cannot be verified',
-      found: `${p.path} has no ${p.lacks}, and its SHA-256 is not given`,
+      found: `${path} has no ${missingMetadata}, and its SHA-256 is not given`,
       expected: "signed metadata on the image, or the image's SHA-256 as the distribution publishes it",
       remedies: [
         {
@@ -70,9 +70,9 @@ export const repositoryProblems = {
         },
       ],
     }),
-    zh: (p) => ({
+    zh: ({ path, lacks: missingMetadata }) => ({
       what: '无法证明 ISO 映像的内容',
-      found: `${p.path} 中没有 ${p.lacks}，也没有给出其 SHA-256`,
+      found: `${path} 中没有 ${missingMetadata}，也没有给出其 SHA-256`,
       expected: '映像中有已签名的元数据，或提供发行版公布的映像 SHA-256',
       remedies: [
         {
@@ -85,16 +85,16 @@ export const repositoryProblems = {
   // checksum mismatch; `given`: the number of checksums that were supplied
   'build.iso-other': kind<{ path: string; found: string; given: number }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, found, given: checksumCount }) => ({
       what: 'An ISO image has the wrong checksum',
-      found: `${p.path} has the digest ${p.found}`,
-      expected: p.given === 1 ? 'the SHA-256 that was given' : `one of the ${p.given} SHA-256 sums that were given`,
+      found: `${path} has the digest ${found}`,
+      expected: checksumCount === 1 ? 'the SHA-256 that was given' : `one of the ${checksumCount} SHA-256 sums that were given`,
       remedies: ['Check that the checksum or the list is for this image', 'Download or copy the image again'],
     }),
-    zh: (p) => ({
+    zh: ({ path, found, given: checksumCount }) => ({
       what: 'ISO 映像与预期不符',
-      found: `${p.path} 的摘要为 ${p.found}`,
-      expected: p.given === 1 ? '与给出的 SHA-256 一致' : `与给出的 ${p.given} 个 SHA-256 之一一致`,
+      found: `${path} 的摘要为 ${found}`,
+      expected: checksumCount === 1 ? '与给出的 SHA-256 一致' : `与给出的 ${checksumCount} 个 SHA-256 之一一致`,
       remedies: ['确认校验值或列表属于该映像', '重新下载或拷贝该映像'],
     }),
   }),
@@ -104,7 +104,7 @@ export const repositoryProblems = {
       what: 'An ISO image has no package repository',
       found: `${p.path} has neither dists/SUITE/Release nor repodata/repomd.xml`,
       expected: "a distribution's installation medium with packages on it",
-      remedies: ['Use the DVD, not the medium that installs over the network'],
+      remedies: ['Use the DVD image, not the network installer'],
     }),
     zh: (p) => ({
       what: 'ISO 映像中没有软件仓库',
@@ -142,7 +142,7 @@ export const repositoryProblems = {
     retry: false,
     en: (p) => ({
       what: 'The repositories lack packages',
-      found: `for ${p.os} there is no ${p.missing.join(', ')}`,
+      found: `not found for ${p.os}: ${p.missing.join(', ')}`,
       expected: 'every named package and its dependencies',
       remedies: [
         'Check the names',

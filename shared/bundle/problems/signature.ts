@@ -9,7 +9,7 @@ export const bundleSignatureProblems = {
       what: 'The signature does not match the bundle',
       found: `${p.path}: the signature of ${p.key} does not match barque.json`,
       expected: 'a manifest that has not changed since it was signed',
-      remedies: ['Do not use this bundle: it was changed after it was signed', 'Copy the bundle again from where it was made'],
+      remedies: ['Do not use this bundle: it was changed after it was signed', 'Copy the bundle again from its source'],
     }),
     zh: (p) => ({
       what: '离线包的签名与其内容不符',
@@ -83,7 +83,7 @@ export const bundleSignatureProblems = {
       what: 'A key file cannot be used',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a private Ed25519 key (NAME.key) or a file of public keys (NAME.pub)',
-      remedies: [{ cli: 'Create a key pair: barque bundle keygen NAME' }, 'Check the path and what is in the file'],
+      remedies: [{ cli: 'Create a key pair: barque bundle keygen NAME' }, 'Check the path and the file’s content'],
     }),
     zh: (p) => ({
       what: '密钥文件无法使用',
