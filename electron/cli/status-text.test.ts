@@ -31,7 +31,7 @@ test('shows the state of the cluster, and the skipped steps of its deployment', 
   ])
     expect(text).toContain(`\n${line}`);
   expect(text).toMatch(/^VIP\n {2}10\.0\.0\.5 {2}m1$/m);
-  expect(text).toMatch(/^ {2}helm\/m2 {2}There is no Helm/m);
+  expect(text).toMatch(/^ {2}helm\/m2 {2}This master has no Helm/m);
 });
 
 test('shows an unreachable host as unknown, and distinguishes rejected credentials from no response', () => {

@@ -9,7 +9,7 @@ const needed = (auditLog.files * auditLog.megabytes) / 1000;
 /** On a full disk an API server continues without its audit log, and everything else on that disk stops. */
 export const auditSpace: Check = {
   id: 'audit-log',
-  name: { en: 'Room for the audit log', zh: '审计日志的磁盘空间' },
+  name: { en: 'Audit log disk space', zh: '审计日志的磁盘空间' },
   appliesTo: ({ spec }) => spec.hardening === 'strict',
   run: ({ spec, masters, previousSpecs: [applied] }) =>
     spec.hardening !== 'strict'

@@ -1,6 +1,7 @@
 import type { SiteNode } from '../cluster/site.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type Finding, refusal, warning, type HostCheck } from './check.ts';
+import { isExistingNode } from './joined.ts';
 
 /** With a larger difference, new certificates may not be valid yet on a host, or tokens may have expired there. */
 const blockerMs = 60_000;
@@ -23,7 +24,7 @@ export const clock: HostCheck = {
   name: { en: 'Clocks', zh: '时钟' },
   run: ({ spec, nodes }) => {
     // existing nodes need no credentials, and a deployment may set the clocks itself
-    const needsClock = ({ identity }: SiteNode) => identity === undefined && spec.time.source === 'host';
+    const needsClock = (node: SiteNode) => !isExistingNode(node) && spec.time.source === 'host';
     const skews = nodes.map((node) => node.facts.skewMs).sort((a, b) => a - b);
     const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
     const operatorFindings =

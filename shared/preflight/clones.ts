@@ -3,6 +3,7 @@ import { blocker, type HostCheck } from './check.ts';
 import { duplicatesBy } from './duplicates.ts';
 import type { SurveyedSite } from '../cluster/site.ts';
 import { hashRevision } from '../model/text/revision.ts';
+import { isExistingNode } from './joined.ts';
 
 /**
  * Cloned machines have the same machine-id and everything that is derived from it (kubeadm requires a "unique product_uuid and
@@ -30,9 +31,8 @@ export const clones: HostCheck = {
  */
 export function newMachineIds({ spec, cluster, nodes }: SurveyedSite): ReadonlyMap<string, string> {
   if (spec.clones !== 'renew') return new Map();
-  // only existing nodes have a recorded identity
   const renewed = [...duplicatesBy(nodes, ({ facts }) => facts.machineId).values()].flatMap((group) =>
-    group.some(({ identity }) => identity) ? group.filter(({ identity }) => !identity) : group.slice(1),
+    group.some(isExistingNode) ? group.filter((node) => !isExistingNode(node)) : group.slice(1),
   );
   return new Map(
     renewed.map(({ name, nodeAddress, facts }) => [

@@ -5,6 +5,7 @@ import { hostsTemplates } from '../templates/hosts.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { type DraftFix, type HostCheck, refusal } from './check.ts';
 import { duplicatesBy } from './duplicates.ts';
+import { isExistingNode } from './joined.ts';
 import { findNameConflict } from './taken-names.ts';
 
 /**
@@ -34,8 +35,7 @@ export const hostnames: HostCheck = {
         .filter((node) => !isValidHostname(node.hostname))
         .map((node) => refusal(problem('check.hostname-invalid', { hostname: node.hostname }, { host: node.name }))),
       ...nodes
-        // only existing nodes have a recorded identity
-        .filter((node) => node.identity === undefined && isValidHostname(node.hostname) && !duplicateNodes.has(node))
+        .filter((node) => !isExistingNode(node) && isValidHostname(node.hostname) && !duplicateNodes.has(node))
         .flatMap((node) => {
           const by = findNameConflict(site, node);
           return by === undefined

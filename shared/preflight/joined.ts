@@ -5,6 +5,9 @@ import { ignoresVerification } from '../spec/system-verification.ts';
 /** kubeadm writes this file on every node. */
 export const kubeletConf = '/etc/kubernetes/kubelet.conf';
 
+/** Whether the cluster's record has the node. Only such nodes have a recorded identity. */
+export const isExistingNode = ({ identity }: Pick<SiteNode, 'identity'>): boolean => identity !== undefined;
+
 /** Whether a host is a node of this cluster already, so that kubeadm's preflight checks will not run on it again. */
 export const isJoined = (
   { cluster, present: existingPaths }: Pick<HostFacts, 'cluster' | 'present'>,

@@ -5,7 +5,7 @@ import { type Check, warning } from './check.ts';
 /** Warns when masters join: of etcd's two-member phase, and that an external load balancer must be updated. */
 export const newMasters: Check = {
   id: 'new-masters',
-  name: { en: 'Masters that join', zh: '新加入的 master' },
+  name: { en: 'Joining masters', zh: '新加入的 master' },
   // only when an existing cluster is reconciled
   appliesTo: ({ scope, masters }) => scope.kind === 'reconcile' && masters.some(({ name }) => scope.joining.has(name)),
   run: ({ spec, scope, masters }) => {

@@ -3,6 +3,7 @@ import { contains, networkCidr } from '../model/cidr.ts';
 import { problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { type HostCheck, refusal, warning } from './check.ts';
+import { isExistingNode } from './joined.ts';
 
 type NodeAddress = Pick<SiteNode, 'nodeAddress' | 'prefix'>;
 const nodeSubnet = ({ nodeAddress, prefix }: NodeAddress): string => networkCidr(`${nodeAddress}/${prefix}`);
@@ -18,7 +19,7 @@ export const podRoutes: HostCheck = {
     const { routed } = resolveNetwork(spec.network.plugin);
     if (routed === undefined) return [];
     // an existing cluster without new nodes is not checked again
-    if (nodes.every(({ identity }) => identity !== undefined)) return [];
+    if (nodes.every(isExistingNode)) return [];
     const [first, ...others] = nodes.filter(({ nic }) => nic !== undefined);
     const spansSubnets = first !== undefined && others.some((other) => !isOnLink(first, other) || !isOnLink(other, first));
     // unless Barque opens it, firewalld 1.0 and later rejects traffic from a host (not its pods) to pods on another node

@@ -1,5 +1,6 @@
 import { selectedComponents, checkHostRequirements, checkVersionRequirements } from '../needs/requirements.ts';
 import { blocker, type HostCheck, refusal } from './check.ts';
+import { isExistingNode } from './joined.ts';
 
 /** The pod network and the add-ons run on this Kubernetes and on every host. What a cluster already runs is not checked again. */
 export const requirements: HostCheck = {
@@ -14,8 +15,7 @@ export const requirements: HostCheck = {
       return [
         ...(isNew ? checkVersionRequirements(component, spec.kubernetes.version).map((unmet) => severity(unmet)) : []),
         ...nodes
-          // only existing nodes have a recorded identity
-          .filter(({ identity }) => isNew || identity === undefined)
+          .filter((node) => isNew || !isExistingNode(node))
           .flatMap(({ name, facts }) => checkHostRequirements(component, { ...facts, name }))
           .map(refusal),
       ];

@@ -1,6 +1,7 @@
 import { overlaps } from '../model/cidr.ts';
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
+import { isExistingNode } from './joined.ts';
 
 /**
  * Without any route to the service network, not even a default route, a process on the host cannot connect to a Service: the kernel looks for the
@@ -15,8 +16,7 @@ export const serviceRoute: HostCheck = {
     merge.kubeadm.kubeProxy['mode'] === 'ipvs'
       ? []
       : nodes
-          // only existing nodes have a recorded identity
-          .filter(({ identity, facts }) => identity === undefined && hasNoRoute(facts.routes, network.serviceSubnet))
+          .filter((node) => !isExistingNode(node) && hasNoRoute(node.facts.routes, network.serviceSubnet))
           .map(({ name: host }) => warning(problem('check.service-route', { network: network.serviceSubnet }, { host }))),
 };
 

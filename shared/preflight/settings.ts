@@ -3,6 +3,7 @@ import { resolveNetwork } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import type { Site } from '../cluster/site.ts';
 import { type Check, refusal, warning } from './check.ts';
+import { isExistingNode } from './joined.ts';
 
 /** Settings that restart the API servers. */
 const apiServerSettings: readonly MutableSetting[] = [
@@ -45,8 +46,7 @@ function checkVxlanPort({ spec, nodes, previousSpecs }: Site): ReturnType<Check[
   return [
     warning(problem('check.vxlan-port-changes', { port })),
     ...nodes
-      // only existing nodes have a recorded identity
-      .filter(({ identity }) => identity !== undefined && !wasUsedByCni)
+      .filter((node) => isExistingNode(node) && !wasUsedByCni)
       .filter(({ facts }) => facts.listeners.some((one) => one.protocol === 'udp' && one.port === port))
       .map(({ name: host }) => refusal(problem('check.port-taken', taken, { host }))),
   ];

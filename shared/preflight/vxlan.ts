@@ -4,6 +4,7 @@ import { isOnVmware, offloadTools, usesVmxnet3 } from '../components/network/vmw
 import { problem } from '../problems/problem.ts';
 import { systemId } from '../catalog/systems/all.ts';
 import { type HostCheck, warning } from './check.ts';
+import { isExistingNode } from './joined.ts';
 
 /** The port of NSX's own VXLAN. */
 const nsxPort = 8472;
@@ -17,8 +18,7 @@ export const vxlan: HostCheck = {
   run: ({ spec, nodes }) => {
     const { vxlanPort } = resolveNetwork(spec.network.plugin);
     if (vxlanPort === undefined) return [];
-    // only existing nodes have a recorded identity
-    const newNodes = nodes.filter(({ identity }) => identity === undefined);
+    const newNodes = nodes.filter((node) => !isExistingNode(node));
     const { kind: network } = spec.network.plugin;
     return [
       ...(vxlanPort === nsxPort && spec.nodes.length > 1 && newNodes.some(isOnVmware)

@@ -26,7 +26,7 @@ test('the matrix distinguishes both directions, and shows untested connections a
     '| w1 | ? | ✗ | – | ? | +10.0 s |',
     '| w2 | ? | ? | ? | – | 0.0 s |',
     '| w1 | m2 | host name | resolves to 10.9.9.9 |',
-    '| w1 | m1, m2 | UDP 8472 | not tried: the time ran out |',
+    '| w1 | m1, m2 | UDP 8472 | untested: timed out |',
   ]);
 });
 

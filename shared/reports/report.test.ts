@@ -81,7 +81,7 @@ describe('the report', () => {
     const run = [{ ...started, steps: [...started.steps, ...steps] }, ...rest.slice(0, -1), ...skips, ...rest.slice(-1)];
     const text = reportText({ ...report, runs: [run.reduce(reduce, initialRunState)] }, 'en');
     expect(text).toContain('## Skipped steps');
-    expect(text).toMatch(/\| Helm \| m1 \| ops@laptop \| 2026-01-02 15:58 \| There is no Helm on this master/);
+    expect(text).toMatch(/\| Helm \| m1 \| ops@laptop \| 2026-01-02 15:58 \| This master has no Helm/);
     expect(text).toMatch(/\| test: pods reach each other.*\| m1 \| skipped: not tested \|/);
     expect(text).toContain('1 of 4 steps did something');
     expect(reportText(report, 'en')).not.toContain('Skipped');

@@ -47,7 +47,7 @@ export const authentication = z.discriminatedUnion('kind', [
     kind: z.literal('keyboard-interactive'),
     secret: setting(secretName.optional(), {
       about: {
-        en: 'the answer to the question for a password; you are asked all others',
+        en: 'the answer to the password prompt; you answer all other prompts',
         zh: '用于回答密码提问；其他问题会向您询问',
       },
     }),
@@ -80,7 +80,7 @@ const hop = (host: string) =>
     address: setting(address, { about: { en: 'its address', zh: `${host}的地址` } }),
     port: setting(port.default(22), { about: { en: 'its SSH port', zh: `${host}的 SSH 端口` } }),
     user: setting(user, { about: { en: 'the user who logs in there', zh: `登录${host}的用户` } }),
-    auth: setting(authentication, { about: { en: 'how', zh: '登录方式' } }),
+    auth: setting(authentication, { about: { en: 'the login method', zh: '登录方式' } }),
   });
 
 /** `{bastion}` stands for the bastion's user, `{user}` and `{host}` for the account and the address of the host. */
@@ -95,12 +95,12 @@ const bastionLogin = z
 export const bastion = hop('堡垒机').extend({
   login: setting(bastionLogin.optional(), {
     about: {
-      en: 'for a bastion that takes the host from the login name: how it wants that name',
+      en: 'for a bastion that takes the host from the login name: that name’s format',
       zh: '用于由登录名指定目标主机的堡垒机：登录名的格式',
     },
   }),
   via: setting(hop('跳板机').optional(), {
-    about: { en: 'a jump host before it, which forwards connections to it', zh: '位于堡垒机之前的跳板机，把连接转发给堡垒机' },
+    about: { en: 'a jump host that forwards connections to the bastion', zh: '位于堡垒机之前的跳板机，把连接转发给堡垒机' },
   }),
 });
 export type Bastion = z.infer<typeof bastion>;
@@ -109,7 +109,7 @@ export const access = z.strictObject({
   user: setting(user.default('root'), { about: { en: 'the user who logs in to the hosts', zh: '登录主机的用户' } }),
   auth: setting(authentication, {
     about: {
-      en: 'how: with a password, with a private key, with the SSH agent of your computer, or by answering questions',
+      en: 'the login method: a password, a private key, your computer’s SSH agent, or keyboard-interactive',
       zh: '登录方式：密码、私钥、本机的 SSH agent，或回答主机的提问',
     },
   }),
@@ -129,7 +129,7 @@ export type Access = z.infer<typeof access>;
 export const storage = z.strictObject({
   root: setting(path.optional(), {
     about: {
-      en: 'one directory for all data of the cluster, in place of those below',
+      en: 'one directory for all data of the cluster, instead of those below',
       zh: '集群全部数据的目录，取代以下各默认目录',
     },
     form: {
@@ -151,7 +151,7 @@ export const storage = z.strictObject({
     form: { label: { en: 'containerd data directory', zh: 'containerd 数据目录' }, draftField: 'storage.containerd' },
   }),
   kubelet: setting(path.optional(), {
-    about: { en: 'what pods keep on the node', zh: 'Pod 在节点上的数据' },
+    about: { en: 'the pods’ local data', zh: 'Pod 在节点上的数据' },
     form: { label: { en: 'kubelet data directory', zh: 'kubelet 数据目录' }, draftField: 'storage.kubelet' },
   }),
   logs: setting(path.optional(), {
@@ -172,7 +172,7 @@ export const taint = z.strictObject({
   key: setting(labelKey, { about: { en: 'the key of the taint', zh: '污点的键' } }),
   value: setting(labelValue.default(''), { about: { en: 'its value', zh: '污点的值' } }),
   effect: setting(z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']), {
-    about: { en: 'what it does with pods that do not tolerate it', zh: '对没有相应容忍度的 Pod 的作用' },
+    about: { en: 'its effect on pods that do not tolerate it', zh: '对没有相应容忍度的 Pod 的作用' },
   }),
 });
 
@@ -181,10 +181,10 @@ export type Role = z.infer<typeof role>;
 
 export const nodeSpec = z.strictObject({
   name: setting(hostname, { about: { en: 'its name for Barque', zh: '节点在 Barque 中的名称' } }),
-  address: setting(address, { about: { en: 'where it is reached by SSH', zh: 'SSH 连接的地址' }, mutability: 'operators-own' }),
+  address: setting(address, { about: { en: 'its SSH address', zh: 'SSH 连接的地址' }, mutability: 'operators-own' }),
   port: setting(port.default(22), { about: { en: 'its SSH port', zh: 'SSH 端口' }, mutability: 'operators-own' }),
   nodeAddress: setting(address.optional(), {
-    about: { en: 'its address in the cluster, if that is another one', zh: '集群内部使用的地址，仅当与上面不同时填写' },
+    about: { en: 'its node IP, if it differs from the SSH address', zh: '集群内部使用的地址，仅当与上面不同时填写' },
   }),
   interface: setting(interfaceName.optional(), {
     about: { en: 'the NIC with this address; Barque finds it', zh: '该地址所在的网卡，默认自动识别' },
@@ -196,7 +196,7 @@ export const nodeSpec = z.strictObject({
     },
   }),
   roles: setting(z.array(role, withFormat('list')).min(1, withFormat('filledList')), {
-    about: { en: 'what it does; a master can be a worker too', zh: '节点的角色；master 可以同时是 worker' },
+    about: { en: 'its roles; a master can be a worker too', zh: '节点的角色；master 可以同时是 worker' },
   }),
   labels: setting(z.record(labelKey, labelValue, withFormat('map')).default({}), {
     about: { en: 'labels in Kubernetes', zh: 'Kubernetes 标签' },
@@ -222,7 +222,7 @@ const endpointHost = z.strictObject({
   port: nodeSpec.shape.port,
   nodeAddress: setting(address.optional(), {
     about: {
-      en: "its address in the VIP's network, if that is another one",
+      en: "its address in the VIP's network, if different",
       zh: '虚拟 IP 所在网段中的地址，仅当与上面不同时填写',
     },
   }),
@@ -293,7 +293,7 @@ export type KeyAlgorithm = z.infer<typeof keyAlgorithm>;
 
 const parentAuthority = z.strictObject({
   certificate: setting(certificatePem, {
-    about: { en: 'its certificate, with those above it', zh: '企业 CA 的证书，含其上级证书' },
+    about: { en: 'its certificate and chain', zh: '企业 CA 的证书，含其上级证书' },
   }),
   secret: setting(secretName, {
     about: { en: 'its private key, which is needed once', zh: '企业 CA 的私钥，只需使用一次' },
@@ -352,7 +352,7 @@ export const certificates = z.strictObject({
     form: {
       label: { en: 'The masters renew their certificates by themselves', zh: 'master 自动续期证书' },
       hint: {
-        en: 'At night, one after the other, when a third of the time is left. For this they keep the key of etcd’s CA. Your own kubeconfig still has to be renewed here. Not with strict hardening.',
+        en: 'At night, one at a time, when a third of the validity is left. For this they store the etcd CA key. Your own kubeconfig still has to be renewed here. Not with strict hardening.',
         zh: '有效期剩余三分之一时，在夜间逐台续期。为此 master 会保存 etcd CA 的私钥。您自己的 kubeconfig 仍需在此续期。不能与严格加固同时使用。',
       },
       panel: 'validity',
@@ -369,10 +369,10 @@ export type CertificatesSpec = z.infer<typeof certificates>;
 /** Scheduled etcd snapshots, which the masters take in rotation. Each stays on the master that took it, readable only by root. */
 export const backup = z.strictObject({
   interval: setting(z.enum(['1h', '2h', '3h', '4h', '6h', '8h', '12h', '24h']).default('6h'), {
-    about: { en: 'the time from one to the next, counted from midnight UTC', zh: '备份间隔，从 UTC 零点起算' },
+    about: { en: 'the time between backups, counted from midnight UTC', zh: '备份间隔，从 UTC 零点起算' },
   }),
   retention: setting(z.int(withFormat('count')).min(1, withFormat('count')).max(1000, withFormat('count')).default(14), {
-    about: { en: 'how many each master keeps', zh: '每台 master 保留的份数' },
+    about: { en: 'backups kept per master', zh: '每台 master 保留的份数' },
   }),
 });
 export type BackupSpec = z.infer<typeof backup>;
@@ -386,7 +386,7 @@ const outageSeconds = z
 /** The downtime budgets of a failover drill. */
 export const drillBudget = z.strictObject({
   apiSeconds: setting(outageSeconds.default(10), {
-    about: { en: 'the longest outage of the API that passes', zh: 'API 允许的最长中断（秒）' },
+    about: { en: 'the maximum allowed API downtime', zh: 'API 允许的最长中断（秒）' },
   }),
   workloadSeconds: setting(outageSeconds.default(5), {
     about: { en: 'the same for DNS, Services and the pod network', zh: 'DNS、Service 和 Pod 网络允许的最长中断（秒）' },
@@ -431,7 +431,7 @@ const etcd = z.strictObject({
   }),
   quota: setting(quota.optional(), {
     about: {
-      en: 'the size of its database at which etcd refuses writes; without it a new cluster gets `8Gi`, and an existing one keeps its quota',
+      en: 'the database size at which etcd refuses writes; without it a new cluster gets `8Gi`, and an existing one keeps its quota',
       zh: 'etcd 数据库达到该大小后拒绝写入；未设置时新集群为 `8Gi`，已有集群保持原配额',
     },
     mutability: 'reconfigure',
@@ -497,7 +497,7 @@ const application = setting(applicationSchema, {
 
 export const clusterSpec = z.strictObject({
   apiVersion: setting(z.literal('barque/v1'), { about: { en: 'the format of this file', zh: '配置文件的格式版本' } }),
-  kind: setting(z.literal('Cluster'), { about: { en: 'what it describes', zh: '配置文件描述的对象' } }),
+  kind: setting(z.literal('Cluster'), { about: { en: 'the object kind', zh: '配置文件描述的对象' } }),
   name: setting(clusterName.default('kubernetes'), {
     about: { en: 'the name of the cluster, and of its workspace', zh: '集群名称，也是工作区的名称' },
     mutability: 'never',
@@ -517,13 +517,13 @@ export const clusterSpec = z.strictObject({
   etcd: etcd.prefault({}),
   endpoint: setting(endpoint, {
     about: {
-      en: 'what keeps the API reachable: a VIP, an external load balancer, one on every worker, or LVS',
+      en: 'the HA API endpoint: a VIP, an external load balancer, one on every worker, or LVS',
       zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡、每台 worker 上的负载均衡，或 LVS',
     },
   }),
   directors: setting(z.array(endpointHost, withFormat('list')).min(1, withFormat('filledList')).optional(), {
     about: {
-      en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are no nodes: [LVS](handbook/operations.md#lvs)',
+      en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are not nodes: [LVS](handbook/operations.md#lvs)',
       zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',
     },
     mutability: 'deploy',
@@ -539,13 +539,13 @@ export const clusterSpec = z.strictObject({
   storage: storage.default({}),
   time: setting(time.schema, {
     about: {
-      en: 'what sets the clocks: NTP servers, the first master, or whatever the hosts have already',
+      en: 'the time source: NTP servers, the first master, or the hosts’ existing configuration',
       zh: '时间来源：NTP 服务器、第一台 master，或保持主机现有的设置',
     },
     mutability: 'deploy',
   }),
   registry: setting(registry.optional(), {
-    about: { en: 'a registry that the nodes ask first for every image', zh: '节点拉取镜像时优先访问的镜像仓库' },
+    about: { en: 'a registry that the nodes try first for every image', zh: '节点拉取镜像时优先访问的镜像仓库' },
     aboutKind: {
       en: '`cluster`: on the masters, with all images of the bundle; `external`: your own',
       zh: '`cluster`：部署在 master 上，提供离线包中的全部镜像；`external`：已有的镜像仓库',
@@ -554,7 +554,7 @@ export const clusterSpec = z.strictObject({
   }),
   runtime: setting(runtimeSchema.optional(), {
     about: { en: 'the container runtime', zh: '容器运行时' },
-    aboutKind: { en: 'which one', zh: '容器运行时的类型' },
+    aboutKind: { en: 'its type', zh: '容器运行时的类型' },
   }),
   packages: setting(packages.schema, {
     about: { en: 'OS packages of the bundle that every node gets', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
@@ -563,7 +563,7 @@ export const clusterSpec = z.strictObject({
   /** If absent, a new cluster gets `standard`, and an existing one is left unchanged. */
   hardening: setting(hardeningSchema.optional(), {
     about: {
-      en: 'how much is taken away that an attacker could use: [Hardening](handbook/security.md#hardening)',
+      en: 'the hardening level: [Hardening](handbook/security.md#hardening)',
       zh: '加固级别，见 [加固](handbook/security.zh-CN.md#加固)',
     },
     mutability: 'reconfigure',
@@ -587,7 +587,7 @@ export const clusterSpec = z.strictObject({
   certificates: certificates.prefault({}),
   backup: setting(backup.optional(), {
     about: {
-      en: 'backups of etcd that the masters make by themselves; the wizard and `spec new` turn them on',
+      en: 'scheduled etcd backups on the masters; the wizard and `spec new` turn them on',
       zh: 'master 自动进行的 etcd 备份；向导和 `spec new` 会将其开启',
     },
     mutability: 'deploy',
@@ -602,7 +602,7 @@ export const clusterSpec = z.strictObject({
   /** An application that is removed from this list stays in the cluster. */
   applications: setting(z.array(application, withFormat('list')).default([]), {
     about: {
-      en: 'what the cluster gets from the bundle, in this order: [Applications](handbook/operations.md#applications)',
+      en: 'applications to install from the bundle, in order: [Applications](handbook/operations.md#applications)',
       zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](handbook/operations.zh-CN.md#应用)',
     },
     mutability: 'deploy',
@@ -617,14 +617,14 @@ export const clusterSpec = z.strictObject({
   }),
   firewall: setting(z.enum(['manage', 'leave']).default('manage'), {
     about: {
-      en: '`manage`: firewalls on the hosts let through what the cluster needs; `leave`: you see to that, by the list of `barque ports`',
+      en: '`manage`: Barque opens the required ports in host firewalls; `leave`: you open the ports that `barque ports` lists',
       zh: '`manage`：在主机防火墙上放行集群所需的流量；`leave`：由您按 `barque ports` 的清单自行放行',
     },
     mutability: 'deploy',
     form: {
       label: { en: 'Open the firewalls of the hosts for the cluster', zh: '在主机防火墙中放行集群所需的连接' },
       hint: {
-        en: 'Only for the connections that it needs, and without a reload. Otherwise somebody else must open them before the deployment.',
+        en: 'Only for the connections that it needs, and without a reload. Otherwise they must be opened manually before the deployment.',
         zh: '只放行所需的连接，不重载防火墙。如果不选，请在部署前由相关人员放行。',
       },
       checked: 'manage',

@@ -10,7 +10,7 @@ const nodes: Record<Preset, string> = {
   - { name: master03, address: 192.168.2.13, roles: [master] }
   - { name: worker01, address: 192.168.2.21, roles: [worker] }
 `,
-  'three-in-one': `  # Three machines that do both: they run the control plane and everybody's pods.
+  'three-in-one': `  # Three machines with both roles: they run the control plane and the workloads.
   - { name: node01, address: 192.168.2.11, roles: [master, worker] }
   - { name: node02, address: 192.168.2.12, roles: [master, worker] }
   - { name: node03, address: 192.168.2.13, roles: [master, worker] }
@@ -48,12 +48,12 @@ network:
 
 # All of the cluster's data on a disk of its own:
 # storage: { root: /data }
-# Certificates that nobody has to renew for ten years; a stolen key works as long:
+# Ten-year certificates need no renewal, but a stolen key stays valid as long:
 # certificates: { validity: { authorities: 3650, leaves: 3650 } }
-# Backups of etcd that the masters make by themselves:
+# Scheduled etcd backups on the masters:
 # backup: { interval: 6h, retention: 14 }
 # Time servers, if the hosts have none:
 # time: { source: servers, servers: [192.168.2.1] }
-# OS packages of the bundle that every node is to have; Barque needs none.
+# OS packages of the bundle to install on every node; Barque needs none.
 # packages: [chrony]
 `;

@@ -300,13 +300,13 @@ export function renewalObstacles(
     ['strict', hardening === 'strict'],
     ['short', days < 30],
   ] as const;
-  return obstacles.filter(([, applies]) => applies).map(([why]) => why);
+  return obstacles.filter(([, applies]) => applies).map(([obstacle]) => obstacle);
 }
 
 function checkAutoRenewal({ kubernetes: { version }, certificates, hardening }: ClusterSpec): Problem[] {
   if (certificates.autoRenew !== true) return [];
-  return renewalObstacles(version, hardening, certificates.validity.leaves).map((why) =>
-    problem('spec.auto-renewal', { path: 'certificates.autoRenew', why }),
+  return renewalObstacles(version, hardening, certificates.validity.leaves).map((obstacle) =>
+    problem('spec.auto-renewal', { path: 'certificates.autoRenew', why: obstacle }),
   );
 }
 

@@ -16,7 +16,7 @@ describe.skipIf(browser === undefined)('the Checks page (needs chromium)', () =>
       await page.getByText('Not tried yet', { exact: true }).waitFor();
       await page.getByRole('button', { name: 'Test connectivity' }).click();
       await captureScreen(page, 'connections', '.connection-matrix');
-      await expect.poll(() => page.getByRole('img', { name: 'all gets through' }).count()).toBe(5 * 4);
+      await expect.poll(() => page.getByRole('img', { name: 'all reachable' }).count()).toBe(5 * 4);
       const { name, content } = await captureDownload(page, () =>
         page.getByRole('button', { name: 'Save for use on the site' }).click(),
       );

@@ -288,7 +288,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await expect.poll(() => page.getByRole('button', { name: 'Resume' }).count(), uiTimeout).toBe(1);
       await button(page, 'Skip this step…').first().click();
       const dialog = page.getByRole('dialog');
-      await dialog.getByText('There is no Helm on this master.').waitFor();
+      await dialog.getByText('This master has no Helm.').waitFor();
       await dialog.getByRole('checkbox', { name: 'On all 2 hosts where it failed' }).check();
       await captureScreen(page, 'skip', '[role=dialog]');
       expect(await findSeriousA11yViolations(page)).toEqual([]);

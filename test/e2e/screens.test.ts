@@ -292,7 +292,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       const boxes = addOnIds.map((_, index) => choices.nth(index));
       for (const box of boxes) await box.check();
       await page.getByRole('textbox', { name: 'Exported directory' }).fill('10.0.0.9:/data/k8s');
-      const pool = page.getByRole('textbox', { name: 'Addresses to give out' });
+      const pool = page.getByRole('textbox', { name: 'Address pool' });
       await pool.fill('10.0.0.220-10.0.0.200');
       await pool.and(page.locator('[aria-invalid=true]')).scrollIntoViewIfNeeded();
       await page.locator('.rail a[href$="/network"][data-state=attention]').waitFor();

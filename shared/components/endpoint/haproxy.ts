@@ -53,7 +53,10 @@ frontend health
 export const haproxyServers = (addresses: readonly string[], port: number, options: readonly string[] = []): string =>
   [...new Set(addresses)].map((one) => `    server ${[one, `${one}:${port}`, ...options].join(' ')}\n`).join('');
 
-/** A shell script that succeeds if HAProxy reaches an API server, and records the revision that HAProxy runs with. */
+/**
+ * A shell script that succeeds if HAProxy reaches an API server, and records the revision that HAProxy runs with.
+ * In the script, `balancer` is the health page ("REVISION up" or "REVISION down"), and `noted` the recorded revision.
+ */
 export function haproxyIsReady(balancer: Balancer): string {
   const { socket, revision } = haproxyFiles(balancer);
   return `balancer=$(curl --silent --max-time 2 --unix-socket ${socket} http://haproxy/)

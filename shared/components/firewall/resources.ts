@@ -41,6 +41,7 @@ export function firewallResources(running: readonly string[], rules: readonly Ru
 
 /**
  * Rules are added before others are removed, and each is recorded before it is added, so that Barque's rules are always known.
+ * In the script, `ours` is the file that records them, and `over` lists the obsolete ones.
  */
 export const openScript = (
   active: readonly Firewall[],

@@ -2,16 +2,16 @@ import type { Language } from '../../model/language.ts';
 
 const en = {
   title: 'Connections between nodes',
-  lead: 'Before anything is changed, the nodes try each other: every port and protocol of the cluster, packets of full size, and host names.',
+  lead: 'Before anything is changed, the nodes test each other: every port and protocol of the cluster, MTU-sized packets, and host names.',
   corner: 'From ↓ to →',
   clock: 'Clock offset',
-  results: { passed: 'all gets through', failed: 'does not get through', untried: 'not all was tried', none: 'nothing to try' },
+  results: { passed: 'all reachable', failed: 'unreachable', untried: 'partly tested', none: 'not applicable' },
   truncationNote: (shown: number, all: number) => `columns: the ${shown} of ${all} nodes with the worst results`,
-  details: 'Failed or not tried',
+  details: 'Failed or untested',
   headers: ['Source', 'Destination', 'What', 'Result'],
   name: 'host name',
   resolvesTo: (address: string) => `resolves to ${address}`,
-  notTried: (why: string) => `not tried: ${why}`,
+  notTried: (reason: string) => `untested: ${reason}`,
 };
 
 /** The labels of the connectivity matrix, in the UI and in the report. */
@@ -28,6 +28,6 @@ export const connectivityLabels: Readonly<Record<Language, typeof en>> = {
     headers: ['源', '目的', '项目', '结果'],
     name: '主机名',
     resolvesTo: (address) => `解析为 ${address}`,
-    notTried: (why) => `未测试：${why}`,
+    notTried: (reason) => `未测试：${reason}`,
   },
 };

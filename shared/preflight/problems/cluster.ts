@@ -6,7 +6,7 @@ export const clusterChangeProblems = {
   'check.quorum': kind<{ members: number; survives: number }>({
     retry: false,
     en: (p) => ({
-      what: 'This number of masters is not good for etcd',
+      what: 'This master count is poor for etcd quorum',
       found: `${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} may be lost`,
       expected: '3 (survives the loss of 1) or 5 (survives the loss of 2)',
       remedies: ['Use three masters'],
@@ -22,8 +22,8 @@ export const clusterChangeProblems = {
     retry: false,
     en: () => ({
       what: 'With a second master, etcd needs both members for a short time',
-      found: 'until the third member has its vote, writes wait whenever one of the two does not answer; no data is at risk',
-      expected: 'a time when writes may wait for up to 3 s',
+      found: 'until the third member is promoted, writes block if either member is unavailable; no data is at risk',
+      expected: 'a time when writes may block up to 3 s',
       remedies: ['Add two masters at once: with three members the cluster survives the loss of one'],
     }),
     zh: () => ({
@@ -52,8 +52,8 @@ export const clusterChangeProblems = {
   'check.only-master-restarts': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The Kubernetes API does not answer while its only master gets the new settings',
-      found: 'one master; its API server starts again, which takes about half a minute',
+      what: 'The Kubernetes API is unavailable while its only master is reconfigured',
+      found: 'one master; its API server restarts, which takes about half a minute',
       expected: 'a maintenance window. Pods keep running',
       remedies: ['With three masters the API stays available'],
     }),
@@ -99,7 +99,7 @@ export const clusterChangeProblems = {
   'check.validity-later': kind<{ days: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The new validity is for certificates that are issued from now on',
+      what: 'The new validity applies only to newly issued certificates',
       found: `${p.days} days; existing certificates stay as they are`,
       expected: 'a renewal, if the existing certificates should have it too',
       remedies: [
@@ -124,7 +124,7 @@ export const clusterChangeProblems = {
       found: list(p.settings),
       expected: "forwarding and bridge filtering on, for the pods' traffic; swap off, for the kubelet's next start",
       remedies: [
-        'Find what changed them, such as configuration management or a hardening script, and exempt this host',
+        'Find the cause, such as configuration management or a hardening script, and exempt this host',
         'Remove lines that turn them off from /etc/sysctl.conf: tuned and `sysctl -p` apply it last',
         'Then restore them: `modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
       ],
@@ -146,9 +146,9 @@ export const clusterChangeProblems = {
     en: (p) => ({
       what: 'Programs of this node were removed after the deployment',
       found: `missing: ${list(p.paths)}`,
-      expected: 'all in place: what runs now cannot start again without them',
+      expected: 'all present: running services cannot restart without them',
       remedies: [
-        'If a security agent has put them in quarantine, have them restored and allowed',
+        'If a security agent quarantined them, restore and allowlist them',
         'Or copy them from another node of the same architecture',
       ],
     }),

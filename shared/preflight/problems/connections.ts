@@ -5,13 +5,13 @@ import { kind, list } from '../../problems/define.ts';
 /** Why a connection was not tried. */
 export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = {
   firewall: { en: 'the destination’s own firewall is only opened by the deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
-  listens: { en: 'a program listens there, and does not answer test packets', zh: '对方已有程序监听，不会应答测试包' },
+  listens: { en: 'a process on that port does not answer test packets', zh: '对方已有程序监听，不会应答测试包' },
   program: {
     en: 'the source cannot run bash, ping, or for VRRP and IPIP Perl or Python',
     zh: '源主机无法运行 bash、ping，或测试 VRRP、IPIP 所需的 Perl 或 Python',
   },
-  ping: { en: 'not even a small ping is answered', zh: '小包 ping 也没有应答' },
-  time: { en: 'the time ran out', zh: '测试时间已用完' },
+  ping: { en: 'even a small ping gets no reply', zh: '小包 ping 也没有应答' },
+  time: { en: 'timed out', zh: '测试时间已用完' },
 };
 
 /** Connectivity problems between nodes. */
@@ -20,7 +20,7 @@ export const connectionProblems = {
   'check.connections': kind<{ flow: string; between: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: `${p.flow} does not get from some nodes to others`,
+      what: `${p.flow} is blocked between some nodes`,
       found: list(p.between),
       expected: 'an answer, even if nothing listens there yet',
       remedies: [
@@ -46,9 +46,9 @@ export const connectionProblems = {
   'check.connections-not-tried': kind<{ why: NotTriedReason; flows: readonly string[]; between: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: `Some connections between nodes were not tried: ${notTriedReasons[p.why].en}`,
+      what: `Some connections between nodes are untested: ${notTriedReasons[p.why].en}`,
       found: `${list(p.flows)}: ${list(p.between)}`,
-      expected: 'a network that lets them through; if it does not, that shows only during the deployment',
+      expected: 'a network that allows them; a blocked one fails only during the deployment',
       remedies: [
         'If there is a firewall or a security group between the nodes, ask its administrator to confirm these connections',
       ],
@@ -68,7 +68,7 @@ export const connectionProblems = {
       found: list(p.between),
       expected: 'an address of that node, or none: the deployment adds the names at the end of /etc/hosts',
       remedies: [
-        'On the node before the arrow, correct the line in /etc/hosts; or the DNS record, if /etc/nsswitch.conf asks DNS first',
+        'On the node before the arrow, correct the line in /etc/hosts; or the DNS record, if /etc/nsswitch.conf has DNS first',
       ],
     }),
     zh: (p) => ({
@@ -85,7 +85,7 @@ export const connectionProblems = {
       what: 'Large packets get lost between some nodes, while small ones arrive',
       found: `${p.bytes} bytes: ${list(p.between)}`,
       expected: "packets as large as the NICs' MTU; otherwise connections stall as soon as they send large packets",
-      remedies: ['Set an MTU on the nodes that everything between them supports, or correct that of the switches'],
+      remedies: ['Set an MTU on the nodes that the whole path supports, or correct the MTU of the switches'],
     }),
     zh: (p) => ({
       what: '部分节点之间大包丢失，而小包正常',

@@ -91,12 +91,11 @@ export const diskProblems = {
     retry: false,
     en: (p) => ({
       what: 'This file system cannot hold images',
-      found: `${p.path} is on ${p.mount}, an XFS that was made with ftype=0`,
-      expected:
-        'an XFS with ftype=1, or ext4: containers need an overlay file system, which needs the types of files in directories',
+      found: `${p.path} is on ${p.mount}, an XFS formatted with ftype=0`,
+      expected: 'an XFS with ftype=1, or ext4: containers need an overlay file system, which requires d_type support',
       remedies: [
         'Store the data on another file system (`storage.root`)',
-        `Or recreate it, after saving what is on it: \`mkfs.xfs -n ftype=1\` erases all its files`,
+        `Or recreate it, after backing up its data: \`mkfs.xfs -n ftype=1\` erases all its files`,
       ],
     }),
     zh: (p) => ({

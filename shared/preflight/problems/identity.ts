@@ -41,7 +41,7 @@ export const identityProblems = {
     en: (p) => ({
       what: 'The host name is already used for something else',
       found: `${p.hostname} is taken by: ${p.by}`,
-      expected: 'an unused name; otherwise all nodes would connect to this host when they mean the other',
+      expected: 'an unused name; otherwise all nodes would send traffic for that name to this host',
       remedies: [
         'Set another host name for the node (`hostname`); Barque will change it on the host',
         'If you did not give the host this name, find out who did before you continue',
@@ -97,7 +97,7 @@ export const identityProblems = {
       found: `${list(p.nodes)} have ${p.machineId}`,
       expected: 'a different machine-id on every host',
       remedies: [
-        'Have the deployment give them new ones (`clones`)',
+        'Let the deployment regenerate them (`clones`)',
         'Or on all but one: rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup, then restart the host',
       ],
     }),
@@ -133,7 +133,7 @@ export const identityProblems = {
       found: list(p.paths),
       expected: 'a host without a cluster',
       remedies: [
-        'Check the address of this node: it may be that of a host in use',
+        'Check the address of this node: it may point to a host in use',
         'Otherwise use another host, or have its owner remove that installation. Barque never cleans a host that it did not deploy to',
       ],
     }),
@@ -153,7 +153,7 @@ export const identityProblems = {
       what: 'The kubelet would delete the files in this directory',
       found: `${p.path} is not empty`,
       expected: 'an empty directory: the kubelet removes every entry there that belongs to none of its pods',
-      remedies: ['Choose a directory of its own in `storage`'],
+      remedies: ['Choose a dedicated directory in `storage`'],
     }),
     zh: (p) => ({
       what: 'kubelet 会删除此目录中的文件',

@@ -97,7 +97,7 @@ export const mergeSettingProblems = {
           ? `Kubernetes ${p.version} and later lock the feature gate ${p.name} to the other value`
           : `Kubernetes ${p.version} and later have no ${options.en[p.kind]} ${p.name}`,
       found: `${p.name} in ${p.path}`,
-      expected: 'only what this version accepts: the component does not start otherwise',
+      expected: 'only options of this version: the component does not start otherwise',
       remedies: [`Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`, ...ifApplied.en(p)],
     }),
     zh: (p) => ({
@@ -147,12 +147,12 @@ export const mergeSettingProblems = {
   'check.merge-unknown': kind<{ path: string; kind: MergeOption; name: string; version: string; instead: string }>({
     retry: false,
     en: (p) => ({
-      what: `Barque knows no ${options.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
+      what: `Unknown ${options.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
       found: `${p.name} in ${p.path}`,
       expected: 'a name that this component has in this version: it does not start otherwise',
       remedies: [
         ...(p.instead ? [`Did you mean \`${p.instead}\`?`] : []),
-        'Look it up in the component’s reference. If this version has it, nothing is to be done',
+        'Look it up in the component’s reference. If this version has it, no action is needed',
       ],
     }),
     zh: (p) => ({
@@ -168,7 +168,7 @@ export const mergeSettingProblems = {
   'check.merge-field': kind<{ path: string; version: string; instead: string }>({
     retry: false,
     en: (p) => ({
-      what: `Barque knows no such field in Kubernetes ${p.version}`,
+      what: `Unknown field in Kubernetes ${p.version}`,
       found: p.path,
       expected: 'a field of that configuration: kubeadm ignores any other',
       remedies: [
@@ -243,7 +243,7 @@ export const mergeSettingProblems = {
   'check.merge-serving-certificates': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Somebody must approve the kubelets’ serving certificates, or `kubectl logs` and `exec` fail',
+      what: 'The kubelets’ serving certificates need approval, or `kubectl logs` and `exec` fail',
       found: p.path,
       expected: 'an approval of each node’s CertificateSigningRequest, at once and before each expiry, usually every year',
       remedies: [
@@ -284,7 +284,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'A flag names a file that the component’s pod does not mount',
       found: p.path,
-      expected: 'a volume with the file. The component does not start without a file that it reads, and loses one that it writes',
+      expected: 'a volume with the file. Otherwise the component fails to start (input file) or loses the file (output file)',
       remedies: [`Mount its directory in \`${p.volumes}\`, and put the file on every master`],
     }),
     zh: (p) => ({

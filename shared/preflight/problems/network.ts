@@ -62,8 +62,7 @@ export const networkProblems = {
     en: (p) => ({
       what: 'Programs on this host will not reach the services of the cluster',
       found: `no route to ${p.network}, and no default route`,
-      expected:
-        'any route: the rules of kube-proxy only apply to what the kernel would send. Pods with their own network are not affected',
+      expected: 'any route: the rules of kube-proxy only apply to routable packets. Pods without hostNetwork are not affected',
       remedies: [
         'Add a default route, to any address in the network of the host: nothing has to answer there',
         `Or a route to the service network alone: \`ip route add ${p.network} dev NIC\`, and the same in the network settings of the host`,
@@ -115,10 +114,10 @@ export const networkProblems = {
   'check.vip-reserved': kind<{ address: string; network: string; why: 'network' | 'broadcast' | 'gateway' }>({
     retry: false,
     en: (p) => ({
-      what: 'The VIP of the endpoint cannot be a host’s',
+      what: 'The VIP is a reserved address',
       found: {
         network: `${p.address} is the address of the network ${p.network} itself`,
-        broadcast: `${p.address} means all hosts of ${p.network}`,
+        broadcast: `${p.address} is the broadcast IP of ${p.network}`,
         gateway: `${p.address} is the default gateway of the host`,
       }[p.why],
       expected: `a free address of ${p.network}`,
@@ -144,7 +143,7 @@ export const networkProblems = {
       expected: 'an address in that network: Keepalived moves it between hosts of one network',
       remedies: [
         'Choose an address of that network for the endpoint (`endpoint.address`)',
-        'Or give the hosts that hold it their addresses in the network of the VIP (`nodeAddress`)',
+        'Or give the hosts that hold the VIP addresses in its subnet (`nodeAddress`)',
       ],
     }),
     zh: (p) => ({
@@ -161,9 +160,9 @@ export const networkProblems = {
     retry: false,
     en: (p) => ({
       what: 'A port that the cluster needs is in use',
-      found: `something listens on ${p.port}/${p.protocol}`,
+      found: `a process listens on ${p.port}/${p.protocol}`,
       expected: `free for ${p.component}`,
-      remedies: [`Find out what it is (\`ss -lnp 'sport = :${p.port}'\`) and stop or move it; Barque does not do that`],
+      remedies: [`Find the process (\`ss -lnp 'sport = :${p.port}'\`) and stop or move it; Barque does not do that`],
     }),
     zh: (p) => ({
       what: '集群需要的端口已被占用',
@@ -175,13 +174,13 @@ export const networkProblems = {
   'check.firewall': kind<{ services: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A firewall runs on the host, and the spec says to leave it as it is',
+      what: 'A firewall runs on the host, and the spec leaves it unmanaged',
       found: list(p.services),
       expected: 'a firewall that lets the traffic of the cluster through; otherwise the deployment fails',
       remedies: [
         {
-          cli: 'Have it opened: `barque ports` lists what is needed',
-          window: 'Have it opened: the page “Cluster settings” lists what is needed',
+          cli: 'Open the ports that `barque ports` lists',
+          window: 'Open the ports that the page “Cluster settings” lists',
         },
         'Or let Barque open it, for these connections only: `firewall: manage`',
       ],
@@ -202,7 +201,7 @@ export const networkProblems = {
   'check.firewall-ipvs': kind<{ services: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods would reach no service: the firewall drops what kube-proxy needs in IPVS mode',
+      what: 'Pods would reach no service: the firewall drops kube-proxy’s traffic in IPVS mode',
       found: `${list(p.services)}, and \`merge.kubeadm.kubeProxy.mode\` is \`ipvs\``,
       expected: 'the default mode, in which services work behind every firewall; or firewalld',
       remedies: [
@@ -222,8 +221,8 @@ export const networkProblems = {
     retry: true,
     en: (p) => ({
       what: 'Packets are dropped by rules that iptables does not show',
-      found: `iptables uses ${p.used}; rules or policies of ${p.other} that drop: ${p.drops}`,
-      expected: 'rules in one back end: the kernel applies both, and what one drops the other cannot allow',
+      found: `iptables uses ${p.used}; DROP rules or policies in ${p.other}: ${p.drops}`,
+      expected: 'rules in one back end: the kernel applies both, so a DROP in either takes effect',
       remedies: [`Read them with \`iptables-${p.other}-save\`, then move or remove them`],
     }),
     zh: (p) => ({

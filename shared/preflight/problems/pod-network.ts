@@ -73,9 +73,9 @@ export const podNetworkProblems = {
   'check.pods-beyond-networks': kind<{ networks: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods would not reach those in another network',
+      what: 'Pods could not communicate across subnets',
       found: `nodes in ${list(p.networks)}, and a pod network that uses routes`,
-      expected: 'all nodes in one network, since no router between networks knows the addresses of pods',
+      expected: 'all nodes in one network, since routers between networks have no routes to pod IPs',
       remedies: ['Use VXLAN instead (`network.plugin.backend`)'],
     }),
     zh: (p) => ({
@@ -88,7 +88,7 @@ export const podNetworkProblems = {
   'check.pods-behind-firewalld': kind({
     retry: false,
     en: () => ({
-      what: 'firewalld will reject what other hosts send to the pods here',
+      what: 'firewalld will reject traffic from other hosts to local pods',
       found: 'firewalld runs, and the pod network uses routes instead of VXLAN',
       expected: 'VXLAN: without it, API servers do not reach webhooks and metrics on other hosts, though pods reach each other',
       remedies: [

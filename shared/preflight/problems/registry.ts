@@ -2,7 +2,7 @@ import { kind } from '../../problems/define.ts';
 
 const registryOutcomes = {
   en: {
-    unreachable: 'nothing answers at this address',
+    unreachable: 'the address is unreachable',
     untrusted: 'its certificate is not trusted',
     login: 'it refused the login',
     project: 'the project does not exist',

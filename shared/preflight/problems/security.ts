@@ -89,9 +89,9 @@ export const securityProblems = {
   'check.pod-security': kind<{ namespaces: readonly string[] }>({
     retry: true,
     en: ({ namespaces }) => ({
-      what: 'With strict hardening, pods that need privileges could not be created again',
+      what: 'With strict hardening, privileged pods could not be recreated',
       found: namespaces.length === 0 ? 'the cluster could not be queried for such pods' : `such pods in ${namespaces.join(', ')}`,
-      expected: 'pods within the level baseline, or namespaces with a level of their own',
+      expected: 'pods that meet the baseline level, or namespaces with their own level',
       remedies: [
         'Give the label pod-security.kubernetes.io/enforce=privileged to namespaces whose pods need it',
         'Or keep the standard `hardening`',

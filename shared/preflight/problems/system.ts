@@ -93,8 +93,8 @@ export const systemProblems = {
       found: p.mode,
       expected: 'permissive, or a policy that allows containerd and the kubelet to run from /opt/barque',
       remedies: [
-        'If the site allows it, have it set to permissive (`selinux`)',
-        "Or go on: files get the labels of the host's policy, but no cluster was tested that way",
+        'If the site allows it, set it to permissive (`selinux`)',
+        "Or continue: files get the labels of the host's policy, but this setup is untested",
       ],
     }),
     zh: (p) => ({
@@ -179,7 +179,7 @@ export const systemProblems = {
       remedies: [
         'Install a newer kernel on the host',
         ...(hasOtherMinor(p) ? [`Or use the newest Kubernetes that all hosts support: ${p.newest}`] : []),
-        ...(p.below === 'warned' ? ['Or go on: kubeadm only warns about it'] : []),
+        ...(p.below === 'warned' ? ['Or continue: kubeadm only warns'] : []),
       ],
     }),
     zh: (p) => ({
@@ -240,7 +240,7 @@ export const systemProblems = {
     en: (p) => ({
       what: 'Some images do not run with the memory pages of this kernel',
       found: `pages of ${p.kib} KiB`,
-      expected: '4 KiB: programs with a jemalloc built for that end with "Unsupported system page size"',
+      expected: '4 KiB: programs with a jemalloc built for it exit with "Unsupported system page size"',
       remedies: ['Try the images of your applications on this host', 'Or boot a kernel with pages of 4 KiB'],
     }),
     zh: (p) => ({
@@ -298,7 +298,7 @@ export const systemProblems = {
       what: `The pod network ${p.network} does not run on this version of Kubernetes`,
       found: p.found,
       expected: formatRange(p),
-      remedies: ['Use such a version of Kubernetes', 'Or choose Flannel, which runs on all versions'],
+      remedies: ['Use a supported Kubernetes version', 'Or choose Flannel, which runs on all versions'],
     }),
     zh: (p) => ({
       what: `Pod 网络 ${p.network} 无法在此版本的 Kubernetes 上运行`,
@@ -314,7 +314,7 @@ export const systemProblems = {
       what: `The add-on ${p.application} does not ${p.outside === 'unsupported' ? 'support' : 'run on'} this version of Kubernetes`,
       found: p.found,
       expected: formatRange(p),
-      remedies: ['Use such a version of Kubernetes, or leave the add-on out'],
+      remedies: ['Use a supported Kubernetes version, or omit the add-on'],
     }),
     zh: (p) => ({
       what: `附加组件 ${p.application} ${p.outside === 'unsupported' ? '不支持此版本的 Kubernetes' : '无法在此版本的 Kubernetes 上运行'}`,

@@ -146,9 +146,9 @@ export class DocumentCursor {
     const { value } = this;
     if (typeof value !== 'string' || value === '') return undefined;
     this.markRead();
-    const why = isAnsibleEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
-    if (why === undefined) return value;
-    this.tracker.skipped.push(skippedItem('setting', this.path, why));
+    const reason = isAnsibleEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
+    if (reason === undefined) return value;
+    this.tracker.skipped.push(skippedItem('setting', this.path, reason));
     return undefined;
   }
 }

@@ -57,12 +57,12 @@ export const hostsFile: TextFormat = {
     const hosts = (lines?.hosts ?? []).flatMap((line): FoundHost[] => {
       const { address, names } = line;
       const nodeName = findShortName(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';
-      const why = isLoopback(line) ? 'loopback' : ipv6.test(address) ? 'ipv6' : undefined;
-      if (why === undefined) {
+      const skipReason = isLoopback(line) ? 'loopback' : ipv6.test(address) ? 'ipv6' : undefined;
+      if (skipReason === undefined) {
         skipped.push(...names.filter((one) => one !== nodeName).map((one) => skippedItem('host', one, 'alias')));
         return [{ name: nodeName, address }];
       }
-      skipped.push(skippedItem('host', `${names[0] ?? ''} (${address})`, why));
+      skipped.push(skippedItem('host', `${names[0] ?? ''} (${address})`, skipReason));
       return [];
     });
     return { hosts: hosts.slice(0, limits.nodes + 1), skipped, problems: [] };

@@ -49,7 +49,7 @@ export const importProblems = {
       what: 'There are no nodes in the list',
       found: `${p.rows} rows with an address`,
       expected: 'at least one node, such as: master01 10.0.0.11 master',
-      remedies: ['Check what was copied; a header with the words name, address and role helps'],
+      remedies: ['Check the pasted text; a header with the words name, address and role helps'],
     }),
     zh: (p) => ({
       what: '列表中没有节点',
@@ -118,7 +118,7 @@ export const importProblems = {
       what: 'A part of the list was not understood and was left out',
       found: `${at(p.at)} (not shown: it may be a secret)`,
       expected: 'a header that names the columns: name, address, port, role, user, password',
-      remedies: ['Add a header row, or type what is missing into the table'],
+      remedies: ['Add a header row, or type missing values into the table'],
     }),
     zh: (p) => ({
       what: '列表中有无法识别的内容，已忽略',

@@ -149,16 +149,17 @@ function collectAssumptions(
   table: readonly NodeDraft[],
   skipped: readonly SkippedItem[],
 ): Assumed[] {
-  const roleless = new Set(skipped.flatMap(({ name, why }) => (why === 'role-empty' ? [name] : [])));
+  const roleless = new Set(skipped.flatMap(({ name, why: reason }) => (reason === 'role-empty' ? [name] : [])));
   const all = new Map<Assumption, string[]>();
   hosts.forEach(({ name = '', address = '', roles, assumed, isNumbered }, i) => {
     const final = table[i]?.name ?? '';
     const aboutRole = assumed ?? (roles === undefined && !roleless.has(name || address) ? 'worker' : undefined);
     const aboutName =
       normalizeName(name) === '' ? 'name' : isNumbered ? 'numbered' : final === name.trim() ? undefined : 'renamed';
-    for (const why of [aboutRole, aboutName] as const) if (why !== undefined) all.set(why, [...(all.get(why) ?? []), final]);
+    for (const reason of [aboutRole, aboutName] as const)
+      if (reason !== undefined) all.set(reason, [...(all.get(reason) ?? []), final]);
   });
-  return [...all].map(([why, nodes]) => ({ why, nodes }));
+  return [...all].map(([reason, nodes]) => ({ why: reason, nodes }));
 }
 
 /** If a list has no roles at all, hosts with a name like `master-1` become masters. */

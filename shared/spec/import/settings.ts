@@ -34,11 +34,12 @@ export function resolveImportedSettings(found: readonly FoundSetting[], hosts: r
       else if (previous.value !== one.value) skipped.push(skippedItem('setting', one.from, 'other-value'));
     }
   }
-  const cni = accepted.get('cni')?.value ?? (skipped.some(({ why }) => why === 'other-cni') ? 'other' : undefined);
+  const cni =
+    accepted.get('cni')?.value ?? (skipped.some(({ why: skipReason }) => skipReason === 'other-cni') ? 'other' : undefined);
   const settings = [...accepted.values()].filter(({ field, from }) => {
-    const why = checkDependency(field, accepted, cni);
-    if (why !== undefined) skipped.push(skippedItem('setting', from, why));
-    return why === undefined;
+    const skipReason = checkDependency(field, accepted, cni);
+    if (skipReason !== undefined) skipped.push(skippedItem('setting', from, skipReason));
+    return skipReason === undefined;
   });
   return { settings, skipped };
 }
@@ -49,7 +50,8 @@ function checkDependency(
   accepted: ReadonlyMap<ClusterField, unknown>,
   cni: string | undefined,
 ): SkipReason | undefined {
-  const skipUnless = (isPresent: boolean, why: SkipReason = 'inactive'): SkipReason | undefined => (isPresent ? undefined : why);
+  const skipUnless = (isPresent: boolean, skipReason: SkipReason = 'inactive'): SkipReason | undefined =>
+    isPresent ? undefined : skipReason;
   switch (field) {
     case 'flannelBackend':
       return skipUnless((cni ?? 'flannel') === 'flannel');
@@ -94,7 +96,7 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
     ),
     skipReasons: [],
   });
-  const skip = (why: SkipReason): Converted => ({ settings: [], skipReasons: [why] });
+  const skip = (skipReason: SkipReason): Converted => ({ settings: [], skipReasons: [skipReason] });
   const word = value.toLowerCase();
   const acceptOneOf = (choices: readonly string[], choice: string | undefined = word): Converted =>
     choices.includes(choice) ? accept([setting.field, choice]) : skip('unsupported');

@@ -5,7 +5,7 @@ import type { ProblemCode } from '../../problems/problem.ts';
 export const reasons = {
   unused: { en: 'not read', zh: '未读取' },
   unsupported: { en: 'Barque does not support this value: its default is used', zh: 'Barque 不支持该取值：使用默认值' },
-  inactive: { en: 'belongs to something that is not chosen', zh: '所属功能未被选用' },
+  inactive: { en: 'belongs to a disabled feature', zh: '所属功能未被选用' },
   'other-cni': {
     en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal or your own manifest; it cannot be changed later',
     zh: '未内置该网络插件：除非改选 Calico、Canal 或自备清单，否则使用 Flannel；部署后无法更改',
@@ -27,14 +27,14 @@ export const reasons = {
   'other-value': { en: 'conflicts with another setting, which was used', zh: '已采用另一项内容不同的设置' },
   'other-login': { en: 'the private key of the login is used instead', zh: '已采用私钥登录' },
   root: { en: 'not needed: the login user is root', zh: '无需使用：登录用户已是 root' },
-  'other-group': { en: 'set for a group that has nothing to do with the cluster', zh: '属于与集群无关的分组' },
+  'other-group': { en: 'set for a group unrelated to the cluster', zh: '属于与集群无关的分组' },
   'no-role': { en: 'in no group of masters or workers', zh: '不在 master 或 worker 分组中' },
   'no-roles': {
     en: 'not known as masters or workers: choose the roles in the table',
     zh: '无法识别为 master 或 worker：请在表格中选择角色',
   },
   'role-empty': { en: 'has no role in the list: taken as a worker', zh: '清单中未写角色：按 worker 处理' },
-  etcd: { en: 'has an etcd of its own: Barque runs etcd on the masters', zh: '单独运行 etcd：Barque 在 master 上运行 etcd' },
+  etcd: { en: 'runs a separate etcd: Barque runs etcd on the masters', zh: '单独运行 etcd：Barque 在 master 上运行 etcd' },
   registry: { en: 'an image registry, not a node', zh: '镜像仓库，不是节点' },
   balancer: { en: 'a load balancer, not a node', zh: '负载均衡器，不是节点' },
   vip: { en: 'a virtual IP, not a node: enter it as the endpoint', zh: '虚拟 IP，不是节点：请填为端点地址' },
@@ -54,7 +54,7 @@ export const reasons = {
   ipv6: { en: 'IPv6: Barque uses IPv4', zh: 'IPv6：Barque 使用 IPv4' },
   pattern: { en: 'a pattern for several hosts', zh: '代表多台主机' },
   'node-address': {
-    en: 'the address of a node: the endpoint needs one that is free',
+    en: 'the address of a node: the endpoint needs a free address',
     zh: '这是节点的地址：端点需要一个空闲地址',
   },
   version: { en: 'not a full version such as 1.34.4', zh: '不是完整版本号（如 1.34.4）' },

@@ -255,7 +255,7 @@ export const specProblems = {
   'spec.pool-taken': kind<{ path: string; range: string; other: string; value: string }>({
     retry: false,
     en: (p) => ({
-      what: 'An address that services would get is in use',
+      what: 'The Service address pool has a used address',
       found: `${p.path}: ${p.range}; ${p.other}: ${p.value}`,
       expected: "free addresses in the nodes' network: a service with the address of a node or of the API makes that unreachable",
       remedies: [`Choose other addresses in ${p.path}`],
@@ -307,7 +307,7 @@ export const specProblems = {
   'spec.label-reserved': kind<{ path: string; label: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A node may not give itself this label',
+      what: 'A kubelet may not set this node label',
       found: `${p.path}: ${p.label}`,
       expected: 'labels outside of kubernetes.io and k8s.io, or of node.kubernetes.io and kubelet.kubernetes.io',
       remedies: ['Remove it from the spec and set it afterwards: kubectl label node NODE LABEL=VALUE'],
@@ -339,7 +339,7 @@ export const specProblems = {
     en: (p) => ({
       what: 'This version of kubeadm does not support this type of key',
       found: `certificates.algorithm ${p.algorithm} with Kubernetes ${p.version}`,
-      expected: `Kubernetes ${p.since} or later, so that kubeadm makes the same type of key on the nodes`,
+      expected: `Kubernetes ${p.since} or later, so that kubeadm generates the same key type on the nodes`,
       remedies: ['Choose rsa-2048, or a later version of Kubernetes'],
     }),
     zh: (p) => ({

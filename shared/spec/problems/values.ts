@@ -42,6 +42,7 @@ export const specValueProblems = {
       remedies: [`为 ${p.path} 选用其他端口`],
     }),
   }),
+  // a data directory is volatile, a system directory, or overlaps another one
   'spec.directory-unfit': kind<{ path: string; directory: string; why: keyof typeof unfitReasons }>({
     retry: false,
     en: (p) => ({
@@ -81,7 +82,7 @@ export const specValueProblems = {
       expected: { cli: 'a spec: `barque spec example` prints one to begin with', window: 'a spec of Barque' },
       remedies: [
         fileKinds[kind].remedy === undefined
-          ? { cli: 'Get a spec with its hosts: barque spec new FILE', window: 'Under “Nodes”, choose “Import”' }
+          ? { cli: 'Build a spec from it: barque spec new FILE', window: 'Under “Nodes”, choose “Import”' }
           : 'Give the spec of the cluster',
       ],
     }),
@@ -131,7 +132,7 @@ export const specValueProblems = {
     retry: false,
     en: (p) => ({
       what: 'A site setting contradicts the spec',
-      found: `${p.path} says something else than ${list(p.settings)}`,
+      found: `${p.path} conflicts with ${list(p.settings)}`,
       expected: 'each value set in one place: other parts of the cluster follow the spec’s own setting',
       remedies: [`Remove ${p.path}, and change ${list(p.settings.map((one) => `\`${one}\``))} instead`],
     }),

@@ -15,7 +15,7 @@ it('reports N/A rather than passed for the registry and audit log checks if the 
     const saved = (await readChecks(practice.workspace, run)) ?? expect.unreachable();
     const rows = checkRows({ ...saved, run, digest: '' }, 'en');
     const resultOf = (check: string) => rows.find(({ purpose }) => purpose === check)?.result;
-    expect(['Image registry', 'Room for the audit log', 'MTU'].map(resultOf)).toEqual(['N/A', 'N/A', 'passed']);
+    expect(['Image registry', 'Audit log disk space', 'MTU'].map(resultOf)).toEqual(['N/A', 'N/A', 'passed']);
   } finally {
     await practice.close();
   }

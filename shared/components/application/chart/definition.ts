@@ -21,7 +21,7 @@ export const chart = application({
     kind: z.literal('chart'),
     chart: setting(partName, { about: { en: "the chart's name in `Chart.yaml`", zh: '`Chart.yaml` 中的名称' } }),
     release: setting(releaseName.optional(), {
-      about: { en: 'the name of the release, if it is not that of the chart', zh: 'release 名称，默认与 chart 相同' },
+      about: { en: 'the release name, if it differs from the chart name', zh: 'release 名称，默认与 chart 相同' },
     }),
     namespace: setting(namespaceName.default('default'), { about: { en: 'its namespace', zh: '命名空间' } }),
     values: setting(z.record(z.string(), json, withFormat('map')).default({}), {
@@ -29,7 +29,7 @@ export const chart = application({
     }),
     images: setting(z.array(z.string(), withFormat('list')).default([]), {
       about: {
-        en: 'images that its pods run, beside those that were found in it',
+        en: 'extra images for its pods, in addition to the detected ones',
         zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
       },
     }),
@@ -37,7 +37,7 @@ export const chart = application({
   }),
   name: { en: 'A Helm chart', zh: 'Helm Chart' },
   fields: {
-    chart: { label: { en: 'Its name', zh: 'Chart 名称' } },
+    chart: { label: { en: 'Chart name', zh: 'Chart 名称' } },
     release: { label: { en: 'Release', zh: 'Release 名称' } },
     namespace: { label: { en: 'Namespace', zh: '命名空间' } },
     values: { label: { en: 'Values', zh: 'Values' } },

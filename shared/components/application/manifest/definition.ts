@@ -14,7 +14,7 @@ export const manifest = application({
     /** Without a default, so that recorded specs stay equal. */
     images: setting(z.array(z.string(), withFormat('list')).optional(), {
       about: {
-        en: 'images that its pods run, beside those that were found in it',
+        en: 'extra images for its pods, in addition to the detected ones',
         zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
       },
     }),
@@ -22,7 +22,7 @@ export const manifest = application({
   }),
   name: { en: 'A manifest', zh: '资源清单' },
   fields: {
-    file: { label: { en: 'Its file in the bundle', zh: '离线包中的清单文件名' } },
+    file: { label: { en: 'Manifest in the bundle', zh: '离线包中的清单文件名' } },
     images: { label: { en: 'Images', zh: '镜像' } },
   },
   images: [],

@@ -31,9 +31,9 @@ export const metallb = application({
   name: { en: 'Addresses for LoadBalancer services (MetalLB)', zh: 'LoadBalancer 服务的地址（MetalLB）' },
   fields: {
     addresses: {
-      label: { en: 'Addresses to give out', zh: '可分配的地址' },
+      label: { en: 'Address pool', zh: '可分配的地址' },
       hint: {
-        en: "Free ones in the nodes' network, such as 10.0.0.200-10.0.0.220",
+        en: "Free IPs in the nodes' subnet, such as 10.0.0.200-10.0.0.220",
         zh: '节点所在网段中的空闲地址，例如 10.0.0.200-10.0.0.220',
       },
     },

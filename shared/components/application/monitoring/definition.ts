@@ -20,12 +20,12 @@ export const monitoring = application({
     kind: z.literal(name),
     storageClass: setting(objectName.optional(), {
       about: {
-        en: 'the storage class of its volume; without one the figures are lost with the pod',
+        en: 'the storage class of its volume; without one the metrics are lost with the pod',
         zh: '其存储卷的存储类；不指定时，数据随 Pod 一起丢失',
       },
     }),
     gigabytes: setting(z.int(withFormat('count')).min(1, withFormat('count')).max(1000, withFormat('count')).default(10), {
-      about: { en: 'the space for its figures', zh: '监控数据可用的空间' },
+      about: { en: 'disk space for metrics', zh: '监控数据可用的空间' },
     }),
     verifyKubelets: verifyKubeletsSetting,
   }),

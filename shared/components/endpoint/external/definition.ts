@@ -8,7 +8,7 @@ export const external = endpoint({
   id: 'external',
   schema: z.strictObject({
     kind: z.literal('external'),
-    address: setting(addressOrName, { about: { en: 'where your load balancer is', zh: '已有负载均衡的地址' } }),
+    address: setting(addressOrName, { about: { en: 'your load balancer address', zh: '已有负载均衡的地址' } }),
     port: portSetting,
   }),
   name: { en: 'External load balancer', zh: '已有负载均衡' },

@@ -39,7 +39,7 @@ const schema = z.strictObject({
   virtualRouterId: routerIdSetting,
   balancer: setting(z.enum(['none', 'haproxy', 'nginx']).default('none'), {
     about: {
-      en: '`haproxy` or `nginx`: all masters answer, and not only the one with the VIP',
+      en: '`haproxy` or `nginx`: all masters serve requests, not only the VIP holder',
       zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟 IP 的那一台',
     },
     mutability: 'reconfigure',
@@ -86,12 +86,12 @@ export const keepalived = endpoint({
     balancer: {
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {
-        en: 'Without one, the master with the address answers alone. Can be changed later. With one, the API sees that master’s address instead of the client’s.',
+        en: 'Without one, only the VIP holder serves requests. Can be changed later. With one, the API sees that master’s address instead of the client’s.',
         zh: '不启用时，由持有虚拟 IP 的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
       },
       choices: {
         none: { en: 'None', zh: '无' },
-        haproxy: { en: 'HAProxy: all masters answer', zh: 'HAProxy：所有 master 分担请求' },
+        haproxy: { en: 'HAProxy: all masters serve', zh: 'HAProxy：所有 master 分担请求' },
         nginx: { en: 'NGINX: the same', zh: 'NGINX：同上' },
       },
       advanced: true,

@@ -22,6 +22,12 @@ const requestsPerPoller = 6000;
  * - curl's exit status 7 is a refused connection.
  * - Files are overwritten in place, so that they are never empty. A poller is known by its PID and its start time, since the
  *   directory outlives the container.
+ *
+ * The functions (changing the script's text would be drift on existing masters):
+ * - `clock` sets `now` to the uptime. `runs PID` tests that a process is alive, and sets `born` to its start time.
+ * - `polled FILE` tests that the recorded poller is alive. `poll NAME URL` starts one if it is not.
+ * - `requests` prints a line per response; `left` counts the remaining requests.
+ * - `record` saves the time of the last success, the failure count and the last response, which `healthy` evaluates.
  */
 const pollers = `clock() {
   read -r now _ </proc/uptime
@@ -81,7 +87,7 @@ healthy() {
  */
 const pulse = `echo 1 1<>${keepalivedPaths.apiExited}; sleep 0.3; echo 0 1<>${keepalivedPaths.apiExited}`;
 
-/** Fails a check while its host releases the VIP. */
+/** Fails a check while its host releases the VIP ("stands aside"). A deadline too far in the future is ignored. */
 export const vipReleaseCheck = `# a clock that was set back makes nobody stand aside for long
 if read -r until <${keepalivedPaths.vipRelease}; then
   now=$(date +%s)
@@ -98,7 +104,7 @@ export interface HealthPage {
 /**
  * The health check. It succeeds if the master does not release the VIP, and its own API server with its own etcd has answered recently
  * and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. Its argument is the revision of
- * the configuration.
+ * the configuration. In the script, `note FILE REVISION` records a revision, and `refused` handles a refused connection.
  */
 export const keepalivedCheck = ({ port }: Settings, node: ComponentNode, haproxy?: HealthPage): string => `#!/bin/sh
 exec 2>/dev/null

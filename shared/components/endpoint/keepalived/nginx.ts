@@ -70,6 +70,9 @@ export function nginxMasters(masters: readonly Peer[]): Configuration {
  *   failure is noticed, new connections go to the other masters as backups.
  *
  * An unreachable master is detected after 2 s at most. One that is slow in the TLS handshake but accepts connections gets a second, longer try.
+ *
+ * In the script, `answers` probes a master's /readyz and `accepts` its TCP port. `running` lists ADDRESS=PID for each NGINX, `before` is
+ * that list from the previous iteration, and `ending` has the PIDs to stop.
  */
 export const nginxScript = ({ address, port }: Settings, { nodeAddress: ownAddress }: Peer): string => `#!/bin/sh
 nginx -v || exit

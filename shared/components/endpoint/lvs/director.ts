@@ -111,6 +111,7 @@ ${members.masters.toSorted().map(realServer).join('')}}
 /**
  * Runs Keepalived with the loader and the libraries of its image, so that the host needs no package and no container runtime.
  * Every check restores the masquerading rule and the kernel settings, which a reload of the host's firewall or sysctls removes.
+ * In the script, `masquerades` tests for that rule, `forward` restores it and the sysctls, and `noted` is the recorded revision.
  */
 export function directorScript(service: VirtualService): string {
   const { address, port } = service;

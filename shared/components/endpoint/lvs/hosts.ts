@@ -45,7 +45,7 @@ export const directors: ExtraHosts = {
     field: {
       label: { en: 'Directors', zh: '调度器' },
       hint: {
-        en: 'The addresses of two hosts that are no nodes, separated by commas. They have the common login, and are checked before the deployment starts.',
+        en: 'The addresses of two hosts outside the cluster, separated by commas. They use the common login, and are checked before the deployment starts.',
         zh: '两台不属于集群节点的主机的 IP，以逗号分隔。使用共用的登录方式，在部署开始前检查。',
       },
     },
@@ -62,7 +62,7 @@ export const directors: ExtraHosts = {
       directors: {
         en: [
           'Read the kernel modules, programs, NICs and IPVS table of each director',
-          'A host of its own with IPVS, in the VIP’s network',
+          'A dedicated host with IPVS, in the VIP’s subnet',
         ],
         zh: ['读取每台调度器的内核模块、程序、网卡和 IPVS 表', '支持 IPVS 的独立主机，且在虚拟 IP 所在网段内'],
       },

@@ -10,7 +10,7 @@ export const lvsProblems = {
     en: (p) => ({
       what: p.kind === 'lvs' ? 'LVS needs directors' : 'Only LVS has directors',
       found: `${p.found} in ${p.path}, and the endpoint is ${p.kind}`,
-      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are no nodes; usually two` : 'none',
+      expected: p.kind === 'lvs' ? `1 to ${p.limit} non-node hosts; usually two` : 'none',
       remedies: [
         p.kind === 'lvs' ? 'List their addresses in `directors`' : 'Remove `directors`, or choose `lvs` as `endpoint.kind`',
       ],
@@ -48,7 +48,7 @@ export const lvsProblems = {
         systemd: 'it does not run systemd',
       }[p.need],
       expected: 'systemd, IPVS in the kernel, tar, gzip, and iptables or nft',
-      remedies: ["Install what is missing from the system's own media", 'Or choose another host (`directors`)'],
+      remedies: ['Install the missing packages from the OS media', 'Or choose another host (`directors`)'],
     }),
     zh: (p) => ({
       what: '该主机不能用作 LVS 调度器',
@@ -66,7 +66,7 @@ export const lvsProblems = {
   'check.director-in-use': kind<{ by: 'kubernetes' | 'ipvs' }>({
     retry: false,
     en: (p) => ({
-      what: 'An LVS director needs a host of its own',
+      what: 'An LVS director needs a dedicated host',
       found: p.by === 'ipvs' ? 'it has virtual services already, which would be deleted' : 'it is a Kubernetes node too',
       expected: 'a host without Kubernetes and without other IPVS rules',
       remedies: [
@@ -119,11 +119,12 @@ export const lvsProblems = {
       remedies: ['现在或之后在 `directors` 中添加第二台主机'],
     }),
   }),
+  // An unreachable director is removed from the spec while LVS is still installed on it.
   'check.director-not-cleaned': kind<{ unit: string }>({
     retry: false,
     en: (p) => ({
       what: 'This director is removed without being cleaned',
-      found: 'it was not reached; if it comes back, it can take the VIP with an outdated list of masters',
+      found: 'it is unreachable; if it comes back, it can take the VIP with an outdated list of masters',
       expected: 'a host that stays off, or no longer runs LVS',
       remedies: [`When it is back, run there: systemctl disable --now ${p.unit}`],
     }),

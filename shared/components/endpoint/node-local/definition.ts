@@ -21,7 +21,7 @@ const localBalancer: StepKind = {
   label: { en: 'load balancer on the node', zh: '节点本地负载均衡' },
   typicalMs: 300,
   skipWarning: {
-    en: 'This node asks the masters directly. If one of them is cut off, new connections wait for it before they go to the next.',
+    en: 'This node connects to the masters directly. If one is unreachable, new connections time out before they try the next.',
     zh: '此节点直接访问各 master。某台 master 断网时，新连接需等待其超时后才改用下一台。',
   },
 };
@@ -38,7 +38,7 @@ export const nodeLocal = endpoint({
     kind: z.literal('node-local'),
     address: setting(dnsName.default('kube-api.internal'), {
       about: {
-        en: "the name by which the nodes know the API, in every node's `/etc/hosts`",
+        en: "the DNS name of the API server, in every node's `/etc/hosts`",
         zh: '节点访问 API 所用的名称，写入各节点的 `/etc/hosts`',
       },
     }),
@@ -46,7 +46,7 @@ export const nodeLocal = endpoint({
   }),
   name: { en: 'A load balancer on every node', zh: '各节点本地负载均衡' },
   addressHint: {
-    en: 'The name by which the nodes know the API, in their /etc/hosts. Needs no free address and no VRRP. From outside, use the address of any master.',
+    en: 'The DNS name of the API server, in each node’s /etc/hosts. Needs no free address and no VRRP. From outside, use the address of any master.',
     zh: '节点访问 API 所用的名称，写入各节点的 /etc/hosts。无需空闲 IP 和 VRRP。集群外部使用任一 master 的地址访问。',
   },
   fields: {},

@@ -6,6 +6,9 @@ import type { Firewall } from '../firewall.ts';
  * active zone, since any of them may handle traffic from a node. The pod subnet becomes a source of the zone `trusted`, the only
  * one that allows forwarded packets. From 1.0 on that does not cover routed traffic from another host to a pod; for that, the
  * pods' NIC joins the zone of the host's NIC, unless it is in a zone already.
+ *
+ * In the script, `places` lists the configurations to change (`now` is the runtime one), and `kept` is the flag that selects the
+ * current one. `used` has the active zones, `has` a zone's settings, and `own` the zone of the host's NIC.
  */
 export const firewalld: Firewall = {
   id: 'firewalld',

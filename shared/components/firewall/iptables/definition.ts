@@ -3,6 +3,7 @@ import type { Firewall } from '../firewall.ts';
 /**
  * Rules that a service loads with iptables-restore: Red Hat's iptables-services, Debian's iptables-persistent. Barque's rules are
  * not saved to its file: its save command would include those of Kubernetes, and restore them when they are long out of date.
+ * In the script, `there` lists Barque's existing rules.
  */
 export const iptables: Firewall = {
   id: 'iptables',

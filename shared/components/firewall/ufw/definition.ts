@@ -1,7 +1,10 @@
 import { iptables } from '../iptables/definition.ts';
 import type { Firewall } from '../firewall.ts';
 
-/** Ubuntu's firewall. The rules are added with `ufw` itself, so that the host's administrator sees them in `ufw status`. */
+/**
+ * Ubuntu's firewall. The rules are added with `ufw` itself, so that the host's administrator sees them in `ufw status`.
+ * In the script, `ufw_words` converts a rule to ufw's arguments (`words`), and `there` lists the existing rules.
+ */
 export const ufw: Firewall = {
   id: 'ufw',
   units: ['ufw.service'],

@@ -36,7 +36,7 @@ export const calico = network({
     kind: z.literal('calico'),
     vxlan: setting(z.enum(['always', 'between-networks']).default('always'), {
       about: {
-        en: 'whether packets of pods are wrapped between all nodes, or only between nodes in different networks',
+        en: 'whether pod traffic is encapsulated between all nodes, or only across subnets',
         zh: '所有节点之间都使用 VXLAN，或仅在跨网段的节点之间使用',
       },
     }),
@@ -47,7 +47,7 @@ export const calico = network({
     vxlan: {
       label: { en: 'VXLAN', zh: 'VXLAN' },
       hint: {
-        en: 'Without VXLAN, switches and hypervisors must let through packets with addresses of pods.',
+        en: 'Without VXLAN, switches and hypervisors must allow packets with pod IPs.',
         zh: '不使用 VXLAN 时，交换机和虚拟化平台必须放行源地址为 Pod 地址的数据包。',
       },
       choices: {

@@ -38,7 +38,7 @@ export const flannel = network({
   name: { en: 'Flannel', zh: 'Flannel' },
   fields: {
     backend: {
-      label: { en: 'Between nodes, pods are reached by', zh: '节点间 Pod 通信方式' },
+      label: { en: 'Backend for pod traffic', zh: '节点间 Pod 通信方式' },
       choices: {
         vxlan: { en: 'VXLAN (any network)', zh: 'VXLAN（适用于任何网络）' },
         'host-gw': { en: 'routes (all nodes in one network)', zh: '路由（所有节点在同一网段）' },

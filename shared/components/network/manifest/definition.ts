@@ -38,18 +38,18 @@ export const manifest = network({
     }),
     ports: setting(ports.default(''), {
       about: {
-        en: 'what it needs between nodes, for firewalls: `udp/8472, tcp/179`',
+        en: 'its node-to-node ports, for firewalls: `udp/8472, tcp/179`',
         zh: '节点之间需要放行的端口，用于防火墙：`udp/8472, tcp/179`',
       },
       mutability: { with: 'firewall' },
     }),
   }),
-  name: { en: 'Another one, by its manifest', zh: '其他（使用自备清单）' },
+  name: { en: 'Custom CNI manifest', zh: '其他（使用自备清单）' },
   fields: {
     file: {
-      label: { en: 'Its file in the bundle', zh: '离线包中的清单文件名' },
+      label: { en: 'Manifest in the bundle', zh: '离线包中的清单文件名' },
       hint: {
-        en: 'Add the file when you make the bundle. Its pod network must be the one above.',
+        en: 'Add the file when you build the bundle. Its pod CIDR must match the one above.',
         zh: '制作离线包时加入该文件。其中的 Pod 网段必须与上面填写的一致。',
       },
     },

@@ -19,7 +19,7 @@ const install: StepKind = {
   title: 'registry',
   label: { en: 'image registry', zh: '镜像仓库' },
   skipWarning: {
-    en: 'This master holds no image registry, and whether it serves is not asked. Nodes ask the other masters’; what runs comes from the bundle in any case.',
+    en: 'This master runs no image registry, and its check is skipped. Nodes pull from the other masters; the cluster’s own images come from the bundle.',
     zh: '此 master 上没有镜像仓库，也不会验证它是否可用。节点会访问其他 master 上的仓库；集群自身的镜像来自离线包，不受影响。',
   },
 };
@@ -48,7 +48,7 @@ export const cluster = registry({
   }),
   name: { en: 'On the masters', zh: '部署在 master 上' },
   about: {
-    en: 'Each master serves all images of the bundle, read-only and with a certificate of the cluster. The nodes ask it first for whatever they pull; while a master is off, they ask another one.',
+    en: 'Each master serves all images of the bundle, read-only and with a certificate of the cluster. Nodes try it first for every image pull; while a master is down, they use another one.',
     zh: '每台 master 以只读方式提供离线包中的全部镜像，使用集群签发的证书。节点拉取镜像时优先访问；某台 master 故障时改用其他 master。',
   },
   fields: { port: { label: { en: 'Port', zh: '端口' } } },

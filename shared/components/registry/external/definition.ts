@@ -11,11 +11,11 @@ const login = z.strictObject({
 
 const schema = z.strictObject({
   kind: z.literal('external'),
-  address: setting(addressOrName, { about: { en: 'where it is', zh: '镜像仓库的地址' } }),
+  address: setting(addressOrName, { about: { en: 'its address', zh: '镜像仓库的地址' } }),
   port: setting(port.default(443), { about: { en: 'its port', zh: '镜像仓库的端口' } }),
   project: setting(repositoryPath, {
     about: {
-      en: 'what stands there before the names of images: with `k8s`, `registry.k8s.io/pause` is `k8s/pause`',
+      en: 'the path prefix of image names: with `k8s`, `registry.k8s.io/pause` is `k8s/pause`',
       zh: '镜像名称之前的路径：设为 `k8s` 时，`registry.k8s.io/pause` 对应 `k8s/pause`',
     },
   }),
@@ -25,7 +25,7 @@ const schema = z.strictObject({
   plainHttp: setting(z.boolean().default(false), {
     about: { en: 'whether it is reached without TLS', zh: '是否不使用 TLS 访问' },
   }),
-  login: setting(login.optional(), { about: { en: 'the login, if it wants one', zh: '登录信息，仅当需要登录时填写' } }),
+  login: setting(login.optional(), { about: { en: 'the login, if required', zh: '登录信息，仅当需要登录时填写' } }),
   tokenHost: setting(addressOrName.optional(), {
     about: {
       en: 'the host that issues its tokens and gets the login, if that is another one (GitLab)',
@@ -50,7 +50,7 @@ export const external = registry({
   schema,
   name: { en: 'Your own', zh: '使用已有仓库' },
   about: {
-    en: 'Harbor, or another that speaks the OCI distribution protocol. The nodes ask it first for whatever they pull. The checks push a few bytes from every node and pull them back.',
+    en: 'Harbor, or another OCI distribution registry. Nodes try it first for every image pull. The checks push a few bytes from every node and pull them back.',
     zh: 'Harbor 或其他支持 OCI 分发规范的镜像仓库。节点拉取镜像时优先访问它。检查时会从每个节点推送并拉取几个字节，以验证读写。',
   },
   fields: {},

@@ -55,12 +55,12 @@ export class Variables {
   }
 
   private isLiteral(name: string, value: string, isPlaceholder: (value: string) => boolean): boolean {
-    const why = isAnsibleEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
-    if (why !== undefined) this.skip(name, why);
-    return why === undefined;
+    const reason = isAnsibleEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
+    if (reason !== undefined) this.skip(name, reason);
+    return reason === undefined;
   }
 
-  private skip(name: string, why: SkippedItem['why']): void {
-    this.skipped.push(skippedItem('variable', this.host === '' ? name : `${name} (${this.host})`, why));
+  private skip(name: string, reason: SkippedItem['why']): void {
+    this.skipped.push(skippedItem('variable', this.host === '' ? name : `${name} (${this.host})`, reason));
   }
 }

@@ -107,7 +107,7 @@ const splitAddressRow = (row: Row): Row[] =>
     : [row];
 
 /** A line of a text, or a cell of a sheet, that was not used. */
-const skippedAt = (at: string, why: SkipReason): SkippedItem => skippedItem(/^\d+$/.test(at) ? 'line' : 'cell', at, why);
+const skippedAt = (at: string, reason: SkipReason): SkippedItem => skippedItem(/^\d+$/.test(at) ? 'line' : 'cell', at, reason);
 
 interface FoundRow {
   readonly host: FoundHost;
