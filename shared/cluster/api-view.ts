@@ -35,8 +35,8 @@ export function parseApiView(answer: { readonly status: number; readonly output:
     .split('\n')
     .map(sanitize)
     .filter((line) => line !== '');
-  const refused = lines.find((line) => credentialError.test(line));
-  return refused === undefined ? { kind: 'silent', said: lines.at(-1) ?? '' } : { kind: 'refuses', said: refused };
+  const authError = lines.find((line) => credentialError.test(line));
+  return authError === undefined ? { kind: 'silent', said: lines.at(-1) ?? '' } : { kind: 'refuses', said: authError };
 }
 
 const parseNodes = (rows: readonly (readonly string[])[]): KubeNode[] =>

@@ -15,7 +15,7 @@ import {
 import { fitsQuota } from './health/etcd-space.ts';
 import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
-import { type UnreachableNode, type ClusterState, isServing } from './state.ts';
+import { type UnreachableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
 
 /** What a plan may change. It leaves everything else untouched. */
 export type Scope =
@@ -69,7 +69,7 @@ const createScope = (initStarted: boolean, healthyMasters: Iterable<string> = []
 export function changesBetween(situation: Situation): Changes {
   const { state, record } = situation;
   // stored names: `begun` is an unfinished deployment (`founded` once `kubeadm init` has started), `standing` is running,
-  // `silent` is unresponsive; `said` is the evidence, and `away` lists the unavailable nodes
+  // `silent` is unresponsive; `said` is the evidence
   switch (state.kind) {
     case 'absent':
       return { scope: createScope(false), refused: [] };
@@ -109,10 +109,10 @@ function continueDeployment({ spec, observed }: Situation, record: ClusterRecord
         .filter(({ name }) => isMaster(spec, name) && identityOf(record, name) === undefined)
         .map(({ name }) => problem('cluster.master-added', { node: name })),
       ...changedSettings(spec, record).flatMap((difference) => {
-        const how = findChangePolicy(difference);
-        return isMutableSetting(how) && !isAppliedByDeployment(how)
+        const policy = findChangePolicy(difference);
+        return isMutableSetting(policy) && !isAppliedByDeployment(policy)
           ? [cannotChange(difference, 'once-finished')]
-          : refuseIfImmutable(difference, how);
+          : refuseIfImmutable(difference, policy);
       }),
     ],
   };
@@ -128,10 +128,10 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   const changed = new Set([...differences, ...partlyApplied].map(findChangePolicy));
   const settings = mutableSettings.filter((setting) => changed.has(setting));
   const onNodes = settings.filter(needsNodes);
-  const singleMaster = state.kind === 'silent' ? findBrokenSingleMaster(observed, record) : undefined;
-  const unreachable = singleMaster ? [singleMaster] : state.kind === 'degraded' ? state.away : [];
+  const singleMaster = isUnresponsive(state) ? findBrokenSingleMaster(observed, record) : undefined;
+  const unreachable = singleMaster ? [singleMaster] : unavailableNodes(state);
+  const unreachableWithReasons = unreachable.map(({ host, how: reason }) => `${host} ${reason}`);
   const isCausedByUnfinishedRun = onNodes.length > 0 && mayBeCausedByUnfinishedRun(unreachable, record);
-  // `how` is why a node is unavailable: `emptied` is a wiped host, `api-silent` an unresponsive API server
   const brokenMasters = isCausedByUnfinishedRun
     ? unreachable.filter(({ host }) => isApiServerDown(observed, record, host)).map(({ host }) => host)
     : [];
@@ -150,18 +150,18 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       skippedSteps: new Set(record.left),
     },
     refused: [
-      ...(state.kind === 'silent' && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
-      ...unreachable.filter(({ how }) => how === 'emptied').map(({ host }) => problem('cluster.emptied', {}, { host })),
+      ...(isUnresponsive(state) && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
+      ...wipedHosts(state).map((host) => problem('cluster.emptied', {}, { host })),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
       ...(masters.length > 0 && unreachable.length > 0
         ? // masters cannot join while nodes are unavailable
-          [problem('cluster.master-waits', { nodes: masters, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
+          [problem('cluster.master-waits', { nodes: masters, away: unreachableWithReasons })]
         : []),
       ...refuseUncleanedHosts(observed, record),
       ...differences.flatMap((difference) => refuseIfImmutable(difference, findChangePolicy(difference))),
       ...(onNodes.length > 0 && unreachable.length > 0 && !isCausedByUnfinishedRun
-        ? [problem('cluster.degraded', { settings: onNodes, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
+        ? [problem('cluster.degraded', { settings: onNodes, away: unreachableWithReasons })]
         : []),
       ...refuseEtcdVersionChange(observed, etcdVersion),
       ...(changed.has('etcd.quota') ? refuseSmallQuota(spec, observed) : []),
@@ -174,7 +174,9 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
  * node and stops at the first failure, so at most one node is affected.
  */
 const mayBeCausedByUnfinishedRun = (unreachable: readonly UnreachableNode[], { attempted = [] }: ClusterRecord): boolean =>
-  attempted.length > 0 && unreachable.length === 1 && unreachable.every(({ how }) => how === 'not-ready' || how === 'api-silent');
+  attempted.length > 0 &&
+  unreachable.length === 1 &&
+  unreachable.every(({ how: reason }) => reason === 'not-ready' || reason === 'api-silent');
 
 const isApiServerDown = ({ hosts }: Observed, { nodes }: ClusterRecord, name: string): boolean =>
   nodes.some((node) => node.name === name && node.master) && hosts.find(({ host }) => host === name)?.api?.kind !== 'answers';
@@ -203,16 +205,16 @@ export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Diffe
 // by change policy, what the operator can do instead; `not-yet`: this version cannot apply the change
 const workarounds = { never: 'new-cluster', 'not-yet': 'change-back', rejoin: 'rejoin' } as const;
 
-const refuseIfImmutable = (difference: Difference, how: ChangePolicy): Problem[] =>
-  how === 'never' || how === 'not-yet' || how === 'rejoin' ? [cannotChange(difference, workarounds[how])] : [];
+const refuseIfImmutable = (difference: Difference, policy: ChangePolicy): Problem[] =>
+  policy === 'never' || policy === 'not-yet' || policy === 'rejoin' ? [cannotChange(difference, workarounds[policy])] : [];
 
 function cannotChange(
   { path, was, wanted }: Difference,
-  way: (typeof workarounds)[keyof typeof workarounds] | 'once-finished',
+  workaround: (typeof workarounds)[keyof typeof workarounds] | 'once-finished',
 ): Problem {
   const formatValue = (json: string | undefined) =>
     (json === undefined ? '-' : (/^"(.*)"$/.exec(json)?.[1] ?? json)).slice(0, 200);
-  return problem('spec.cannot-change', { path, was: formatValue(was), wanted: formatValue(wanted), way });
+  return problem('spec.cannot-change', { path, was: formatValue(was), wanted: formatValue(wanted), way: workaround });
 }
 
 /** The names of Kubernetes' Node objects; undefined if no API server answered. */
@@ -233,7 +235,7 @@ const refuseRoleChanges = (spec: ClusterSpec, { nodes }: ClusterRecord, { hosts 
     .filter(
       ({ name, joined, master }) => !joined && spec.nodes.some((row) => row.name === name) && isMaster(spec, name) !== master,
     )
-    .filter(({ name, master }) => master || hosts.some(({ host, signs }) => host === name && signs.length > 0))
+    .filter(({ name, master }) => master || hosts.some(({ host, signs: nodeFiles }) => host === name && nodeFiles.length > 0))
     .map(({ name, master }) => {
       const [was, wanted] = master ? ['master', 'worker'] : ['worker', 'master'];
       return problem('spec.cannot-change', { path: `nodes.${name}.roles`, was, wanted, way: 'change-back' });
@@ -242,8 +244,8 @@ const refuseRoleChanges = (spec: ClusterSpec, { nodes }: ClusterRecord, { hosts 
 /** Refuses nodes that were deleted from the spec, except workers that never joined. */
 function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, joined: ReadonlySet<string> | undefined): Problem[] {
   const deleted = record.nodes.filter(({ name }) => !spec.nodes.some((row) => row.name === name));
-  const isMember = ({ joined: was, master, hostname }: (typeof deleted)[number]) =>
-    was || master || joined?.has(hostname) !== false;
+  const isMember = ({ joined: hasJoined, master, hostname }: (typeof deleted)[number]) =>
+    hasJoined || master || joined?.has(hostname) !== false;
   return deleted.filter(isMember).map(({ name }) => problem('cluster.row-removed', { node: name }));
 }
 
@@ -253,14 +255,16 @@ function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, joined: Re
  * refuses them.
  */
 function refuseUncleanedHosts({ hosts }: Observed, record: ClusterRecord): Problem[] {
-  // `mark` is the uid in a host's cluster marker; `signs` are its files that only a node has
-  const clusterUid = hosts.find(({ host, mark }) => mark !== undefined && identityOf(record, host)?.joined === true)?.mark;
+  // a host's marker file holds the uid of its cluster
+  const clusterUid = hosts.find(
+    ({ host, mark: marker }) => marker !== undefined && identityOf(record, host)?.joined === true,
+  )?.mark;
   return hosts
     .filter(
-      ({ host, mark, signs }) =>
-        mark !== undefined && mark === clusterUid && signs.length > 0 && identityOf(record, host) === undefined,
+      ({ host, mark: marker, signs: nodeFiles }) =>
+        marker !== undefined && marker === clusterUid && nodeFiles.length > 0 && identityOf(record, host) === undefined,
     )
-    .map(({ host, signs }) => problem('cluster.left-before', { paths: signs }, { host }));
+    .map(({ host, signs: nodeFiles }) => problem('cluster.left-before', { paths: nodeFiles }, { host }));
 }
 
 /**
@@ -271,7 +275,7 @@ function refuseWipedFirstMaster({ hosts }: Observed, { founder: bootstrapMaster,
   const view = hosts.find(({ host }) => host === bootstrapMaster);
   const others = hosts.filter((host) => host.host !== bootstrapMaster && nodes.some(({ name }) => name === host.host));
   const joined = others.filter(
-    (host) => host.signs.some((path) => path.endsWith('/kubelet.conf')) || host.api?.kind === 'answers',
+    ({ signs: nodeFiles, api }) => nodeFiles.some((path) => path.endsWith('/kubelet.conf')) || api?.kind === 'answers',
   );
   const isEmpty = view?.reached === true && view.signs.length === 0 && view.etcd === undefined && !view.kubeadmStarted;
   return isEmpty && joined.length > 0

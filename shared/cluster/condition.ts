@@ -9,8 +9,8 @@ export const clusterCondition = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('shut-down'), at: z.int().describe('milliseconds since the epoch') }),
   z.strictObject({
     kind: z.literal('upgrade-paused'),
-    bundle: z.string().describe('its path'),
-    services: z.array(z.string()).describe('that it monitors'),
+    bundle: z.string().describe('the bundle path'),
+    services: z.array(z.string()).describe('the Services that the upgrade monitors'),
   }),
   z.strictObject({
     kind: z.literal('replacement-unfinished'),

@@ -1,15 +1,14 @@
 import { defaultHardening } from '../components/chosen.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { mergedQuota, defaultEtcdQuota } from '../spec/etcd-quota.ts';
-import type { ClusterRecord } from './record.ts';
+import { type ClusterRecord, mayHaveData } from './record.ts';
 
 /**
  * Fills in the settings whose defaults differ between releases. A new cluster gets the current defaults. A cluster that may have
  * data keeps its recorded values, so that another version of Barque does not change it.
  */
 export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | undefined): ClusterSpec {
-  // `preparing`: `kubeadm init` has not started
-  const recorded = record === undefined || record.stage === 'preparing' ? undefined : record.spec;
+  const recorded = mayHaveData(record) ? record.spec : undefined;
   const hardening = spec.hardening ?? (recorded ? recorded.hardening : defaultHardening);
   const quota = spec.etcd.quota ?? (recorded ? recorded.etcd.quota : defaultEtcdQuota);
   return {

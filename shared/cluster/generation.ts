@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { handover } from '../plan/steps/core.ts';
 import { findChangePolicy, isMutableSetting } from './mutability.ts';
-import { type ClusterRecord, type Generation, maxGenerations } from './record.ts';
+import { type ClusterRecord, type Generation, maxGenerations, isDeployed } from './record.ts';
 import { diffSpecs } from './spec-differences.ts';
 
 // The masters hold replicas of the record, so that several copies of a workspace can share a cluster.
@@ -113,10 +113,10 @@ export function findSpecAppliedElsewhere(
   replicas: readonly Replica[],
   observed: Observed,
 ): ClusterSpec | undefined {
-  const isDeployed = record.stage === 'standing';
-  if (!isDeployed) return undefined;
-  // a master that was offline during a change has an older spec: its step is among the skipped ones (`left`)
-  const current = replicas.filter(({ host }) => record.left?.includes(stepId(handover, { name: host })) !== true);
+  if (!isDeployed(record)) return undefined;
+  const { left: skippedSteps = [] } = record;
+  // a master that was offline during a change has an older spec: its step was skipped
+  const current = replicas.filter(({ host }) => !skippedSteps.includes(stepId(handover, { name: host })));
   const specs = [...new Set(current.flatMap(({ applied }) => applied ?? []))];
   const recorded = new Set(record.nodes.map(({ name }) => name));
   const live = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0];
@@ -162,7 +162,7 @@ function unrecordedMembers({ nodes }: ClusterRecord, { hosts }: Observed): Probl
 }
 
 /**
- * Why the record must not change now. While etcd has a quorum, a majority of its voters must be reachable: any two majorities
+ * Why the record must not change now. While etcd has quorum, a majority of its voting members must be reachable: any two majorities
  * share a master, so a change by another copy cannot be missed.
  */
 export function checkSafeToChange(record: ClusterRecord, observed: Observed): Problem[] {

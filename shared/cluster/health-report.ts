@@ -14,11 +14,11 @@ export const healthFinding = z.strictObject({
     .describe('whether the cluster works, survives the loss of a master, comes back from a reboot; or is backed up and renewed'),
   severity: z
     .enum(['critical', 'warning', 'unknown', 'advice'])
-    .describe('`critical`: something fails now. `warning`: it will at the next fault. `unknown`: it could not be observed'),
+    .describe('`critical`: something fails now. `warning`: the next fault causes an outage. `unknown`: it could not be observed'),
   repair: z
     .enum(['automatic', 'discard-edits'])
     .optional()
-    .describe('whether a repair resolves it, or does so with `--discard-edits`; absent if a person has to'),
+    .describe('whether a repair resolves it, or does so with `--discard-edits`; absent if it needs a manual fix'),
   problem,
 });
 export type HealthFinding = z.infer<typeof healthFinding>;
@@ -30,17 +30,17 @@ export type ControlPlanePart = (typeof controlPlaneParts)[number];
 export const masterLoss = z.strictObject({
   host: hostText(),
   survives: answer.describe('whether the cluster would work without this master'),
-  lacks: z.array(z.enum(controlPlaneParts)).describe('what it would lack, or is not known to keep'),
+  lacks: z.array(z.enum(controlPlaneParts)).describe('the components that would or might be lost'),
 });
 export type MasterLoss = z.infer<typeof masterLoss>;
 
 export const healthReport = z.strictObject({
   verdict: z
     .enum(['healthy', 'at-risk', 'failing', 'unknown'])
-    .describe('`healthy`: no finding but advice. Otherwise by the worst finding: `failing`, `at-risk`, then `unknown`'),
+    .describe('`healthy`: only advisory findings. Otherwise by the worst finding: `failing`, `at-risk`, then `unknown`'),
   works: answer.describe('API, DNS, pod network, nodes, disks and clocks'),
   masters: z.array(masterLoss).max(limits.nodes),
-  tolerates: z.int().min(0).describe('how many masters are known to be dispensable, whichever they are'),
+  tolerates: z.int().min(0).describe('how many arbitrary masters the cluster can safely lose'),
   reboots: z.array(z.strictObject({ host: hostText(), comesBack: answer })).max(limits.nodes),
   findings: z.array(healthFinding).describe('the most severe first'),
 });

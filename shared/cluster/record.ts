@@ -64,12 +64,22 @@ export const clusterRecord = z.strictObject({
 });
 export type ClusterRecord = z.infer<typeof clusterRecord>;
 
+/** Whether a deployment of the cluster has finished. */
+export const isDeployed = <R extends Pick<ClusterRecord, 'stage'>>(record: R | undefined): record is R & { stage: 'standing' } =>
+  record?.stage === 'standing';
+
+/** Whether `kubeadm init` has started, so that the cluster may have data. */
+export const mayHaveData = (record: ClusterRecord | undefined): record is ClusterRecord & { stage: 'founding' | 'standing' } =>
+  record !== undefined && record.stage !== 'preparing';
+
 /**
  * Whether data comes from a previous cluster of the same workspace.
  * @param kubeSystem the uid of the kube-system namespace in that data, if known
  */
-export const isFromPreviousCluster = (kubeSystem: string | undefined, { seen }: Pick<ClusterRecord, 'seen'>): boolean =>
-  kubeSystem !== undefined && seen !== undefined && kubeSystem !== seen.uid;
+export const isFromPreviousCluster = (
+  kubeSystem: string | undefined,
+  { seen: lastObserved }: Pick<ClusterRecord, 'seen'>,
+): boolean => kubeSystem !== undefined && lastObserved !== undefined && kubeSystem !== lastObserved.uid;
 
 /** The specs that were applied or begun: parts of them may be in place. */
 export const listRecordedSpecs = (record: ClusterRecord | undefined): ClusterSpec[] =>

@@ -1,6 +1,6 @@
 import type { Scope } from './changes.ts';
 import type { BaselineViolations } from './pod-security.ts';
-import { type ClusterRecord, identityOf, inRecordedOrder, listRecordedSpecs } from './record.ts';
+import { type ClusterRecord, identityOf, inRecordedOrder, listRecordedSpecs, isDeployed, mayHaveData } from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Nic, HostFacts } from '../model/facts.ts';
 import type { NodeIdentity } from '../model/identity.ts';
@@ -84,7 +84,7 @@ const newClusterScope: Scope = { kind: 'create', initStarted: false, healthyMast
  * The recorded identity of a node. Undefined until `kubeadm init` was started, because everything can be corrected before that.
  */
 const recordedIdentity = (record: ClusterRecord | undefined, name: string): NodeIdentity | undefined =>
-  record === undefined || record.stage === 'preparing' ? undefined : identityOf(record, name);
+  mayHaveData(record) ? identityOf(record, name) : undefined;
 
 /** The recorded name, else the one in the spec, else the host's own. */
 const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, found: string): NamedNode => {
@@ -96,7 +96,8 @@ export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFact
   const identity = recordedIdentity(record, node.name);
   const namedNode = resolveNamedNode(spec, node, identity, facts.hostname);
   const isNodeAddress = ({ address }: { address: string }) => address === namedNode.nodeAddress;
-  const nic = facts.cards.find((c) => c.addresses.some(isNodeAddress));
+  const { cards: nics } = facts;
+  const nic = nics.find((c) => c.addresses.some(isNodeAddress));
   return {
     ...namedNode,
     facts,
@@ -113,9 +114,7 @@ export function assembleSurveyedSite(
   facts: ReadonlyMap<string, HostFacts>,
   record?: ClusterRecord,
 ): SurveyedSite {
-  // the record's stage is `preparing` before `kubeadm init`, and `standing` once the deployment has finished
-  const isDeployed = record?.stage === 'standing';
-  const rows = record === undefined || record.stage === 'preparing' ? spec.nodes : inRecordedOrder(spec.nodes, record);
+  const rows = mayHaveData(record) ? inRecordedOrder(spec.nodes, record) : spec.nodes;
   const nodes = rows.map((node) => {
     const found = facts.get(node.name);
     if (!found) throw new Error(`no facts of ${node.name}`);
@@ -127,7 +126,7 @@ export function assembleSurveyedSite(
     nodes,
     masters: nodes.filter((n) => n.master),
     unreachable: [],
-    ...(isDeployed && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
+    ...(isDeployed(record) && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
   };
 }
 
@@ -147,8 +146,8 @@ export function assembleSite(
   const unreachable = spec.nodes
     .filter(isUnreachable)
     .map((node) => resolveNamedNode(spec, node, recordedIdentity(record, node.name), node.name));
-  // `standing`: the deployment has finished; `founder`: the master that ran `kubeadm init`
-  const isBootstrapNode = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
+  // `founder`: the master that ran `kubeadm init`
+  const isBootstrapNode = ({ name }: NamedNode) => isDeployed(record) && name === record.founder;
   return {
     ...surveyed,
     bootstrapMaster: [...surveyed.nodes, ...unreachable].find(isBootstrapNode) ?? first,

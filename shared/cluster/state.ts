@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { EtcdView, HostView, KubeNode, Observed } from '../model/observed.ts';
 import { truncatedArray, hostText } from '../model/host-text.ts';
-import type { ClusterRecord } from './record.ts';
+import { type ClusterRecord, isDeployed } from './record.ts';
 import { limits } from '../model/limits.ts';
 
 /** Why a node of an existing cluster is unavailable. */
@@ -43,14 +43,26 @@ export const clusterState = z.discriminatedUnion('kind', [
 export type ClusterState = z.infer<typeof clusterState>;
 export type StateKind = ClusterState['kind'];
 
+/** Whether a deployed cluster has no quorum or no API. */
+export const isUnresponsive = (state: ClusterState): state is Extract<ClusterState, { kind: 'silent' }> =>
+  state.kind === 'silent';
+
+/** The unavailable nodes of a running cluster. */
+export const unavailableNodes = (state: ClusterState): readonly UnreachableNode[] =>
+  state.kind === 'degraded' ? state.away : [];
+
+/** The hosts of a running cluster that have lost their data. */
+export const wipedHosts = (state: ClusterState): string[] =>
+  unavailableNodes(state).flatMap(({ host, how: reason }) => (reason === 'emptied' ? [host] : []));
+
 type Answering = HostView & {
   readonly api: { readonly kind: 'answers'; readonly uid: string; readonly nodes: readonly KubeNode[] };
 };
 const hasAnsweringApi = (host: HostView): host is Answering => host.api?.kind === 'answers';
 
 /** Whether a host belongs to another cluster: by Barque's marker file, or, without one, by files that only a cluster node has. */
-export const isForeignHost = (uid: string, { mark, signs }: HostView): boolean =>
-  mark === undefined ? signs.length > 0 : mark !== uid;
+export const isForeignHost = (uid: string, { mark: marker, signs: nodeFiles }: HostView): boolean =>
+  marker === undefined ? nodeFiles.length > 0 : marker !== uid;
 
 /** Whether a host has a trace of a cluster. The marker alone does not count: preparation writes it before anything else exists. */
 const hasClusterTrace = (host: HostView): boolean => isMember(host) || host.kubeadmStarted;
@@ -68,17 +80,20 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
   const known = record === undefined ? hosts : hosts.filter(({ host }) => record.nodes.some(({ name }) => name === host));
   const foreignHosts = known.filter((host) => isForeignHost(uid, host));
   if (foreignHosts.length > 0)
-    return { kind: 'foreign', said: foreignHosts.map((s) => `${s.host}: ${s.mark ?? s.signs.join(' ')}`) };
+    return {
+      kind: 'foreign',
+      said: foreignHosts.map(({ host, mark: marker, signs: nodeFiles }) => `${host}: ${marker ?? nodeFiles.join(' ')}`),
+    };
   const conflicts = findDisagreements(known, record);
   if (conflicts.length > 0) return { kind: 'split', said: conflicts };
 
   const allReached = known.every((host) => host.reached);
   const hasAnyTrace = known.some(hasClusterTrace);
-  const completed = record?.stage === 'standing' || known.some((host) => host.completed);
+  const completed = isDeployed(record) || known.some((host) => host.completed);
   if (!completed) {
-    const founded = record?.stage === 'founding' || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
+    const hasInitStarted = record?.stage === 'founding' || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
     if (allReached && !hasAnyTrace) return { kind: 'absent' };
-    return { kind: 'begun', founded };
+    return { kind: 'begun', founded: hasInitStarted };
   }
   if (allReached && !hasAnyTrace) return { kind: 'absent' };
 

@@ -9,7 +9,7 @@ import { problem } from '../problems/problem-schema.ts';
 import { type Problem, problem as problemOf } from '../problems/problem.ts';
 import { isBackupOverdue } from '../spec/backup-interval.ts';
 import { resolveNode } from '../spec/resolve.ts';
-import { type ClusterRecord, identityOf, isFromPreviousCluster } from './record.ts';
+import { type ClusterRecord, identityOf, isFromPreviousCluster, isDeployed } from './record.ts';
 import { clusterState, isServing, isForeignHost, observedUidAndRevision, type StateKind, deriveClusterState } from './state.ts';
 import { limits } from '../model/limits.ts';
 import { releases } from '../catalog/releases.ts';
@@ -29,7 +29,7 @@ const space = z.strictObject({ free: z.number().min(0), size: z.number().min(0) 
 export const hostStatus = z.strictObject({
   name: hostText(),
   address: hostText(),
-  nodeAddress: hostText().optional().describe('where it is not the address for SSH'),
+  nodeAddress: hostText().optional().describe('if it differs from the SSH address'),
   reached: z.boolean(),
   belongs: z
     .enum(['here', 'elsewhere', 'nowhere', 'unknown'])
@@ -44,7 +44,7 @@ export const hostStatus = z.strictObject({
       disk: space.optional().describe("in bytes, of the fullest file system with the cluster's data"),
     })
     .optional()
-    .describe('absent if the host did not tell'),
+    .describe('absent if it could not be read'),
 });
 export type HostStatus = z.infer<typeof hostStatus>;
 
@@ -59,7 +59,7 @@ export const memberStatus = z.discriminatedUnion('state', [
     version: hostText(),
     revision: hostText(),
     dbSize: z.number().int().min(0).describe('in bytes'),
-    dbSizeInUse: z.number().int().min(0).optional().describe('in bytes: what a defragmentation would leave'),
+    dbSizeInUse: z.number().int().min(0).optional().describe('in bytes: the size after a defragmentation'),
     quota: z.number().int().min(1).optional().describe('in bytes; absent if the member does not report it'),
     alarms: z.array(etcdAlarm).max(2).optional().describe('absent if there are none'),
   }),
@@ -132,7 +132,7 @@ export const clusterStatus = z.strictObject({
         .array(hostText())
         .max(limits.nodes)
         .optional()
-        .describe('masters that could not be asked; absent if all answered'),
+        .describe('masters that could not be queried; absent if there are none'),
     })
     .optional(),
   /** The file system with etcd's data on each master that was reached, in bytes. */
@@ -225,7 +225,7 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
         former: isFromPreviousCluster(kubeSystem, { seen: observedUidAndRevision(observed) ?? record?.seen }),
       })),
     ...(record?.spec.backup &&
-      scheduled && { scheduled: buildScheduleStatus(record.spec.backup, scheduled, record.stage === 'standing', observed.at) }),
+      scheduled && { scheduled: buildScheduleStatus(record.spec.backup, scheduled, isDeployed(record), observed.at) }),
     etcdDisks: resolved.flatMap(({ name, storage }) => {
       const disk = findMount(storage.etcd, mounts.get(name) ?? []);
       return disk === undefined ? [] : [{ host: name, free: disk.freeBytes, size: disk.sizeBytes }];

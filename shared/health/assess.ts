@@ -1,6 +1,6 @@
 import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
-import { deriveClusterState } from '../cluster/state.ts';
+import { deriveClusterState, wipedHosts } from '../cluster/state.ts';
 import { type ClusterStatus, endpointHostStatuses, etcdWarnings, isWorking, deriveDisplayState } from '../cluster/status.ts';
 import { resolveEndpoint } from '../components/chosen.ts';
 import type { HostView, KubeNode, Observed } from '../model/observed.ts';
@@ -73,7 +73,7 @@ export function assessHealth(evidence: Evidence): Assessment {
     : diagnose(evidence, diverged);
   const sorted = diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
   const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
-  const comesBack = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
+  const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
   // `question` is a finding's category: `works` (availability), `redundancy`, `reboot` or `upkeep` (maintenance)
   const availabilityFindings = sorted.filter(({ question, severity }) => question === 'works' && severity !== 'advice');
   const masters = record.nodes.filter(({ master }) => master);
@@ -88,7 +88,7 @@ export function assessHealth(evidence: Evidence): Assessment {
       ]),
       masters: plane ? assessMasterLosses(plane) : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
       tolerates: plane ? countTolerableLosses(plane) : 0,
-      reboots: status.hosts.map(({ name }) => ({ host: name, comesBack: comesBack(name) })),
+      reboots: status.hosts.map(({ name }) => ({ host: name, comesBack: survivesReboot(name) })),
       findings: sorted.map(toHealthFinding),
     },
   };
@@ -101,8 +101,9 @@ export const preventsReboot = ({ question, severity, blocksRestart, outlastsRebo
 /** The single master whose etcd has formed a separate cluster, while the others match the record. */
 function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
   if (status.state.kind !== 'split' || record.nodes.filter(({ master }) => master).length < 3) return undefined;
+  const { seen: lastObserved } = record;
   const hasDiverged = ({ etcd, api }: HostView): boolean =>
-    etcd?.members?.length === 1 || (api?.kind === 'answers' && api.uid !== record.seen?.uid);
+    etcd?.members?.length === 1 || (api?.kind === 'answers' && api.uid !== lastObserved?.uid);
   const [only, ...more] = observed.hosts.filter(hasDiverged);
   const others = { ...observed, hosts: observed.hosts.map((view) => (view === only ? withoutControlPlane(view) : view)) };
   return more.length === 0 && isWorking(deriveClusterState(cluster, record, others)) ? only?.host : undefined;
@@ -117,8 +118,8 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const examined = evidence.nodes.map((one) =>
     one.node.name === diverged ? { ...one, view: withoutControlPlane(one.view) } : one,
   );
-  // excludes wiped hosts, which have neither the cluster marker (`mark`) nor a node's files (`signs`)
-  const nodes = examined.filter(({ view }) => view.mark !== undefined || view.signs.length > 0);
+  // excludes wiped hosts
+  const nodes = examined.filter(({ view: { mark: marker, signs: nodeFiles } }) => marker !== undefined || nodeFiles.length > 0);
   const [apiNodes] = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []));
   const objects = new Map(apiNodes?.map((object) => [object.name, object]));
   // Kubernetes marks every pod on a NotReady node as not Ready, whether it runs or not
@@ -221,11 +222,9 @@ function assessMaster(
   object: KubeNode | undefined,
 ): MasterParts {
   const { pods = [], virtualService } = resolveEndpoint(record.spec.endpoint);
-  // `away` lists the unavailable nodes; `emptied` is a wiped host
-  const isEmptied =
-    status.state.kind === 'degraded' && status.state.away.some((one) => one.host === host && one.how === 'emptied');
+  const isWiped = wipedHosts(status.state).includes(host);
   const works = (component: string): Answer =>
-    running ? (running.get(component) ?? 'no') : object?.ready === false || isEmptied ? 'no' : 'unknown';
+    running ? (running.get(component) ?? 'no') : object?.ready === false || isWiped ? 'no' : 'unknown';
   const inPools = endpointHostStatuses(status).map(({ state, pool }): Answer =>
     state === 'unknown' ? state : pool.includes(host) ? 'yes' : 'no',
   );

@@ -72,12 +72,12 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
     const { path, consumer = '', required, isMinor } = file;
     const size = inspection.files.get(path)?.size;
     const isInvalid = Number.isNaN(inspection.certificates.get(path));
-    const how = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
-    if (how === undefined || (how === 'missing' && !required && !(path in entries))) return [];
+    const damage = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
+    if (damage === undefined || (damage === 'missing' && !required && !(path in entries))) return [];
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markers.upgrade)) return [];
     // `user`: the unit or static pod that cannot start without the file
-    const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : consumer });
+    const found = problem('drift.file-lost', { path, how: damage, user: isMinor ? '' : consumer });
     const fix = { kind: 'file', file, reason: 'lost' } as const;
     return [
       isMinor ? advice('upkeep', found, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix }),

@@ -112,7 +112,7 @@ describe.skipIf(browser === undefined)('the status of a practice cluster in the 
         await openPage(page, 'Security');
         await button(page, 'Scan now').click();
         const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
-        await differing.getByText('Load balancers ask for the health').waitFor(hostTimeout);
+        await differing.getByText('Load balancers check API server health').waitFor(hostTimeout);
         await differing.scrollIntoViewIfNeeded();
         await captureScreen(page, 'scan', 'table');
 

@@ -130,8 +130,8 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const atBegin = intent.recordAtStart?.(record) ?? record;
   const recording: RecordTransition = {
     ...{ found: record, atBegin },
-    // `seen` is the cluster's uid and etcd revision
-    atEnd: ({ seen }) => (deletedRecord ? undefined : intent.recordOnSuccess({ ...atBegin, ...(seen && { seen }) })),
+    atEnd: ({ seen: uidAndRevision }) =>
+      deletedRecord ? undefined : intent.recordOnSuccess({ ...atBegin, ...(uidAndRevision && { seen: uidAndRevision }) }),
   };
   refuseUnsafeRecordChange(recording, [], observed);
   const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');

@@ -17,6 +17,8 @@ import { openHostKeys } from '../ssh/host-keys.ts';
 import { readRecord } from '../workspace/record.ts';
 import { readBundleVersion, applyRequest } from './run-requests.ts';
 
+// `leave` is the stored name of node removal, in requests and problem codes.
+
 /**
  * Returns the applied spec and the draft, each with a node's host replaced. Nothing is stored.
  * @throws {ProblemError} `leave.unknown`, `spec.*`
@@ -28,7 +30,6 @@ export async function withNewHost(
 ): Promise<{ readonly spec: string; readonly draft: Draft }> {
   const applied = parseSpecOrThrow(await readCurrentSpec(workspace));
   const names = applied.nodes.map(({ name }) => name);
-  // `leave` is the operation that removes nodes
   if (!names.includes(node)) throw new ProblemError(problem('leave.unknown', { node, nodes: names }));
   // the NIC of the lost host says nothing about the new one
   const replaceHost = (row: NodeDraft): NodeDraft => (row.name === node ? { ...row, ...host, interface: '' } : row);

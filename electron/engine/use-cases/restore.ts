@@ -1,6 +1,6 @@
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import { parseControlPlaneVersions } from '../../../shared/cluster/control-plane-versions.ts';
-import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assembleSite } from '../../../shared/cluster/site.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { type Backup, inferBackupVersion } from '../../../shared/cluster/backups/backup.ts';
@@ -78,7 +78,7 @@ export async function planRollback(
     const restoreRun = { ...earlier, request: restore };
     const record = await readRecord(workspace.dir);
     // the cluster is not deployed, so it needs no reset
-    if (record?.stage !== 'standing') return { runs: [deploy, restoreRun], notices: [] };
+    if (!isDeployed(record)) return { runs: [deploy, restoreRun], notices: [] };
 
     const allowed = [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])];
     return await withVault(workspace, options, () =>

@@ -27,8 +27,8 @@ const fileOf = (dir: string) => join(dir, 'renewal.json');
 export async function readRenewal(dir: string): Promise<RenewalRecord | undefined> {
   const stored = await readOwnedJson(fileOf(dir), record);
   if (stored === undefined) return undefined;
-  const { begun, groups, nodes, made, manner } = stored;
-  return { begun, groups, nodes, made, ...(manner && { manner }) };
+  const { begun: startedAt, groups, nodes, made: isIssued, manner: strategy } = stored;
+  return { begun: startedAt, groups, nodes, made: isIssued, ...(strategy && { manner: strategy }) };
 }
 
 export const saveRenewal = (dir: string, content: RenewalRecord): Promise<void> =>

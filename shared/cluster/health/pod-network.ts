@@ -29,7 +29,7 @@ const peerServices = ['peers', 'peers-2', 'peers-3'];
  * The script in each pod. It serves a page, looks up all other pods in DNS (a headless service), fetches the page of each, and
  * then fetches a page through the service address, which tests kube-proxy. The page fills several packets, because some networks
  * lose only those of full size. The pod becomes ready only after all of this succeeded in one round. So the test passes when the
- * DaemonSet's pods are ready, and a pod's log names the pods that it could not reach.
+ * DaemonSet's pods are ready, and a pod's log names the pods that it could not reach. The file `proven` marks success; the readiness probe fetches it.
  */
 const script = `
 page=$(seq 4000) factor=\${TIMEOUT_FACTOR:-1}
@@ -54,7 +54,7 @@ while :; do
 done
 `;
 
-// the addresses of the answer follow "Address: " (or "Address 1: ") after the line with the host name
+// `answers` prints the distinct addresses in nslookup's output; they follow "Address: " (or "Address 1: ") after the line with the host name
 const addresses = `answers() {
   seen=
   while read -r label rest; do

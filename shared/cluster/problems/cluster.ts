@@ -1,28 +1,32 @@
 import { formatUnavailableNodes, legacyOperationLabels, clusterStateLabels } from './labels.ts';
 import { kind, list } from '../../problems/define.ts';
 
+/** The evidence from the hosts, one line each. */
+type Evidence = { said: readonly string[] };
+const formatEvidence = ({ said: lines }: Evidence, separator: string): string => list(lines, separator);
+
 /** Why an existing cluster cannot be changed: its state, or the change itself. */
 export const clusterProblems = {
-  // The cluster is unresponsive. Here and below, `said` is the evidence from the hosts.
-  'cluster.silent': kind<{ said: readonly string[] }>({
+  // The cluster is unresponsive.
+  'cluster.silent': kind<Evidence>({
     retry: true,
     en: (p) => ({
-      what: 'The cluster was deployed successfully before, but does not answer now',
-      found: list(p.said, '; '),
-      expected: 'an API server and a quorum of etcd members that answer',
+      what: 'The cluster was deployed successfully, but is unresponsive now',
+      found: formatEvidence(p, '; '),
+      expected: 'a responsive API server, and etcd quorum',
       remedies: [
         {
           cli: 'If it was shut down, start it: barque start',
           window: 'If it was shut down, start it on the page “Overview”',
         },
-        'Start the masters that are off, check barque-etcd, containerd and the kubelet there, and try again',
+        'Start any powered-off masters, check barque-etcd, containerd and the kubelet there, and try again',
         'Barque does not deploy now, because the cluster may only be slow and a second kubeadm init could destroy its data',
-        'If a majority of the masters is permanently lost, etcd has to be restored from a snapshot',
+        'If etcd quorum is permanently lost, restore etcd from a snapshot',
       ],
     }),
     zh: (p) => ({
       what: '集群曾经部署完成，但目前没有应答',
-      found: list(p.said, '；'),
+      found: formatEvidence(p, '；'),
       expected: '有 API server 应答，且多数 etcd 成员可用',
       remedies: [
         { cli: '如果集群已停机，请启动：barque start', window: '如果集群已停机，请在“概览”页面启动' },
@@ -33,23 +37,23 @@ export const clusterProblems = {
     }),
   }),
   // The API servers reject the masters' credentials.
-  'cluster.locked-out': kind<{ said: readonly string[] }>({
+  'cluster.locked-out': kind<Evidence>({
     retry: false,
     en: (p) => ({
       what: 'The cluster is running but refuses the credentials on its masters',
-      found: list(p.said, '; '),
+      found: formatEvidence(p, '; '),
       expected: 'certificates that are valid now',
       remedies: [
         {
           cli: 'If they have expired, renew the certificates first (barque certs renew)',
           window: 'If they have expired, renew the certificates first, on the page “Certificates”',
         },
-        "Compare the hosts' clocks with the true time",
+        "Check that the hosts' clocks are correct",
       ],
     }),
     zh: (p) => ({
       what: '集群仍在运行，但拒绝了 master 上的凭据',
-      found: list(p.said, '；'),
+      found: formatEvidence(p, '；'),
       expected: '证书在有效期内',
       remedies: [
         { cli: '如果证书已过期，请先更换证书（barque certs renew）', window: '如果证书已过期，请先在“证书”页面续期' },
@@ -58,35 +62,35 @@ export const clusterProblems = {
     }),
   }),
   // Split brain, or etcd's data was rolled back.
-  'cluster.split': kind<{ said: readonly string[] }>({
+  'cluster.split': kind<Evidence>({
     retry: false,
     en: (p) => ({
-      what: 'The masters disagree about which cluster they belong to, or its data is older than before',
-      found: list(p.said, '; '),
+      what: 'The masters disagree about which cluster they belong to, or its data was rolled back',
+      found: formatEvidence(p, '; '),
       expected: 'one cluster, with the same etcd members and data on all masters',
       remedies: [
         'Change nothing, and save a snapshot of etcd from each master',
-        'Find out which master has the right data; only a person can decide that',
+        'Determine which master has the correct data; Barque cannot decide this',
       ],
     }),
     zh: (p) => ({
       what: '各 master 不属于同一个集群，或数据比之前见到的更旧',
-      found: list(p.said, '；'),
+      found: formatEvidence(p, '；'),
       expected: '所有 master 属于同一个集群，etcd 成员与数据一致',
       remedies: ['不要做任何更改，先在每台 master 上保存 etcd 快照', '确认哪台 master 上的数据是需要保留的；这必须由人来决定'],
     }),
   }),
-  'cluster.foreign': kind<{ said: readonly string[] }>({
+  'cluster.foreign': kind<Evidence>({
     retry: false,
     en: (p) => ({
       what: 'Some hosts belong to another cluster',
-      found: list(p.said, '; '),
+      found: formatEvidence(p, '; '),
       expected: 'hosts without a cluster, or of this cluster',
       remedies: ['Open the workspace of the other cluster', 'Or use other hosts'],
     }),
     zh: (p) => ({
       what: '部分主机属于另一个集群',
-      found: list(p.said, '；'),
+      found: formatEvidence(p, '；'),
       expected: '没有集群的主机，或属于本集群的主机',
       remedies: ['使用创建另一个集群时的工作区', '或换用其他主机'],
     }),
@@ -94,7 +98,7 @@ export const clusterProblems = {
   'cluster.no-record': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The hosts have a cluster of this workspace, but the workspace has no record of it',
+      what: 'The hosts run this workspace’s cluster, but the workspace has no record of it',
       found: 'no cluster-record.json',
       expected: 'the record of how the cluster was deployed, to compare the spec with it',
       remedies: [
@@ -120,7 +124,7 @@ export const clusterProblems = {
     en: () => ({
       what: 'A node has lost its data',
       found: 'no etcd data, no kubelet and no certificates: its disk was replaced, or the system was reinstalled',
-      expected: 'the node as it joined',
+      expected: 'the node’s data intact',
       remedies: [
         'If a disk is not mounted, mount it and check again',
         {
@@ -148,7 +152,7 @@ export const clusterProblems = {
     retry: false,
     en: (p) => ({
       what: 'The first master has lost its data, and other masters have already joined',
-      found: `nothing on it; the cluster is on ${list(p.others)}`,
+      found: `an empty host; the cluster is on ${list(p.others)}`,
       expected: 'the first master with its data',
       remedies: [
         'If a disk is not mounted, mount it and check again',
@@ -166,11 +170,11 @@ export const clusterProblems = {
   'cluster.degraded': kind<{ settings: readonly string[]; away: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Settings cannot be changed while nodes are missing',
+      what: 'Cannot change settings while nodes are unavailable',
       found: `${formatUnavailableNodes(p.away, 'en')}; to be changed: ${list(p.settings)}`,
       expected: 'all nodes reachable and Ready',
       remedies: [
-        'Bring the missing nodes back, then apply again',
+        'Recover the unavailable nodes and apply again',
         'Workers can join meanwhile: apply without the changed settings',
       ],
     }),
@@ -185,7 +189,7 @@ export const clusterProblems = {
   'cluster.other-etcd': kind<{ runs: string; bundle: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle has another version of etcd than the cluster',
+      what: 'The bundle’s etcd version differs from the cluster’s',
       found: `etcd ${p.bundle} in the bundle, ${p.runs} in the cluster`,
       expected: 'the same version: an apply cannot upgrade etcd',
       remedies: [`Build the bundle with etcd ${p.runs}, or use the bundle that the cluster was deployed with`],
@@ -204,7 +208,7 @@ export const clusterProblems = {
       what: 'The state of the cluster has changed since the check, so nothing was done',
       found: `${clusterStateLabels.en[p.is] ?? p.is}; when the plan was made: ${clusterStateLabels.en[p.was] ?? p.was}`,
       expected: 'the same state as during the check',
-      remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again: it checks and asks again'],
+      remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again to recheck and confirm'],
     }),
     zh: (p) => ({
       what: '集群在查看之后发生了变化，未执行任何操作',
@@ -216,12 +220,12 @@ export const clusterProblems = {
   'cluster.no-renewal': kind<{ state: string }>({
     retry: true,
     en: (p) => ({
-      what: 'Certificates can be renewed only in a completed cluster',
+      what: 'Renewing certificates requires a fully deployed cluster',
       found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
-      expected: 'a completed cluster, and a majority of masters that answer or refuse only expired certificates',
+      expected: 'a deployed cluster, and a quorum of masters that respond or reject only expired certificates',
       remedies: [
         { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
-        'Finish the deployment first, or bring back the missing masters',
+        'Finish the deployment first, or recover the unavailable masters',
       ],
     }),
     zh: (p) => ({
@@ -235,9 +239,9 @@ export const clusterProblems = {
   'cluster.master-silent': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'Certificates cannot be renewed while a master does not answer',
+      what: 'Cannot renew certificates while a master is unresponsive',
       found: 'the cluster works, but the API server or etcd of a master does not',
-      expected: 'all masters answer: each is out of service for a moment, and the others have to serve meanwhile',
+      expected: 'all masters available: each restarts briefly, and the others must serve meanwhile',
       remedies: [
         'If the master has just started, try again in a minute',
         { cli: 'See which master it is: barque status', window: 'See which master it is on the page “Overview”' },
@@ -259,10 +263,10 @@ export const clusterProblems = {
     en: (p) => ({
       what: `The state of the cluster does not allow this: ${p.en ?? legacyOperationLabels.en[p.operation] ?? p.operation}`,
       found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
-      expected: 'a completed cluster with enough running nodes',
+      expected: 'a deployed cluster with enough running nodes',
       remedies: [
         { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
-        'Finish the deployment, or bring the missing nodes back',
+        'Finish the deployment, or recover the unavailable nodes',
       ],
     }),
     zh: (p) => ({
@@ -276,9 +280,9 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'The Kubernetes name of a node is not known',
-      found: `no Node object with the address ${p.address}, and no certificate of it in the workspace`,
-      expected: 'the API, so that the node can be recognised by its address',
-      remedies: ['Bring an API server back and try again', 'Or set `hostname` of the node to its name in Kubernetes'],
+      found: `no Node object with the address ${p.address}, and no node certificate in the workspace`,
+      expected: 'an available API, to identify the node by its address',
+      remedies: ['Recover an API server and try again', 'Or set `hostname` of the node to its name in Kubernetes'],
     }),
     zh: (p) => ({
       what: '无法确定节点的 Kubernetes 名称，也不能采信主机自报的名称',

@@ -16,7 +16,7 @@ const defragment: Readonly<Record<Language, FrontEndMessage>> = {
   zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
 };
 const freeSpace: Readonly<Record<Language, string>> = {
-  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete what fills it (often events, or the objects of an operator)',
+  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete objects (often events, or the objects of an operator)',
   zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
 };
 
@@ -61,7 +61,7 @@ export const etcdProblems = {
   'etcd.nearly-full': kind<{ size: number; inUse: number; quota: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The database of etcd is close to its quota, at which it refuses writes',
+      what: 'The etcd database is close to its quota, at which etcd rejects writes',
       found: `${formatBinarySize(p.size)} of ${formatBinarySize(p.quota)}, with ${formatBinarySize(p.inUse)} in use`,
       expected: 'less than 80 % of the quota',
       remedies: [defragment.en, freeSpace.en],
@@ -109,7 +109,7 @@ export const etcdProblems = {
     en: () => ({
       what: 'etcd cannot be defragmented while a member is unavailable',
       found: 'the member of this master is unreachable, has no quorum, or is still joining',
-      expected: 'all members serve, because each is blocked while it is defragmented',
+      expected: 'all members healthy, because each is blocked while it is defragmented',
       remedies: [
         'Bring the master back, or replace it',
         'If a defragmentation was interrupted, wait until the member has finished',
@@ -156,19 +156,19 @@ export const etcdProblems = {
   // A membership change timed out. `amiss`: the conditions that were still unmet.
   'etcd.member-unchanged': kind<{ member: string; wanted: Wanted; amiss: readonly string[]; seconds: number }>({
     retry: true,
-    en: (p) => ({
+    en: ({ amiss: unmetConditions, ...p }) => ({
       what: `The etcd member ${p.member} could not be ${changeLabels.en[p.wanted]}`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => describeUnmet(one, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(unmetConditions.map((one) => describeUnmet(one, 'en')))}`,
       expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
       remedies: [
         'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
         'Then resume the run',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ amiss: unmetConditions, ...p }) => ({
       what: `etcd 成员 ${p.member} 未能${changeLabels.zh[p.wanted]}`,
       found: `${p.seconds} 秒后：${list(
-        p.amiss.map((one) => describeUnmet(one, 'zh')),
+        unmetConditions.map((one) => describeUnmet(one, 'zh')),
         '、',
       )}`,
       expected: '所有投票成员均有应答，且没有其他成员正在加入：这样更改才不会使 etcd 失去多数成员',

@@ -21,9 +21,9 @@ export const healthCheckProblems = {
   // A health check timed out. `proof`: its name; `amiss`: the conditions that were still unmet.
   'proof.failed': kind<{ proof: string; amiss: readonly string[]; seconds: number; vxlanPort?: number }>({
     retry: true,
-    en: (p) => ({
-      what: `Verification failed: ${p.proof}`,
-      found: `after ${p.seconds} s still failing: ${list(p.amiss.map((one) => describeUnmet(one, 'en')))}`,
+    en: ({ proof: check, amiss: unmetConditions, ...p }) => ({
+      what: `Verification failed: ${check}`,
+      found: `after ${p.seconds} s still failing: ${list(unmetConditions.map((one) => describeUnmet(one, 'en')))}`,
       expected: 'no problems',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
@@ -35,10 +35,10 @@ export const healthCheckProblems = {
         raiseTimeoutsRemedy.en,
       ],
     }),
-    zh: (p) => ({
-      what: `验证“${p.proof}”未通过`,
+    zh: ({ proof: check, amiss: unmetConditions, ...p }) => ({
+      what: `验证“${check}”未通过`,
       found: `${p.seconds} 秒后仍异常：${list(
-        p.amiss.map((one) => describeUnmet(one, 'zh')),
+        unmetConditions.map((one) => describeUnmet(one, 'zh')),
         '、',
       )}`,
       expected: '没有异常',

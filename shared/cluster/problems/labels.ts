@@ -6,8 +6,8 @@ const unavailabilityLabels = {
     emptied: 'has no trace of the cluster',
     'no-node': 'has no Node object with its address',
     'not-ready': 'not Ready',
-    'api-silent': 'its API server does not answer',
-    'etcd-away': 'its etcd member does not work',
+    'api-silent': 'API server unresponsive',
+    'etcd-away': 'etcd member unavailable',
   },
   zh: {
     unreached: '无法连接',

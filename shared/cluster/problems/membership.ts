@@ -13,8 +13,8 @@ export const membershipProblems = {
       remedies: [
         `Add ${p.node} to the spec again`,
         {
-          cli: `To remove the node from the cluster: barque node remove ${p.node}. This moves its pods and cleans the host`,
-          window: `To remove ${p.node} from the cluster, open the page “Nodes”. This moves its pods and cleans the host`,
+          cli: `To remove the node from the cluster: barque node remove ${p.node}. This drains it and cleans the host`,
+          window: `To remove ${p.node} from the cluster, open the page “Nodes”. This drains it and cleans the host`,
         },
         'If you have only renamed the node in the spec, restore its old name',
       ],
@@ -64,7 +64,7 @@ export const membershipProblems = {
   'cluster.left-before': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The host was removed from this cluster while it was off',
+      what: 'The host was removed from this cluster while powered off',
       found: list(p.paths),
       expected: 'a host that was cleaned',
       remedies: [
@@ -105,10 +105,10 @@ export const membershipProblems = {
   'cluster.master-waits': kind<{ nodes: readonly string[]; away: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Masters cannot join while nodes are missing',
+      what: 'Masters cannot join while nodes are unavailable',
       found: `${formatUnavailableNodes(p.away, 'en')}; to join: ${list(p.nodes)}`,
-      expected: 'all nodes reachable and Ready, because with another member etcd may need more members for quorum',
-      remedies: ['Bring the missing nodes back, then apply again', 'Workers can join meanwhile: apply without the new masters'],
+      expected: 'all nodes reachable and Ready, because adding an etcd member may raise the quorum size',
+      remedies: ['Recover the unavailable nodes and apply again', 'Workers can join meanwhile: apply without the new masters'],
     }),
     zh: (p) => ({
       what: '有节点缺失或未就绪时，不能加入 master',
@@ -125,8 +125,8 @@ export const membershipProblems = {
         what: 'The workspace is stale: another copy of it has changed the cluster',
         found: [
           p.generation > 0 ? `generation ${p.generation} on the masters, by ${p.by}` : 'a change by an earlier release of Barque',
-          ...(p.nodes.length > 0 ? [`nodes that this workspace lacks: ${list(p.nodes)}`] : []),
-          ...(p.settings.length > 0 ? [`other settings: ${list(p.settings)}`] : []),
+          ...(p.nodes.length > 0 ? [`nodes not in this workspace: ${list(p.nodes)}`] : []),
+          ...(p.settings.length > 0 ? [`changed settings: ${list(p.settings)}`] : []),
         ].join('; '),
         expected: `the record of this workspace, generation ${p.own}; nothing was changed`,
         remedies: [
@@ -165,7 +165,7 @@ export const membershipProblems = {
     en: () => ({
       what: 'The record of the cluster on this master cannot be read',
       found: '/var/lib/barque/cluster-record.json is damaged, or was written by a newer Barque',
-      expected: 'a record that tells whether this workspace is up to date',
+      expected: 'a record that shows whether this workspace is up to date',
       remedies: [
         'If another operator uses a newer Barque, use that version too',
         'Otherwise make sure that this is the workspace that was used last, and delete the file on the master',

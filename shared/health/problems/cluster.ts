@@ -56,7 +56,7 @@ export const clusterHealthProblems = {
   'health.api-down': finding(
     () => [
       'No API server answers',
-      'Each reachable master was asked at its own address.',
+      'Each reachable master was queried directly.',
       'Running pods continue, but nothing is scheduled, restarted elsewhere or changed.',
       'Resolve the findings of the masters',
     ],
@@ -99,7 +99,7 @@ export const clusterHealthProblems = {
     (p) => [
       `${p.component} does not work on this host`,
       'Its container is not running, or is not ready.',
-      'The cluster has one instance fewer of it.',
+      'The cluster has one replica fewer.',
       'Resolve the other findings of this host. If there are none, read the pod’s log in /var/log/pods',
     ],
     (p) => [
@@ -111,9 +111,9 @@ export const clusterHealthProblems = {
   ),
   'health.etcd-member-down': finding(
     () => [
-      'The etcd member does not serve',
+      'The etcd member is unhealthy',
       'It does not answer, or has no leader.',
-      'It does not count for the quorum, and the API server on this master does not work.',
+      'It does not count towards quorum, and the API server on this master is down.',
       'Resolve the other findings of the masters. If there are none, check ports 2379 and 2380 between them',
     ],
     () => [
@@ -126,13 +126,13 @@ export const clusterHealthProblems = {
   // `how`: the kind of damage; `quorum`: whether the other members still have one.
   'health.etcd-member-damaged': finding<{ how: EtcdDamage; quorum: 'kept' | 'lost' }>(
     (p) => [
-      'The etcd member has no usable data or vote',
+      'The etcd member is damaged or cannot vote',
       damageLabels.en[p.how],
       'It cannot be relied on for the quorum, and a restart does not help.',
       ...(p.quorum === 'kept'
         ? [repair.en]
         : [
-            'Bring all other members back; a repair can then rebuild this one',
+            'Recover all other members; a repair can then rebuild this member',
             'If the quorum is permanently lost, restore a backup',
           ]),
     ],
@@ -150,7 +150,7 @@ export const clusterHealthProblems = {
     (p) => [
       'etcd has a member that is not a master of this cluster',
       `${p.member} (${p.id})`,
-      'A voter raises the size of the quorum, and a learner keeps masters from joining.',
+      'A voting member raises the quorum size, and a learner blocks masters from joining.',
       `If it no longer exists, remove it: \`etcdctl member remove ${p.id}\``,
     ],
     (p) => [
@@ -181,7 +181,7 @@ export const clusterHealthProblems = {
   'health.dns-down': finding(
     () => [
       'No CoreDNS pod is Ready',
-      'None runs on a node that is Ready.',
+      'No replica runs on a Ready node.',
       'Pods cannot resolve any name.',
       'Look at its pods: `kubectl -n kube-system describe pods -l k8s-app=kube-dns`',
     ],
@@ -250,15 +250,15 @@ export const clusterHealthProblems = {
   ),
   // A single point of failure. `lacks`: the components that would be lost with this master.
   'health.single-point': finding<{ lacks: readonly string[] }>(
-    (p) => [
+    ({ lacks: missing }) => [
       'The cluster would not survive the loss of this master',
-      `Without it there is no ${formatMissingComponents(p.lacks, 'en')}.`,
+      `Without it there is no ${formatMissingComponents(missing, 'en')}.`,
       'A power cut or a reboot of this host is an outage.',
       'Resolve the other findings before any maintenance on it',
     ],
-    (p) => [
+    ({ lacks: missing }) => [
       '集群无法承受此 master 故障',
-      `没有它就缺少：${formatMissingComponents(p.lacks, 'zh')}。`,
+      `没有它就缺少：${formatMissingComponents(missing, 'zh')}。`,
       '此主机断电或重启将导致服务中断。',
       '对其进行任何维护之前，请先解决其他问题',
     ],
@@ -267,7 +267,7 @@ export const clusterHealthProblems = {
     (p) => [
       'The control plane is not highly available',
       `It has ${p.masters} master${p.masters === 1 ? '' : 's'}.`,
-      'The API is down while any master is.',
+      'Any master failure stops the API.',
       'Add masters until there are three',
     ],
     (p) => [
@@ -280,9 +280,9 @@ export const clusterHealthProblems = {
   // The backends of an external load balancer cannot be checked.
   'health.balancer-unseen': finding<{ address: string }>(
     (p) => [
-      'Barque cannot see the pool of the external load balancer',
+      'Barque cannot check the external load balancer’s pool',
       p.address,
-      'The answer about the loss of a master assumes that the pool has every master, with health checks.',
+      'The redundancy result assumes that the pool has every master, with health checks.',
       { cli: 'Test it with `barque drill`', window: 'Test it with a failover drill' },
     ],
     (p) => [
@@ -309,7 +309,7 @@ export const clusterHealthProblems = {
   'health.backup-overdue': finding(
     () => [
       'A scheduled backup is overdue',
-      'No master has a snapshot as recent as the schedule demands.',
+      'The newest snapshot is older than the schedule allows.',
       'A restore would lose more than planned.',
       'Read `journalctl -u barque-backup` on the masters',
     ],
@@ -328,7 +328,7 @@ export const clusterHealthProblems = {
       'The control plane stops when its certificates expire, unless somebody renews them.',
       p.obstacles.length === 0
         ? 'Turn on `certificates.autoRenew` in the spec, and apply it'
-        : 'This cluster’s version, hardening or validity rules it out. Renew the certificates with Barque before they expire',
+        : 'This cluster’s version, hardening or validity prevents it. Renew the certificates with Barque before they expire',
     ],
     (p) => [
       '未开启证书自动续期',

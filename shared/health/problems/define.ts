@@ -35,8 +35,8 @@ export const discard = {
 
 export const replace = {
   en: {
-    cli: 'If the host is lost for good, run `barque node replace`',
-    window: 'If the host is lost for good, replace it on the page “Nodes”',
+    cli: 'If the host is permanently lost, run `barque node replace`',
+    window: 'If the host is permanently lost, replace it on the page “Nodes”',
   },
   zh: { cli: '如果主机已永久失效，执行 `barque node replace`', window: '如果主机已永久失效，在“节点”页面替换它' },
 } as const;

@@ -83,7 +83,7 @@ export const driftProblems = {
     (p) => [
       'Nodes have no baseline of their files',
       list(p.hosts),
-      'Missing and empty files are found there, but manual edits are not.',
+      'Barque detects missing and empty files there, but not manual edits.',
       {
         cli: 'Run `barque repair` once: it records the present files',
         window: 'Choose “Repair” once: it records the present files',
@@ -137,7 +137,7 @@ export const driftProblems = {
     (p) => [
       'This host is not repaired yet',
       `It has the findings ${list(p.reasons)}.`,
-      'A kubelet that is restarted in this state does not come back.',
+      'In this state, the kubelet would fail to restart.',
       'Resolve these findings, then repair again',
     ],
     (p) => [
@@ -166,7 +166,7 @@ export const driftProblems = {
     (p) => [
       'A part of the repair needs the bundle',
       list(p.what),
-      'Without the bundle this stays as it is.',
+      'These items are skipped without it.',
       {
         cli: `Repair again with the bundle of Kubernetes ${p.version}: \`barque repair -b BUNDLE\``,
         window: `Choose the bundle of Kubernetes ${p.version} in the settings, then repair again`,
@@ -199,8 +199,8 @@ export const driftProblems = {
   'repair.keeps-etcd-data': finding<{ path: string }>(
     (p) => [
       'This etcd member is rebuilt from the others',
-      `What is left of its data is moved to ${p.path}.`,
-      'It leaves the cluster, and joins again as a learner. The other members keep the quorum.',
+      `Its remaining data is moved to ${p.path}.`,
+      'The member is removed, then rejoins as a learner. The other members maintain quorum.',
       'Delete the old data when the cluster is healthy',
     ],
     (p) => [
@@ -228,7 +228,7 @@ export const driftProblems = {
 };
 
 function unitConsequence(unit: string, language: 'en' | 'zh'): string {
-  if (unit.endsWith('.timer')) return { en: 'Its scheduled work is not done.', zh: '其定时任务不会执行。' }[language];
+  if (unit.endsWith('.timer')) return { en: 'Its scheduled job does not run.', zh: '其定时任务不会执行。' }[language];
   if (/kubelet|containerd/.test(unit))
     return {
       en: 'The node is NotReady: no pod starts or restarts there, and its pods are evicted after five minutes.',

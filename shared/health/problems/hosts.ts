@@ -33,7 +33,7 @@ export const hostHealthProblems = {
   'health.login-refused': finding<{ reason: 'login' | 'host-key' }>(
     (p) => [
       p.reason === 'login' ? 'Barque cannot log in to the host as root' : 'The SSH host key is not the trusted one',
-      'The host answers, so it may be working well.',
+      'The host is reachable, and may be healthy.',
       'Barque can neither check nor operate it.',
       p.reason === 'login'
         ? 'Correct the login: the password, the key or sudo'
@@ -76,7 +76,7 @@ export const hostHealthProblems = {
   'health.not-joined': finding(
     () => [
       'The host has not joined the cluster',
-      'It is in the spec, and no run has finished its join.',
+      'It is in the spec, and its join has not completed.',
       'The cluster has fewer nodes than the spec says.',
       'Apply the spec again',
     ],
@@ -117,14 +117,14 @@ export const hostHealthProblems = {
     (p) => [
       'The node address is a DHCP lease',
       p.address,
-      'With another address after a reboot, the node does not come back.',
+      'If the address changes on a reboot, the node stays NotReady.',
       'Make the address static, or reserve it on the DHCP server',
     ],
     (p) => ['节点 IP 来自 DHCP', p.address, '如果重启后 IP 改变，节点将无法恢复。', '改为静态 IP，或在 DHCP 服务器上保留该地址'],
   ),
   'health.hosts-entry': finding<{ name: string }>(
     (p) => [
-      '/etc/hosts lacks the name of the API endpoint',
+      '/etc/hosts has no entry for the API endpoint',
       p.name,
       'The kubelet and the system pods of this node cannot open new connections to the API.',
       repair.en,
@@ -191,7 +191,7 @@ export const hostHealthProblems = {
     (p) => [
       'The clock is wrong',
       `It is ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} the other hosts.`,
-      'New certificates and tokens may be refused, and the times in logs mislead.',
+      'New certificates and tokens may be refused, and log timestamps are wrong.',
       'Check its time synchronization: `timedatectl`',
     ],
     (p) => [
@@ -258,7 +258,7 @@ export const hostHealthProblems = {
   ),
   'health.kubelet-flags': finding<{ flags: readonly string[] }>(
     (p) => [
-      'KUBELET_EXTRA_ARGS has flags that this kubelet does not know',
+      'KUBELET_EXTRA_ARGS has flags that this kubelet rejects',
       list(p.flags),
       'The kubelet does not start with them.',
       'Remove them from /etc/default/kubelet or /etc/sysconfig/kubelet',

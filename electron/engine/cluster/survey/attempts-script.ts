@@ -9,10 +9,10 @@ connect(IN, pack_sockaddr_in(0, $to)) or exit 9;
 vec($in, fileno(IN), 1) = 1;
 for (1 .. 6) {
   send(OUT, pack("C x7 C C x6 a4 x20", 0x45, 64, $protocol, $to), 0, pack_sockaddr_in(0, $to)) or exit 9;
-  for ($left = 0.5; (($ready, $left) = select($set = $in, undef, undef, $left))[0] > 0; ) {
-    recv(IN, $said, 64, 0);
-    ($type, $code, $about) = map { vec($said, $_, 8) } 20, 21, 37;
-    exit 0 if $type == 3 && $about == $protocol && ($code == 2 || $code == 3 && $about == 4);
+  for ($remaining = 0.5; (($ready, $remaining) = select($set = $in, undef, undef, $remaining))[0] > 0; ) {
+    recv(IN, $reply, 64, 0);
+    ($type, $code, $original_protocol) = map { vec($reply, $_, 8) } 20, 21, 37;
+    exit 0 if $type == 3 && $original_protocol == $protocol && ($code == 2 || $code == 3 && $original_protocol == 4);
   }
 }
 exit 9`;
@@ -27,15 +27,15 @@ for _ in range(6):
   except socket.error: break
   end = time.time() + 0.5
   while select.select([answers], [], [], max(0, end - time.time()))[0]:
-    kind, code, about = struct.unpack_from("20xBB15xB", answers.recv(64) + struct.pack("38x"))
-    if kind == 3 and about == protocol and (code == 2 or code == 3 and about == 4): sys.exit(0)
+    kind, code, original_protocol = struct.unpack_from("20xBB15xB", answers.recv(64) + struct.pack("38x"))
+    if kind == 3 and original_protocol == protocol and (code == 2 or code == 3 and original_protocol == 4): sys.exit(0)
 sys.exit(9)`;
 
 /**
  * The bash script of the connectivity check. It tests its arguments (`tcp:2379:10.0.0.12`, `vrrp::…`, `mtu:1500:…`, `name:m2:…`)
  * without needing a listener: a host that refuses a connection is reachable. It prints `ARGUMENT OUTCOME [ADDRESS]` for each
- * failure, `done COUNT` as progress, and `listens PROTOCOL` for each protocol whose packets this host would consume without
- * replying.
+ * failure (`failed`; or untested: `time` is a timeout, `program` a missing binary, `ping` no reply to a plain ping),
+ * `done COUNT` as progress, and `listens PROTOCOL` for each protocol whose packets this host would consume without replying.
  */
 export const attemptsScript = `export LC_ALL=C
 protocol() {
@@ -48,27 +48,27 @@ protocol() {
   done
   case $status in 0) ;; 9) echo failed ;; 124) echo time ;; *) echo program ;; esac
 }
-pinged() { ping -n -c 1 -W 2 "$@" "$to" >/dev/null; }
+ping_once() { ping -n -c 1 -W 2 "$@" "$to" >/dev/null; }
 attempt() {
   case $kind in
-    tcp) said=$(timeout 4 bash --norc -c ': 3<>"/dev/tcp/$0/$1"' "$to" "$what" 2>&1) || [[ $said == *refused* ]] || echo failed ;;
+    tcp) reply=$(timeout 4 bash --norc -c ': 3<>"/dev/tcp/$0/$1"' "$to" "$subject" 2>&1) || [[ $reply == *refused* ]] || echo failed ;;
     udp)
-      # a host tells each other one of only one unwanted packet a second, after the first six
-      said=$(timeout 8 bash --norc -c 'exec 3>"/dev/udp/$0/$1" || exit; for pause in 0.05 0.25 0.7 1 1 0.3 0; do echo >&3 || exit; sleep $pause; done' "$to" "$what" 2>&1)
-      [[ $said == *refused* ]] || echo failed ;;
+      # ICMP errors are rate-limited per peer: a burst of six, then one a second
+      reply=$(timeout 8 bash --norc -c 'exec 3>"/dev/udp/$0/$1" || exit; for pause in 0.05 0.25 0.7 1 1 0.3 0; do echo >&3 || exit; sleep $pause; done' "$to" "$subject" 2>&1)
+      [[ $reply == *refused* ]] || echo failed ;;
     vrrp) protocol 112 "$to" ;;
     ipip) protocol 4 "$to" ;;
     mtu)
-      pinged
+      ping_once
       case $? in
-        0) pinged -M do -s $((what - 28)) || pinged -M do -s $((what - 28)) || echo failed ;;
+        0) ping_once -M do -s $((subject - 28)) || ping_once -M do -s $((subject - 28)) || echo failed ;;
         127) echo program ;;
         *) echo ping ;;
       esac ;;
     name)
-      # the cluster's names will be at the end of /etc/hosts, so only what is asked before that can lead elsewhere
-      [[ ! $dns_first ]] || found=$(timeout 2 getent -s dns ahostsv4 "$what")
-      found=\${found:-\${listed[$what]:-$to}}
+      # the cluster's names will be at the end of /etc/hosts, so only an earlier source can override them
+      [[ ! $dns_first ]] || found=$(timeout 2 getent -s dns ahostsv4 "$subject")
+      found=\${found:-\${listed[$subject]:-$to}}
       [[ \${found%% *} == "$to" ]] || echo "failed \${found%% *}" ;;
   esac
 } 2>/dev/null
@@ -82,10 +82,10 @@ done <<<"$(sed '/^# BEGIN .*kept by Barque/,$d; s/#.*//' /etc/hosts)"
 dns_first=$(grep -s '^hosts:[^#]*[[:space:]]dns[[:space:]][^#]*files' /etc/nsswitch.conf)
 ! grep -qs ':0070 ' /proc/net/raw || echo listens vrrp
 ! grep -qs 'tunl0:' /proc/net/dev || echo listens ipip
-for one; do
-  kind=\${one%%:*} to=\${one##*:} what=\${one#*:}
-  what=\${what%:*}
-  { outcome=$(attempt); [[ ! $outcome ]] || echo "$one $outcome"; } &
+for argument; do
+  kind=\${argument%%:*} to=\${argument##*:} subject=\${argument#*:}
+  subject=\${subject%:*}
+  { outcome=$(attempt); [[ ! $outcome ]] || echo "$argument $outcome"; } &
   ((++n % 96)) || { wait; echo "done $n"; }
 done
 wait

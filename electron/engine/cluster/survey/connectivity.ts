@@ -18,8 +18,8 @@ import { attemptsScript } from './attempts-script.ts';
 const timeoutSeconds = 60;
 const timeoutExitStatus = 124;
 
-/** `what` is the port, MTU or host name to test; `to` is the target node. */
-const formatArgument = ({ kind, what, to }: Attempt) => `${kind}:${what}:${to.nodeAddress}`;
+/** An attempt's subject is the port, MTU or host name to test. */
+const formatArgument = ({ kind, what: subject, to: target }: Attempt) => `${kind}:${subject}:${target.nodeAddress}`;
 
 /** Runs the script on a host with these arguments. */
 export type AttemptRunner = (host: string, attempts: readonly string[]) => Promise<Pick<CommandResult, 'status' | 'output'>>;
@@ -31,10 +31,13 @@ function parseFailures(sent: readonly Attempt[], { status, output }: Awaited<Ret
   return sent.flatMap((attempt, index): MissedConnection[] => {
     const [outcome, found] = outcomes.get(formatArgument(attempt)) ?? [];
     if (outcome === undefined && index < done) return [];
-    const { name: to, address: sshAddress, facts } = attempt.to;
+    const {
+      name: to,
+      address: sshAddress,
+      facts: { cards: nics },
+    } = attempt.to;
     // a name may resolve to another NIC of the same host
-    // `cards` are the NICs
-    const targetAddresses = [sshAddress, ...facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address))];
+    const targetAddresses = [sshAddress, ...nics.flatMap(({ addresses }) => addresses.map(({ address }) => address))];
     if (found !== undefined && !found.startsWith('127.') && targetAddresses.includes(found)) return [];
     const route = { flow: formatFlow(attempt), to };
     const reported =

@@ -143,10 +143,9 @@ function findClusterUid({ facts }: Observation): string {
 
 /** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
 function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
-  // `standing` means that the cluster is running
   const state = deriveClusterState(uid, undefined, observed);
-  if (answeringMasters(observed).length === 0 || state.kind !== 'standing')
-    throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
+  const isRunning = state.kind === 'standing' && answeringMasters(observed).length > 0;
+  if (!isRunning) throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
   const objects = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
   const isInSpec = (address: string) => spec.nodes.some((row) => nodeAddressOf(row) === address);
   // Node objects are written by kubelets, so none may claim the address or name of another node
@@ -163,10 +162,17 @@ function rebuildRecord(uid: string, { observed, facts }: Observation, spec: Clus
     const name = findNodeObject(row, observed)?.name ?? facts.get(row.name)?.hostname ?? row.name;
     return buildNodeIdentity(memberSpec, row, name, true, observed);
   });
-  // the founder is the bootstrap master; `seen` is the cluster's uid and etcd revision
-  const founder = nodes.find(({ master }) => master)?.name ?? '';
-  const seen = observedUidAndRevision(observed);
-  return { schema: recordSchema, stage: 'standing', founder, nodes, spec: memberSpec, left: [], ...(seen && { seen }) };
+  const bootstrapMaster = nodes.find(({ master }) => master)?.name ?? '';
+  const uidAndRevision = observedUidAndRevision(observed);
+  return {
+    schema: recordSchema,
+    stage: 'standing',
+    founder: bootstrapMaster,
+    nodes,
+    spec: memberSpec,
+    left: [],
+    ...(uidAndRevision && { seen: uidAndRevision }),
+  };
 }
 
 /** Adds what only the masters' replica of the record knows, such as an unfinished change. */
@@ -175,10 +181,10 @@ function withHistory(observedRecord: ClusterRecord, replicas: readonly LoadedRep
   if (replicated === undefined) return observedRecord;
   const findRecorded = ({ name, nodeAddress }: NodeIdentity) =>
     replicated.nodes.find((node) => node.name === name && node.nodeAddress === nodeAddress && node.joined);
-  const founder = identityOf(observedRecord, replicated.founder) ? replicated.founder : observedRecord.founder;
+  const bootstrapMaster = identityOf(observedRecord, replicated.founder) ? replicated.founder : observedRecord.founder;
   const record = {
     ...replicated,
-    founder,
+    founder: bootstrapMaster,
     spec: observedRecord.spec,
     seen: observedRecord.seen,
     nodes: inRecordedOrder(observedRecord.nodes, replicated).map((node) => findRecorded(node) ?? node),

@@ -144,13 +144,12 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
     if (recorded?.nodeAddress === nodeAddressOf(row)) return [recorded];
     const name = findNodeObject(row, observed)?.name;
     // a worker that joined with a token has no cluster marker and is not managed by Barque
-    const isOurs = observed.hosts.some(({ host, mark }) => host === row.name && mark === uid);
+    const isOurs = observed.hosts.some(({ host, mark: marker }) => host === row.name && marker === uid);
     return name !== undefined && isOurs ? [buildNodeIdentity(spec, row, name, true, observed)] : [];
   });
   const rows = spec.nodes.filter(({ name }) => nodes.some((node) => node.name === name));
-  // the founder is the bootstrap master
-  const founder = identityOf({ nodes }, base.founder)?.name ?? nodes.find(({ master }) => master)?.name ?? base.founder;
-  return { ...base, founder, nodes, spec: { ...spec, nodes: rows } };
+  const bootstrapMaster = identityOf({ nodes }, base.founder)?.name ?? nodes.find(({ master }) => master)?.name ?? base.founder;
+  return { ...base, founder: bootstrapMaster, nodes, spec: { ...spec, nodes: rows } };
 }
 
 const authorities = [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority, pkiNames.serviceAccount];

@@ -1,6 +1,6 @@
 import { changesBetween } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
-import { type ClusterRecord, listJoiningNodes } from '../../../../shared/cluster/record.ts';
+import { type ClusterRecord, listJoiningNodes, isDeployed } from '../../../../shared/cluster/record.ts';
 import { assembleSite } from '../../../../shared/cluster/site.ts';
 import { recordWithoutNodes } from '../../../../shared/operations/remove-node/remove-node.ts';
 import type { RemoveNodeRequest } from '../../../../shared/operations/remove-node/request.ts';
@@ -21,6 +21,8 @@ import { refuseVersionMismatch } from '../apply/version-mismatch.ts';
 import { pickMasterToQuery } from '../existing-cluster.ts';
 import type { PrepareContext, Prepare } from '../prepared-run.ts';
 import { prepareWithPlanner } from '../cluster-operation.ts';
+
+// Problem codes that begin with `leave.` belong to node removal.
 
 /** The spec and bundle with which replacement hosts join after the lost nodes are removed. */
 type Successor = NonNullable<RemoveNodeRequest['successor']>;
@@ -52,9 +54,8 @@ async function checkSuccessor(
   const { workspace, connectOptions } = context;
   const storedRecord = await readRecord(workspace.dir);
   const lost = storedRecord?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];
-  // the stage `standing` means that the cluster is fully deployed
   // the planner refuses names that it does not know
-  if (successor === undefined || storedRecord?.stage !== 'standing' || lost.length < nodes.length) return;
+  if (successor === undefined || !isDeployed(storedRecord) || lost.length < nodes.length) return;
   const record = recordWithoutNodes(storedRecord, nodes);
   if (!record.nodes.some(({ master }) => master)) return;
   const desiredSpec = withFrozenDefaults(

@@ -3,7 +3,7 @@ import { identity } from '../../../../shared/preflight/identity.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type RenewalStrategy, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import type { ClusterState } from '../../../../shared/cluster/state.ts';
+import { type ClusterState, isUnresponsive, wipedHosts } from '../../../../shared/cluster/state.ts';
 import { isAllowedInState, type RequestOf } from '../../../../shared/operations/requests.ts';
 import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
@@ -20,6 +20,9 @@ import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates } from './reissue.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
+const rolling = 'in-turns' satisfies RenewalStrategy;
+const allAtOnce = 'together' satisfies RenewalStrategy;
+
 /**
  * Renews certificates: issues them locally, signed by the cluster's existing CAs, and installs them on one master at a time
  * while the endpoint stays available. An interrupted renewal is resumed, whatever the new request says: its certificates
@@ -31,8 +34,10 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   signal,
 ) => {
   const unfinished = await readRenewal(workspace.dir);
-  // `made`: the unfinished renewal has already issued its certificates
-  const requested = unfinished?.made ? unfinished : selectRenewal(request, spec);
+  // a renewal is resumed only if it has already issued its certificates
+  const resumed = unfinished?.made ? unfinished : undefined;
+  const { begun: startedAt, manner: previousStrategy } = resumed ?? {};
+  const requested = resumed ?? selectRenewal(request, spec);
   const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const reachable = await loadSpecWithAccess(workspace, spec);
@@ -49,12 +54,9 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   // nodes that are left out get no new certificates, so a resumed renewal must not include them
   const renewal = { groups: requested.groups, nodes: requested.nodes.filter((name) => fleet.nodes.has(name)) };
   const { state } = found;
-  // the renewal record's keys: `begun` is its start time, `made` is set once the certificates are issued,
-  // `manner` is the strategy (`in-turns`: rolling; `together`: all masters at once)
-  const previousStrategy = unfinished?.made ? unfinished.manner : undefined;
   // halfway through an all-at-once renewal the API is down: the masters have new certificates and the kubelets old ones
-  const mayRenew = ({ kind }: ClusterState) =>
-    isAllowedInState(kind, 'renew') || (kind === 'silent' && previousStrategy === 'together');
+  const mayRenew = (current: ClusterState) =>
+    isAllowedInState(current.kind, 'renew') || (isUnresponsive(current) && previousStrategy === allAtOnce);
   if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
   refuseWipedMasters(state);
   const { record, site, deriveState } = found;
@@ -67,11 +69,11 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describeCertificate(pem);
     return notBefore <= now && now < notAfter;
   };
-  const isIssued = unfinished?.made === true && leaves.every(isValid);
+  const isIssued = resumed !== undefined && leaves.every(isValid);
   // certificates may have expired since a rolling renewal began
-  const strategy = previousStrategy === 'together' ? previousStrategy : chooseStrategy(found);
+  const strategy = previousStrategy === allAtOnce ? previousStrategy : chooseStrategy(found);
   // an apply may have to repair the master first, and an unfinished renewal would block it
-  if (!unfinished?.made && strategy === 'in-turns' && hasUnresponsiveMaster(found))
+  if (!resumed && strategy === rolling && hasUnresponsiveMaster(found))
     throw new ProblemError(problem('cluster.master-silent', {})); // a master does not answer
 
   const { health } = await checkCluster(workspace, reachable, fleet, signal, found);
@@ -90,14 +92,18 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     recording: {
       found: record,
       atBegin: { ...record, renewedAt: Date.now() },
-      atEnd: ({ seen }) => ({ ...record, renewedAt: Date.now(), ...(seen && { seen }) }),
+      atEnd: ({ seen: uidAndRevision }) => ({
+        ...record,
+        renewedAt: Date.now(),
+        ...(uidAndRevision && { seen: uidAndRevision }),
+      }),
     },
     plan,
     diffs,
     confirm: (latest) => {
       const currentState = deriveState(latest);
       // `locked-out`: TLS or authentication to the API fails, as with expired certificates
-      if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === 'in-turns'))
+      if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === rolling))
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentState.kind }));
     },
     finish: () => writeHandoverFiles({ workspace, plan, spec }),
@@ -109,7 +115,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   };
   const outline = {
     leaves,
-    begun: unfinished?.made ? unfinished.begun : undefined,
+    begun: startedAt,
     manner: strategy,
     unreached: fleet.unreachable,
   };
@@ -130,7 +136,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
         await saveRenewal(workspace.dir, { ...started, made: false });
         await saveClusterPki(workspace, pki, storedPki);
         await saveRenewal(workspace.dir, { ...started, made: true });
-      } else if (strategy !== unfinished.manner) await saveRenewal(workspace.dir, { ...unfinished, manner: strategy });
+      } else if (strategy !== previousStrategy) await saveRenewal(workspace.dir, { ...resumed, manner: strategy });
     },
     afterSuccess: () => deleteRenewal(workspace.dir),
   };
@@ -138,9 +144,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
 
 /** If any master has an expired certificate, the masters reject each other, so they must all be renewed at once. */
 const chooseStrategy = ({ state, observation }: ExistingCluster): RenewalStrategy =>
-  state.kind === 'locked-out' || observation.observed.hosts.some(({ expired = [] }) => expired.length > 0)
-    ? 'together'
-    : 'in-turns';
+  state.kind === 'locked-out' || observation.observed.hosts.some(({ expired = [] }) => expired.length > 0) ? allAtOnce : rolling;
 
 /** New certificates are backdated by one day. */
 const maxClockSkewMs = 23 * 3_600_000;
@@ -180,7 +184,5 @@ function selectRenewal({ groups = [...leafGroups], nodes = [] }: RequestOf<'rene
  * @throws {ProblemError} `cluster.emptied`
  */
 function refuseWipedMasters(state: ClusterState): void {
-  // `away` lists the unavailable masters; `emptied` ones have lost their data
-  const wiped = state.kind === 'degraded' ? state.away.filter(({ how }) => how === 'emptied') : [];
-  throwAll(wiped.map(({ host }) => problem('cluster.emptied', {}, { host })));
+  throwAll(wipedHosts(state).map((host) => problem('cluster.emptied', {}, { host })));
 }

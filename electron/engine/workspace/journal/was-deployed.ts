@@ -1,3 +1,4 @@
+import { isDeployed } from '../../../../shared/cluster/record.ts';
 import { readHandoverMarker } from '../handover-marker.ts';
 import { hasEndedCluster, hasDeploymentStarted, readRecord } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
@@ -10,9 +11,7 @@ import { readJournalEnds } from './journal-ends.ts';
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function wasDeployed(workspace: Workspace): Promise<boolean> {
-  // `standing` is the stage of a fully deployed cluster
-  const isRecordedAsRunning = (await readRecord(workspace.dir))?.stage === 'standing';
-  if (isRecordedAsRunning) return true;
+  if (isDeployed(await readRecord(workspace.dir))) return true;
   let hasRuns = false;
   for (const run of (await workspace.runs()).toReversed()) {
     if (await hasEndedCluster(workspace, run)) return false;
@@ -20,8 +19,6 @@ export async function wasDeployed(workspace: Workspace): Promise<boolean> {
     if (ends?.end?.outcome === 'success') return true;
     hasRuns ||= ends !== undefined;
   }
-  const copy = await readHandoverMarker(workspace.dir);
-  // `stood` records whether the cluster was deployed when the copy was made
-  if (copy !== undefined) return copy.stood;
-  return !hasRuns && (await hasDeploymentStarted(workspace.dir));
+  const { stood: wasDeployedAtHandover } = (await readHandoverMarker(workspace.dir)) ?? {};
+  return wasDeployedAtHandover ?? (!hasRuns && (await hasDeploymentStarted(workspace.dir)));
 }
