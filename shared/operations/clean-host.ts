@@ -18,6 +18,7 @@ import { laterSysctlFiles } from '../templates/sysctl.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from './planner/owned-paths.ts';
 import type { FoundCluster } from './operation.ts';
+import { removalPhase } from '../plan/phases.ts';
 
 const cleared = (what: ClearedResource['what'], ...targets: string[]): ClearedResource => ({
   kind: 'cleared',
@@ -42,8 +43,7 @@ const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }:
 export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
   if (!hasClusterMarker(cluster, node)) return [];
   const { spec } = cluster;
-  // `leave` is the phase that removes nodes
-  const step = { phase: 'leave', node } as const;
+  const step = { phase: removalPhase, node } as const;
   const backups: Resource[] = node.master
     ? [
         { kind: 'moved', from: layout.backups, to: preservedBackupsPath(cluster) },
@@ -97,8 +97,8 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
 }
 
 /** Where a master's scheduled backups go when its host is cleaned. A later cluster must neither count nor prune them. */
-const preservedBackupsPath = ({ cluster, record }: CleanupTarget): string =>
-  `${layout.state}-backups-${(record.seen?.uid ?? cluster).replace(/\W/g, '').slice(0, 8)}`;
+const preservedBackupsPath = ({ cluster, record: { seen: lastObserved } }: CleanupTarget): string =>
+  `${layout.state}-backups-${(lastObserved?.uid ?? cluster).replace(/\W/g, '').slice(0, 8)}`;
 
 const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...['/etc/hosts', ...hostsTemplates.filter((path) => node.facts.present.includes(path))].map((path) => ({

@@ -14,5 +14,6 @@ export type DrainFields = z.infer<z.ZodObject<typeof drainFields>>;
 export const losePodsField: DialogField<'losePods'> = {
   name: 'losePods',
   label: { en: 'Accept the loss of these pods', zh: '允许丢失这些 Pod' },
+  // the drain's problem for pods without a controller
   overrides: ['leave.bare-pods'],
 };

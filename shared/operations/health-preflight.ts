@@ -1,6 +1,6 @@
 import type { Diagnosis } from '../health/diagnosis.ts';
 import type { TrackedFile } from '../health/tracked.ts';
-import type { HealthCheckHost } from '../plan/resources/health-check.ts';
+import { type HealthCheckHost, isHealthCheck } from '../plan/resources/health-check.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { Operation } from './operation.ts';
@@ -81,8 +81,7 @@ export function ignoreDownNodesInChecks(
   if (downNodes.length === 0) return [...steps];
   const isUp = ({ name }: HealthCheckHost): boolean => !downNodes.some((one) => one.name === name);
   const ignoreDownNodes = (resource: Resource): Resource => {
-    // `proof` is the resource kind of a health check
-    if (resource.kind !== 'proof') return resource;
+    if (!isHealthCheck(resource)) return resource;
     const { proof: check } = resource;
     if (check.name === 'nodes-ready') return { ...resource, proof: { ...check, nodes: check.nodes.filter(isUp) } };
     if (check.name !== 'system-pods-ready') return resource;
@@ -118,7 +117,7 @@ function startsWithoutFile(
     component === consumer || (isEndpointDown && path.startsWith(layout.staticPods));
   const starts = (one: Resource): boolean =>
     one.kind === 'service' ? one.unit === consumer : one.kind === 'static-pods' && one.pods.some(isAwaited);
-  const checksVip = (one: Resource): boolean => one.kind === 'proof' && one.proof.name === 'single-vip';
+  const checksVip = (one: Resource): boolean => isHealthCheck(one) && one.proof.name === 'single-vip';
   const isNeeded = changes.some(starts) || (isEndpointDown && path.startsWith(layout.staticPods) && changes.some(checksVip));
   return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved' && one.to === path));
 }
@@ -129,7 +128,7 @@ const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean
   'static-pods';
 
 function blocksOperation(
-  { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
+  { question: category, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
   { restarts, changesOn, layoutOn, isResumed }: PendingOperation,
   isEndpointDown: boolean,
 ): boolean {
@@ -152,13 +151,13 @@ function blocksOperation(
   )
     return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
-  // `question` is the finding's category; `reboot`: would the host survive a reboot?
-  if (isUnusableFile && question === 'reboot') return !isResumed;
+  // findings in the category `reboot` say that the host would not survive one
+  if (isUnusableFile && category === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
-  // `lacks` lists the components without redundancy
-  if (code === 'health.single-point') return !isResumed && [params['lacks']].flat().includes('endpoint');
+  const { lacks: withoutRedundancy } = params;
+  if (code === 'health.single-point') return !isResumed && [withoutRedundancy].flat().includes('endpoint');
   // a mount may be made persistent in ways that the health check does not detect
-  if (restarts === 'hosts') return question === 'reboot' && code !== 'health.mount-transient';
+  if (restarts === 'hosts') return category === 'reboot' && code !== 'health.mount-transient';
   return blocksRestart === true || code === 'drift.manifest-copy';
 }
 

@@ -23,6 +23,17 @@ import type { RunEvent } from './run/event.ts';
  */
 export type BackupPolicy = 'required' | 'if-etcd-answers' | 'if-possible' | 'none';
 
+/** The cluster states in which an operation can run. The values are their stored names. */
+export const states = {
+  absent: 'absent',
+  partlyDeployed: 'begun',
+  running: 'standing',
+  degraded: 'degraded',
+  credentialsRejected: 'locked-out',
+  unresponsive: 'silent',
+  dataDiverged: 'split',
+} as const satisfies Readonly<Record<string, StateKind>>;
+
 /** An existing cluster as it was just observed. */
 export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly record: ClusterRecord;

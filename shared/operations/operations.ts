@@ -1,4 +1,4 @@
-// The operations: one line each, with the name that their requests have in `operation`.
+// The operations: one line each, with the name that their requests have in `operation`. `leave` removes nodes.
 export { backUpOperation as 'back-up' } from './backup/definition.ts';
 export { defragOperation as defrag } from './defrag/definition.ts';
 export { applyOperation as deploy } from './apply/definition.ts';

@@ -20,6 +20,7 @@ import { type MembershipResources, stepId } from '../plan/step-draft.ts';
 import type { FoundCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
 import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
+import { removalPhase } from '../plan/phases.ts';
 
 /** Builds the site without the removed nodes; undefined if no reachable master remains. */
 export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) => boolean): Site | undefined {
@@ -86,8 +87,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
   // skipped while nodes are unreachable, because their keys would no longer be trusted
   const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
-    // the phase that removes nodes
-    phase: 'leave',
+    phase: removalPhase,
     kind: lifecycle.updateNodeLists,
     node,
     needs,

@@ -22,7 +22,7 @@ export const phaseLabels = {
   'add-ons': { en: 'add-ons', zh: '附加组件', headings: { en: ['Addon', 'Add-ons'], zh: ['组件', '附加组件'] } },
   verify: { en: 'verification', zh: '验证', headings: { en: ['Verify', 'Verify'], zh: ['验证', '验证'] } },
   'hand-over': { en: 'hand-over', zh: '交付', headings: { en: ['Hand', 'Hand-over'], zh: ['交付', '交付'] } },
-  leave: { en: 'removal', zh: '移除', headings: { en: ['Leave', 'Removal'], zh: ['移除', '移除'] } },
+  leave: { en: 'removal', zh: '移除', headings: { en: ['Remove', 'Removal'], zh: ['移除', '移除'] } },
   power: { en: 'shutdown and start', zh: '停机与启动', headings: { en: ['Power', 'Power'], zh: ['启停', '启停'] } },
   maintenance: {
     en: 'node maintenance',
@@ -37,4 +37,7 @@ export const phaseLabels = {
 } as const satisfies Readonly<Record<string, PhaseLabel>>;
 
 export type Phase = keyof typeof phaseLabels;
+
+/** The stored name of the phase that removes nodes and cleans hosts. */
+export const removalPhase = 'leave' satisfies Phase;
 export const phases = Object.keys(phaseLabels) as readonly Phase[];

@@ -241,7 +241,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expectSuccess(page, 'Nodes removed: worker-2', 'Removal of nodes: worker-2', 'healthy');
     await openNode(page, 'worker-1');
     await click(page, 'Remove…');
-    await page.getByText('No worker will be left').waitFor();
+    await page.getByText('No worker will remain').waitFor();
   });
 
   test('keeps a lost master if its replacement fails preflight, and resumes the replacement after a failed join', async () => {

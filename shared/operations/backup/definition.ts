@@ -1,10 +1,9 @@
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { backUpRequest } from './request.ts';
 
 export const backUpOperation = clusterOperation(backUpRequest, {
   planner: async () => (await import('./back-up.ts')).backUp,
-  // `standing`: running, `silent`: unresponsive, `locked-out`: rejects all credentials
-  allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
+  allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive],
   readOnly: true,
   resumable: 'until-done',
   backupName: ({ fetch, name }) => (fetch ? undefined : name),

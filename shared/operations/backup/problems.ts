@@ -34,7 +34,7 @@ export const backupProblems = {
     retry: true,
     en: () => ({
       what: 'The masters have no scheduled backup yet',
-      found: 'no snapshot in /var/lib/barque/backups on any master that was reached',
+      found: 'no snapshot in /var/lib/barque/backups on any reachable master',
       expected: 'one snapshot',
       remedies: [
         { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
@@ -74,8 +74,8 @@ export const backupProblems = {
     en: (p) => ({
       what: 'Some masters did not list their scheduled backups, and may have the newest',
       found: `no answer from ${list(p.hosts)}`,
-      expected: 'an answer from every master: they take turns',
-      remedies: ['Bring these masters back, and try again'],
+      expected: 'an answer from every master: backups rotate',
+      remedies: ['Recover these masters, and try again'],
     }),
     zh: (p) => ({
       what: '未能查询部分 master 上的定时备份，最新的备份可能在其中',
@@ -136,9 +136,9 @@ export const backupProblems = {
     en: (p) => ({
       what: 'This cannot be undone, and no fresh backup can be made first',
       found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
-      expected: 'a backup of etcd as it is now; nothing was changed',
+      expected: 'a current etcd backup; nothing was changed',
       remedies: [
-        'Remove what prevents the backup, and try again',
+        'Fix the backup failure, and try again',
         {
           cli: 'Or accept the risk: add --skip-backup to the command',
           window: 'Or accept the risk, and continue without a backup',
@@ -161,7 +161,7 @@ export const backupProblems = {
       what: 'No backup is made first, as requested',
       found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
       expected: 'a backup of the current data',
-      remedies: ['Continue only if what was written since is not needed'],
+      remedies: ['Continue only if newer data is not needed'],
     }),
     zh: (p) => ({
       what: '按要求不先做备份',
@@ -173,7 +173,7 @@ export const backupProblems = {
   'backup.untested': kind<{ name: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The backup was kept, but its test restore has not succeeded',
+      what: 'The backup was saved, but its test restore has not succeeded',
       found: `${p.name} has the right hashes; no etcd has served it`,
       expected: 'a backup that is known to restore',
       remedies: [
@@ -201,7 +201,7 @@ export const backupProblems = {
     retry: true,
     en: (p) => ({
       what: 'The backup could not be read back from the disk of this machine',
-      found: `${p.path} differed from what was written, and was deleted`,
+      found: `${p.path} differed from the written data, and was deleted`,
       expected: 'a file that opens with its key and has the right hash',
       remedies: ['Check the disk that holds the workspace, and back up again'],
     }),

@@ -1,10 +1,9 @@
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { defragRequest } from './request.ts';
 
 export const defragOperation = clusterOperation(defragRequest, {
   planner: async () => (await import('./defrag.ts')).defrag,
-  // `standing`: running, `silent`: unresponsive
-  allowedIn: ['standing', 'degraded', 'silent'],
+  allowedIn: [states.running, states.degraded, states.unresponsive],
   titles: {
     en: {
       name: 'Defragmentation',
@@ -19,7 +18,7 @@ export const defragOperation = clusterOperation(defragRequest, {
       buttonLabel: 'Defragment…',
       title: () => 'Defragment etcd',
       description: () =>
-        'Discards earlier revisions and reclaims their space, one member at a time. Then the alarm NOSPACE is disarmed, and the cluster is tested. No object is deleted.',
+        'Discards earlier revisions and reclaims their space, one member at a time. Then the NOSPACE alarm is disarmed, and the cluster is tested. No object is deleted.',
     },
     zh: {
       buttonLabel: '整理碎片…',

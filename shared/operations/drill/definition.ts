@@ -1,12 +1,11 @@
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { drillRequest } from './request.ts';
 import { drillSteps } from './steps.ts';
 
 export const drillOperation = clusterOperation(drillRequest, {
   planner: async () => (await import('./drill.ts')).drill,
   // its own preflight refuses a degraded cluster, with the cause
-  // `standing`: running
-  allowedIn: ['standing', 'degraded'],
+  allowedIn: [states.running, states.degraded],
   steps: drillSteps,
   readOnly: true,
   // no fault is injected without a new confirmation

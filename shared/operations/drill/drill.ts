@@ -8,7 +8,7 @@ import { commandLine } from '../../model/text/shell-quoting.ts';
 import { type HostLayout, kubectl, ctr } from '../../model/host-layout.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { FaultName, FaultResource } from '../../plan/resources/fault.ts';
-import type { HealthCheckResource } from '../../plan/resources/health-check.ts';
+import { type HealthCheckResource, isHealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
@@ -145,7 +145,7 @@ function checkFaultsSupported(
 
 function buildSetup(
   { spec, nodes, first, endpointHosts }: FoundCluster,
-  request: DrillRequest,
+  { ordered: requestedAt }: DrillRequest,
   senders: readonly SiteNode[],
   probes: DrillSetup['probes'],
 ): DrillSetup {
@@ -165,16 +165,14 @@ function buildSetup(
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
     podSubnet: spec.network.podSubnet,
-    // `ordered` is the time of the request
-    namespace: `barque-drill-${request.ordered}`,
+    namespace: `barque-drill-${requestedAt}`,
     probes,
   };
 }
 
 const buildHealthChecks = (cluster: FoundCluster): HealthCheckResource[] => [
   healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => apiServerUrl(cluster, node)) }, 240),
-  // keeps only the health checks (`proof`)
-  ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'proof')),
+  ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter(isHealthCheck)),
 ];
 
 const healCommand: Resource = {

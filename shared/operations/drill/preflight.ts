@@ -1,6 +1,6 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster } from '../operation.ts';
+import { type FoundCluster, states } from '../operation.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
@@ -76,7 +76,7 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
   const endpointHostCount = listedEndpointHosts(spec).length;
   const declared = findDeclaredHosts(spec.endpoint.kind);
   if (declared && endpointHostCount === 1) return [declared.problems.single()];
-  const isRunning = state.kind === 'standing';
+  const isRunning = state.kind === states.running;
   return isRunning && unreachable.length === 0 && wantedEndpointHosts(cluster).length === endpointHostCount
     ? []
     : [problem('drill.degraded', {})];

@@ -29,7 +29,7 @@ export const drillProblems = {
       what: 'The chosen faults do not apply to this cluster',
       found: list(p.faults) || 'no fault',
       expected: `some of ${list(p.possible)}`,
-      remedies: ['Choose among these'],
+      remedies: ['Use a listed fault'],
     }),
     zh: (p) => ({
       what: '所选故障不适用于此集群',
@@ -57,7 +57,7 @@ export const drillProblems = {
     retry: true,
     en: (p) => ({
       what: `Not highly available: the etcd member ${p.name || p.id} is only a learner`,
-      found: `${p.voters} members that vote`,
+      found: `${p.voters} voting members`,
       expected: 'a voting member on every master; no fault was injected',
       remedies: [`Resume the run that added it, or promote it once it has caught up: etcdctl member promote ${p.id}`],
     }),
@@ -74,7 +74,7 @@ export const drillProblems = {
       what: 'The cluster may not survive another fault',
       found: 'a node, an API server or an etcd member that is unreachable or unhealthy',
       expected: 'a healthy cluster; no fault was injected',
-      remedies: ["Repair what the cluster's status shows"],
+      remedies: ['Fix the problems in the cluster status'],
     }),
     zh: () => ({
       what: '集群可能无法再承受故障',
@@ -90,7 +90,7 @@ export const drillProblems = {
       found: `CoreDNS only on ${p.node}`,
       expected: 'CoreDNS on two nodes or more; no fault was injected',
       remedies: [
-        'Delete one of the pods, and the scheduler puts the next on another node: kubectl -n kube-system get pods -l k8s-app=kube-dns',
+        'Delete one pod, so that its replacement is scheduled on another node: kubectl -n kube-system get pods -l k8s-app=kube-dns',
       ],
     }),
     zh: (p) => ({
@@ -139,7 +139,7 @@ export const drillProblems = {
     retry: false,
     en: () => ({
       what: "The host's network cannot be cut safely",
-      found: 'IPsec policies of its own, or no ip xfrm',
+      found: 'existing IPsec policies, or no ip xfrm',
       expected: 'an empty list from: ip xfrm policy list',
       remedies: ['Choose the other faults, and reboot or unplug a host instead'],
     }),
@@ -170,7 +170,7 @@ export const drillProblems = {
     en: (p) => ({
       what: `A probe does not work: ${probeName(p.probe, 'en')}`,
       found: 'requests that fail without any fault, or cannot be sent',
-      expected: 'a working probe, without which a drill shows nothing',
+      expected: 'a working probe, which the drill needs to measure',
       remedies: ["The probes go through SSH: set AllowTcpForwarding yes in the node's sshd_config", 'Verify the cluster'],
     }),
     zh: (p) => ({
@@ -202,7 +202,7 @@ export const drillProblems = {
       found: `${faultName(p.fault, 'en')}: the VIP on ${list(p.holders)}`,
       expected: 'exactly one holder',
       remedies: [
-        'Allow VRRP (IP protocol 112) between these hosts in both directions. They keep the VIP until they hear each other',
+        'Allow VRRP (IP protocol 112) between these hosts in both directions. Each keeps the VIP until VRRP gets through',
       ],
     }),
     zh: (p) => ({
@@ -245,9 +245,9 @@ export const drillProblems = {
   'drill.keeps-failing': kind<{ fault: string; failed: number; sent: number }>({
     retry: true,
     en: (p) => ({
-      what: 'API requests still failed after the downtime budget was used up',
+      what: 'API requests still failed after the downtime budget expired',
       found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed or took more than 2 s`,
-      expected: 'masters that carry the load without one of them',
+      expected: 'enough capacity to lose one master',
       remedies: ["Check the remaining masters' CPU load and etcd's disk latency"],
     }),
     zh: (p) => ({

@@ -1,14 +1,14 @@
 import { losePodsField } from '../drain-fields.ts';
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { maintenanceRequest } from './request.ts';
 
 const en = {
-  cordon: ['Cordon', 'No new pods are scheduled on the node. Those that run there stay.'],
+  cordon: ['Cordon', 'No new pods are scheduled on the node. Running pods stay.'],
   drain: [
     'Drain',
     'Cordons the node and evicts its pods, as their disruption budgets allow. It stays cordoned until you uncordon it.',
   ],
-  uncordon: ['Uncordon', 'Pods are scheduled on the node again. Those that were evicted do not move back by themselves.'],
+  uncordon: ['Uncordon', 'Pods are scheduled on the node again. Evicted pods do not move back automatically.'],
 } as const;
 const zh = {
   cordon: ['停止调度', '不再向该节点调度新的 Pod，正在运行的 Pod 不受影响。'],
@@ -18,8 +18,7 @@ const zh = {
 
 export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   planner: async () => (await import('./maintenance.ts')).maintenance,
-  // `standing`: running
-  allowedIn: ['standing', 'degraded'],
+  allowedIn: [states.running, states.degraded],
   titles: {
     en: {
       name: 'Node maintenance',

@@ -1,13 +1,12 @@
 import { losePodsField } from '../drain-fields.ts';
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { rebootRequest } from './request.ts';
 import * as steps from './steps.ts';
 
 export const rebootOperation = clusterOperation(rebootRequest, {
   planner: async () => (await import('./reboot.ts')).reboot,
-  // an interrupted reboot may leave the only API server unresponsive (`silent`)
-  // `standing`: running
-  allowedIn: ['standing', 'degraded', 'silent'],
+  // an interrupted reboot may leave the only API server unresponsive
+  allowedIn: [states.running, states.degraded, states.unresponsive],
   steps: Object.values(steps),
   rebootsHosts: true,
   restarts: 'hosts',
@@ -22,8 +21,7 @@ export const rebootOperation = clusterOperation(rebootRequest, {
     en: {
       buttonLabel: 'Reboot…',
       title: ({ nodes = [] }) => `Reboot ${nodes.length > 0 ? nodes.join(', ') : 'all nodes'}`,
-      description: () =>
-        'One node after the other is drained, rebooted, checked and uncordoned. The first failure stops the run.',
+      description: () => 'Drains, reboots, checks and uncordons one node at a time. The first failure stops the run.',
     },
     zh: {
       buttonLabel: '重启…',

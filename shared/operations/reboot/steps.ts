@@ -12,6 +12,6 @@ export const reboot: StepKind = { title: 'reboot', label: { en: 'reboot the host
 
 export const clearProgress: StepKind = {
   title: 'clear-reboot-progress',
-  label: { en: 'delete the progress marks', zh: '删除进度标记' },
+  label: { en: 'delete progress markers', zh: '删除进度标记' },
   typicalMs: 100,
 };

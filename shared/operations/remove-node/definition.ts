@@ -1,18 +1,17 @@
 import { losePodsField } from '../drain-fields.ts';
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { removeNodeRequest } from './request.ts';
 
 export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   planner: async () => (await import('./remove-node.ts')).removeNodes,
-  // `standing`: running
-  allowedIn: ['standing', 'degraded'],
+  allowedIn: [states.running, states.degraded],
   // an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
   // `gone` is true for a permanently lost host, and `replaced` if another host takes its place
   successMessage: ({ gone }) =>
     gone === 'replaced'
       ? {
-          en: 'The lost node has left. The new host joins with the next apply.',
+          en: 'Lost node removed. The new host joins with the next apply.',
           zh: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
         }
       : undefined,

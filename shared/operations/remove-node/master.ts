@@ -14,6 +14,9 @@ import { memberName } from '../../templates/etcd.ts';
 import type { FoundCluster } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
 import { layout } from '../../model/layout.ts';
+import { removalPhase } from '../../plan/phases.ts';
+
+// The problem codes begin with `leave`, the stored name of the operation that removes nodes.
 
 /** Refuses a removal that would leave too few working etcd members for a quorum. */
 export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { nodes }: RemoveNodeRequest): Problem[] {
@@ -56,7 +59,7 @@ export function removeMasterSteps(
   needs: readonly StepId[],
 ): StepDraft[] {
   const pki = etcdClientPki(site.spec, layout);
-  const step = { phase: 'leave', target } as const;
+  const step = { phase: removalPhase, target } as const;
   const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // after an interrupted run, a cleaned master has no leadership to give away
   const hasEtcdMember = cluster.observed.hosts.some(({ host: name, etcd }) => name === target.name && etcd !== undefined);

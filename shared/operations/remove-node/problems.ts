@@ -21,7 +21,7 @@ export const removeNodeProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'No worker will be left',
+      what: 'No worker will remain',
       found: 'Masters are tainted, so ordinary pods cannot be scheduled on them',
       expected: 'Evicted pods stay Pending until a worker joins',
       remedies: ['Add another worker first'],
@@ -37,14 +37,14 @@ export const removeNodeProblems = {
   'leave.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The host does not answer, so nothing could be cleaned on it',
+      what: 'The host is unreachable, so it cannot be cleaned',
       found: 'no connection',
       expected: 'a reachable host',
       remedies: [
         'Start the host again, then remove the node',
         {
-          cli: 'If it never comes back: barque node remove --gone removes the node without contacting its host',
-          window: 'If it never comes back, remove the node while the page “Nodes” shows it as Unreachable',
+          cli: 'If it is lost permanently: barque node remove --gone removes the node without contacting its host',
+          window: 'If it is lost permanently, remove the node while the page “Nodes” shows it as Unreachable',
         },
       ],
     }),
@@ -65,13 +65,13 @@ export const removeNodeProblems = {
   'leave.answers': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: "The host is not gone: it answers, and has the cluster's files",
+      what: 'The host is not lost: it is reachable and has cluster files',
       found: 'a connection, and files of the cluster',
-      expected: 'a host that is lost for good, or a newly installed one',
+      expected: 'a permanently lost or newly installed host',
       remedies: [
         {
-          cli: 'To remove the node: barque node remove without --gone. Its pods are moved properly, and its host is cleaned',
-          window: 'To remove the node, check the status again first: its pods are moved properly, and its host is cleaned',
+          cli: 'To remove the node: barque node remove without --gone. This drains the node and cleans its host',
+          window: 'To remove the node, check the status again first: the node is then drained, and its host cleaned',
         },
         'To replace it: switch the old machine off, or remove the node first',
       ],
@@ -139,9 +139,9 @@ export const removeNodeProblems = {
     en: (p) => ({
       what: 'The new host could not join, so nothing was removed',
       found: `still in the cluster: ${list(p.nodes)}`,
-      expected: 'a new host that answers and passes the checks, and no unfinished upgrade',
+      expected: 'a reachable new host that passes preflight, and no unfinished upgrade',
       remedies: [
-        'Correct what is named above, or choose another host, and replace the node again',
+        'Fix the problems above, or choose another host, and replace the node again',
         {
           cli: 'Or remove the lost node now (barque node remove --gone), finish any upgrade, and add the host with barque apply',
           window: 'Or remove the lost node now, finish any upgrade, and add the host then',
@@ -166,11 +166,11 @@ export const removeNodeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The cluster would lose its control plane',
-      found: `${p.left} of ${p.masters} masters would remain and answer`,
+      found: `${p.left} of ${p.masters} masters would remain healthy`,
       expected: 'at least one, and always a quorum of etcd members',
       remedies: [
-        'Remove one master at a time, while all others answer',
-        'Bring the missing masters back, or add one first',
+        'Remove one master at a time, with all others healthy',
+        'Recover the missing masters, or add one first',
         {
           cli: 'To delete the whole cluster: barque reset --all',
           window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
@@ -193,7 +193,7 @@ export const removeNodeProblems = {
     retry: false,
     en: (p) => ({
       what: 'Your load balancer may still send requests to this master',
-      found: `${p.balancer} leads to ${p.address}`,
+      found: `${p.balancer} routes to ${p.address}`,
       expected: 'only remaining masters',
       remedies: [`Remove ${p.address} from the load balancer before you start`],
     }),
@@ -207,10 +207,10 @@ export const removeNodeProblems = {
   'leave.not-ready': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The node is not Ready. Evicted pods stay Terminating until its kubelet confirms their end, and the drain waits for that',
+      what: 'The node is not Ready. Evicted pods stay Terminating until its kubelet confirms termination, which blocks the drain',
       found: 'NotReady',
       expected: 'a kubelet that reports to the API server',
-      remedies: ['Repair the node first. If its host is lost for good, remove it as a lost node'],
+      remedies: ['Repair the node first. If its host is unrecoverable, remove it as a lost node'],
     }),
     zh: () => ({
       what: '节点未就绪。在 kubelet 确认之前，被驱逐的 Pod 会一直处于 Terminating 状态，排空也会一直等待',
@@ -222,7 +222,7 @@ export const removeNodeProblems = {
   'leave.query-failed': kind<{ kinds: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'It is not known what a drain of the node would lose',
+      what: 'Cannot determine the impact of draining the node',
       found: `the API server did not list ${list(p.kinds)}`,
       expected: 'its pods, their disruption budgets and its volumes; nothing was changed',
       remedies: [

@@ -17,11 +17,15 @@ import { deleteNodeCommand, deleteNodePodsCommand } from '../delete-node.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
 import { checkQuorumAfterRemoval, removeMasterSteps, loadBalancerWarnings, checkNextTimeSource } from './master.ts';
+import { removalPhase } from '../../plan/phases.ts';
 
 /** The timeout for draining one node, in seconds. */
 const drainSeconds = 300;
 
-/** Removes nodes: moves their pods, cleans their hosts, and updates the other nodes. */
+/**
+ * Removes nodes: drains them, cleans their hosts, and updates the other nodes. Its problem codes begin with `leave`, the
+ * operation's stored name.
+ */
 export const removeNodes: Planner<RemoveNodeRequest> = {
   // a node whose join was interrupted may already have an etcd member and a running kubelet
   targetNodes: ({ nodes }) => nodes,
@@ -33,10 +37,10 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
     const masters = nodes.filter(({ master }) => master);
     const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
     // the addresses of the masters that were removed as lost
-    const gone = isGone(request)
+    const lostAddresses = isGone(request)
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;
-    const site = remaining && { ...remaining, gone };
+    const site = remaining && { ...remaining, gone: lostAddresses };
     const options = { losePods: request.losePods, isHostLost: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
     const drainFindings = checkDrain(cluster.first, nodes, answerTo, options);
     const unready = findUnreadyPods(cluster, answerTo, false);
@@ -60,16 +64,18 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       steps: site === undefined || refused.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
       ...(request.gone === 'replaced' && { replaced: request.nodes }),
       recordOnSuccess: (record) => {
-        const updated = { ...recordWithoutNodes(record, request.nodes), ...(gone && { gone: [...gone] }) };
-        // `left` lists the steps that the next apply must still run
+        const updated = { ...recordWithoutNodes(record, request.nodes), ...(lostAddresses && { gone: [...lostAddresses] }) };
+        // the steps that the next apply must still run
+        const { left: pendingSteps = [] } = updated;
         return site
-          ? { ...updated, left: [...new Set([...(updated.left ?? []), ...missedByUnreachable(site, masters.length > 0)])] }
+          ? { ...updated, left: [...new Set([...pendingSteps, ...missedByUnreachable(site, masters.length > 0)])] }
           : updated;
       },
     };
   },
 };
 
+/** Whether the request declares the hosts permanently lost. */
 const isGone = ({ gone = false }: RemoveNodeRequest): boolean => gone !== false;
 
 function removesLastWorker({ nodes, unreachable }: FoundCluster, { nodes: names, gone }: RemoveNodeRequest): boolean {
@@ -99,8 +105,9 @@ function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Prob
  */
 function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
   const host = { host: node };
-  // `signs` are the traces of the cluster on a host; `leave.answers`: the host is still reachable
-  if (hosts.some((view) => view.host === node && view.signs.length > 0)) return [problem('leave.answers', {}, host)];
+  // `leave.answers`: the host is still reachable
+  if (hosts.some(({ host: name, signs: clusterFiles }) => name === node && clusterFiles.length > 0))
+    return [problem('leave.answers', {}, host)];
   const { hostname } = identityOf(record, node) ?? {};
   // `answers`: the API server responded
   const isReady = hosts.some(
@@ -111,7 +118,7 @@ function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: stri
 
 function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeRequest, nodes: readonly NamedNode[]): StepDraft[] {
   let previousMasterIds: readonly StepId[] = [];
-  const onFirstMaster = { phase: 'leave', node: site.first } as const;
+  const onFirstMaster = { phase: removalPhase, node: site.first } as const;
   const drains = isGone(request)
     ? nodes.map((target): StepDraft[] => [
         {
@@ -152,7 +159,7 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
 }
 
 const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({
-  phase: 'leave',
+  phase: removalPhase,
   kind: lifecycle.removeNode,
   node: first,
   target,
@@ -169,6 +176,7 @@ const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonl
 /** The record of the cluster without these nodes. */
 export function recordWithoutNodes(record: ClusterRecord, names: readonly string[]): ClusterRecord {
   const remains = ({ name }: { readonly name: string }) => !names.includes(name);
+  const { left: pendingSteps = [] } = record;
   const nodes = record.nodes.filter(remains);
   // the master that bootstrapped the cluster
   const founder = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
@@ -177,6 +185,6 @@ export function recordWithoutNodes(record: ClusterRecord, names: readonly string
     founder: founder?.name ?? record.founder,
     nodes,
     spec: { ...record.spec, nodes: record.spec.nodes.filter(remains) },
-    left: (record.left ?? []).filter((step) => !names.some((name) => step.endsWith(`/${name}`))),
+    left: pendingSteps.filter((step) => !names.some((name) => step.endsWith(`/${name}`))),
   };
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { leafGroups } from '../../cluster/certificates/leaf-groups.ts';
-import { engineOperation } from '../operation.ts';
+import { engineOperation, states } from '../operation.ts';
 
 const request = z.object({
   operation: z.literal('renew'),
@@ -12,8 +12,7 @@ const request = z.object({
 
 /** Replaces leaf certificates with new ones from the cluster's CAs. */
 export const renewOperation = engineOperation(request, {
-  // `standing`: running, `locked-out`: rejects all credentials
-  allowedIn: ['standing', 'degraded', 'locked-out'],
+  allowedIn: [states.running, states.degraded, states.credentialsRejected],
   resumable: 'until-done',
   titles: {
     en: {
@@ -26,7 +25,7 @@ export const renewOperation = engineOperation(request, {
   },
   display: { result: { next: 'certificates' }, unnamedRuns: ['renew', 'renew-kubelet'] },
   successMessage: (_, { exports }) => ({
-    en: `The certificates are renewed and in use. If it was selected, the administrator's kubeconfig in ${exports} is new too.`,
+    en: `The certificates are renewed and in use. If selected, the administrator's kubeconfig in ${exports} is renewed too.`,
     zh: `证书已续期并已启用。如果所选范围包含管理员的 kubeconfig，${exports} 中的文件也已更新。`,
   }),
 });

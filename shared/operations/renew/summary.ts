@@ -30,11 +30,10 @@ const texts: Readonly<Record<Language, Texts>> = {
     leaf: (where, subject, names) => `  ${where}: ${subject}${names === '' ? '' : `, for ${names}`}`,
     workspace: 'this workspace',
     resuming: (startedAt) => `Continuing the renewal of ${startedAt}, whose certificates already exist.`,
-    skippedHost: (host) => `  ${host} was not reached and is skipped. When it is back, run: barque certs renew --node ${host}`,
+    skippedHost: (host) => `  ${host} is unreachable and is skipped. When it is back, run: barque certs renew --node ${host}`,
     strategies: {
-      'in-turns': 'One master after the other is taken out of service, restarts with the new certificates, and returns.',
-      together:
-        'The cluster accepts no credentials any more, so all masters get their certificates and restart at the same time.',
+      'in-turns': 'Rolling update: masters are taken out of service and restarted with new certificates one at a time.',
+      together: 'The cluster rejects all credentials, so all masters get their certificates and restart at the same time.',
     },
     nothing: 'There is nothing to renew.',
   },

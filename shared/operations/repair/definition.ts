@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { limits } from '../../model/limits.ts';
 import { bundleFields } from '../bundle-fields.ts';
-import { engineOperation } from '../operation.ts';
+import { engineOperation, states } from '../operation.ts';
 import * as steps from './steps.ts';
 
 export const repairRequest = z.object({
@@ -17,8 +17,7 @@ export type RepairRequest = z.infer<typeof repairRequest>;
 
 /** Fixes the health findings that need no manual action. It succeeds only if the cluster is healthy afterwards. */
 export const repairOperation = engineOperation(repairRequest, {
-  // `standing`: running, `silent`: unresponsive, `split`: diverged etcd data
-  allowedIn: ['standing', 'degraded', 'silent', 'split'],
+  allowedIn: [states.running, states.degraded, states.unresponsive, states.dataDiverged],
   steps: Object.values(steps),
   titles: {
     en: { name: 'Repair', running: 'Repairing', success: 'The cluster is healthy', failed: 'The cluster is not healthy yet' },

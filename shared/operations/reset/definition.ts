@@ -1,12 +1,18 @@
 import { problem } from '../../problems/problem.ts';
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { resetRequest } from './request.ts';
 
 export const resetOperation = clusterOperation(resetRequest, {
   planner: async () => (await import('./reset.ts')).reset,
   // after an interrupted reset there is a record, but no cluster on the hosts
-  // `standing`: running, `silent`: unresponsive, `begun`: partly deployed, `locked-out`: rejects all credentials
-  allowedIn: ['absent', 'begun', 'standing', 'degraded', 'locked-out', 'silent'],
+  allowedIn: [
+    states.absent,
+    states.partlyDeployed,
+    states.running,
+    states.degraded,
+    states.credentialsRejected,
+    states.unresponsive,
+  ],
   // if a reset was cancelled and the cluster was used afterwards, a resume must not delete it
   resumable: 'until-used',
   confirmByName: {

@@ -10,8 +10,8 @@ export const resetProblems = {
       expected: 'a host that the cluster does not need',
       remedies: [
         {
-          cli: 'Remove the node: barque node remove. It moves the pods, and cleans the host',
-          window: 'Remove the node on the page “Nodes”. This moves the pods, and cleans the host',
+          cli: 'Remove the node: barque node remove. This drains it and cleans the host',
+          window: 'Remove the node on the page “Nodes”. This drains it and cleans the host',
         },
         {
           cli: 'To delete the whole cluster: barque reset --all',
@@ -57,7 +57,7 @@ export const resetProblems = {
   'reset.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The host does not answer and will not be changed',
+      what: 'The host is unreachable and will not be changed',
       found: 'no connection',
       expected: 'a reachable host',
       remedies: ['Start it again, then reset it', 'Or reinstall its system before you use it again'],
@@ -90,8 +90,8 @@ export const resetProblems = {
     en: (p) => ({
       what: 'These paths will be deleted, with everything below them',
       found: list(p.paths, ' '),
-      expected: 'only what Barque or Kubernetes made. Its units and CNI plugins go too, and files that it replaced are put back',
-      remedies: ['Move away anything of your own that you have put below these paths'],
+      expected: 'only files of Barque or Kubernetes. Units and CNI plugins are removed too, and replaced files are restored',
+      remedies: ['Move your own files out of these paths'],
     }),
     zh: (p) => ({
       what: '将删除以下路径及其中的全部内容',

@@ -4,7 +4,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { clean, removeNode } from '../../plan/steps/node-lifecycle.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { cleanHostSteps } from '../clean-host.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import { type FoundCluster, type Planner, states } from '../operation.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
 import { listKubeNodes } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -12,6 +12,7 @@ import type { ResetRequest } from './request.ts';
 import { unreachableEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { resetEndpointHosts } from '../planner/endpoint-hosts.ts';
 import { layout } from '../../model/layout.ts';
+import { removalPhase } from '../../plan/phases.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
@@ -20,14 +21,14 @@ export const reset: Planner<ResetRequest> = {
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
-  // after an interruption, a partly deleted cluster keeps degrading; `silent` means unresponsive
-  toleratesState: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
+  // after an interruption, a partly deleted cluster keeps degrading
+  toleratesState: (state, { nodes }) => nodes === undefined && (state === states.degraded || state === states.unresponsive),
   plan: (cluster, request) => {
     const { nodes, unreachable } = cluster;
     const isSelected = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
-    // a removed host that came back is no longer listed as gone once it is cleaned
-    const notCleaned = (gone: readonly string[]) =>
-      gone.filter((address) => !nodes.some((node) => isSelected(node) && node.nodeAddress === address));
+    // a removed host that came back is dropped from the record's lost hosts (`gone`) once it is cleaned
+    const notCleaned = (lostAddresses: readonly string[]) =>
+      lostAddresses.filter((address) => !nodes.some((node) => isSelected(node) && node.nodeAddress === address));
     const unreachableWarnings = [...unreachable, ...unreachableEndpointHosts(cluster)]
       .filter(isSelected)
       .map(({ name }) => problem('reset.unreached', {}, { host: name }));
@@ -53,7 +54,7 @@ function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   const isRegistered = listKubeNodes(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
   if (isRecorded || !isRegistered || first === node) return [];
   const resources = [deleteNodeCommand(layout, node.hostname, `remove-${node.name}`)];
-  return [{ phase: 'leave', kind: removeNode, node: first, target: node, needs: [stepId(clean, node)], resources }];
+  return [{ phase: removalPhase, kind: removeNode, node: first, target: node, needs: [stepId(clean, node)], resources }];
 }
 
 const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
@@ -68,8 +69,8 @@ function checkResettable(
   names: readonly string[],
 ): Problem[] {
   const known = [...nodes, ...unreachable].map(({ name }) => name);
-  // an unresponsive cluster may recover once its other hosts are back; `begun` is a partly deployed cluster
-  const isClusterAlive = isDeleted !== true && state.kind !== 'begun' && state.kind !== 'absent';
+  // an unresponsive cluster may recover once its other hosts are back
+  const isClusterAlive = isDeleted !== true && state.kind !== states.partlyDeployed && state.kind !== states.absent;
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const view = observed.hosts.find(({ host }) => host === node);

@@ -1,13 +1,19 @@
 import { problem } from '../../problems/problem.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { restoreRequest } from './request.ts';
 
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
-  // if the masters' data has diverged (`split`), the operator may choose a backup instead
-  // `standing`: running, `silent`: unresponsive, `locked-out`: rejects all credentials
-  allowedIn: ['absent', 'standing', 'degraded', 'locked-out', 'silent', 'split'],
+  // if the masters' data has diverged, the operator may choose a backup instead
+  allowedIn: [
+    states.absent,
+    states.running,
+    states.degraded,
+    states.credentialsRejected,
+    states.unresponsive,
+    states.dataDiverged,
+  ],
   confirmByName: {
     prompt: (name) => ({
       en: `Everything that was written to the cluster ${name} since the backup will be lost. Type its name to continue: `,

@@ -33,7 +33,7 @@ const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
  */
 export function checkExcludedMasters(
   { observed: { hosts }, record }: FoundCluster,
-  leftOut: readonly string[],
+  excluded: readonly string[],
   answers: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
 ): Problem[] {
@@ -43,7 +43,7 @@ export function checkExcludedMasters(
       ({ api }) =>
         api?.kind === 'answers' && api.nodes.some((node) => node.ready && node.name === identityOf(record, name)?.hostname),
     );
-  return leftOut.flatMap((host) => {
+  return excluded.flatMap((host) => {
     const answer = answers.get(host);
     const isRunning = hosts.some((view) => view.host === host && view.etcd) || (answer !== undefined && !isDown(answer));
     return isRunning || (!isResumed && isReady(host)) ? [problem('restore.still-running', {}, { host })] : [];

@@ -41,7 +41,7 @@ export const restoreProblems = {
   'restore.other-cluster': kind<{ found: string; expected: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The backup is of another cluster',
+      what: 'The backup is from another cluster',
       found: p.found,
       expected: p.expected,
       remedies: ['Choose a backup of this cluster', 'Or open the workspace that the backup belongs to'],
@@ -93,8 +93,8 @@ export const restoreProblems = {
       remedies: [
         'Choose a backup from after the upgrade',
         {
-          cli: `To go back, give the bundle of ${p.backup} too: barque restore ${p.name} -b BUNDLE`,
-          window: `To go back to ${p.backup}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
+          cli: `To roll back, add the bundle of ${p.backup} too: barque restore ${p.name} -b BUNDLE`,
+          window: `To roll back to ${p.backup}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
         },
       ],
     }),
@@ -114,10 +114,10 @@ export const restoreProblems = {
   'restore.other-bundle': kind<{ backup: string; bundle: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle is of another minor version than the backup',
+      what: 'The bundle and the backup differ in minor version',
       found: `${p.bundle} in the bundle`,
       expected: `the minor version of ${p.backup}; nothing was changed`,
-      remedies: ['Give the bundle that the cluster had at the time of the backup', 'Or choose the first backup of the upgrade'],
+      remedies: ['Use the bundle that the cluster had at the time of the backup', 'Or choose the first backup of the upgrade'],
     }),
     zh: (p) => ({
       what: '离线包与备份的次版本不同',
@@ -131,10 +131,10 @@ export const restoreProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: `Going back to ${p.version} takes three runs: a reset of all hosts, a deployment, and the restore of ${p.name}`,
+      what: `Rollback to ${p.version} takes three runs: a reset of all hosts, a deployment, and the restore of ${p.name}`,
       found:
-        'All pods are down until the end. What was written to Kubernetes since the backup is lost, and so are images that the bundle does not have',
-      expected: 'The hosts answer, and the bundle and the backup are intact',
+        'All pods are down until the end. Kubernetes changes since the backup are lost, and so are images that are not in the bundle',
+      expected: 'The hosts are reachable; bundle and backup are intact',
       remedies: [
         'After an interruption, run the same command again',
         'Afterwards set kubernetes.version in your own copy of the spec',
@@ -151,14 +151,14 @@ export const restoreProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: 'A restore brings back data, and undoes no upgrade',
+      what: 'A restore reverts data, not an upgrade',
       found: `The backup is of Kubernetes ${p.backup}, and the control plane stays at ${p.runs}`,
       expected: 'kube-proxy, CoreDNS and the add-ons return to the versions in the backup',
       remedies: [
-        'Afterwards run the upgrade again with its bundle: it does what is missing',
+        'Afterwards run the upgrade again with its bundle: it skips finished steps',
         {
-          cli: 'To go back to an earlier minor version instead, add -b with its bundle',
-          window: 'To go back to an earlier minor version instead, see “Upgrade” in the handbook',
+          cli: 'To roll back to an earlier minor version instead, add -b with its bundle',
+          window: 'To roll back to an earlier minor version instead, see “Upgrade” in the handbook',
         },
       ],
     }),
@@ -196,8 +196,8 @@ export const restoreProblems = {
     isNotice: true,
     en: () => ({
       what: 'The backup is from before the cluster was re-created',
-      found: 'the present cluster has other data',
-      expected: 'the former cluster comes back on the present hosts, and everything in the present one is lost',
+      found: 'the current cluster has other data',
+      expected: 'the former cluster is restored on the current hosts, and all current cluster data is lost',
       remedies: ['Continue if the former cluster is lost'],
     }),
     zh: () => ({
@@ -210,10 +210,10 @@ export const restoreProblems = {
   'restore.member-missing': kind<{ addresses: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A master with which this restore began is missing',
-      found: `not reached, or without its certificates: ${list(p.addresses)}`,
+      what: 'A master of the interrupted restore is missing',
+      found: `unreachable, or without its certificates: ${list(p.addresses)}`,
       expected: 'the same masters as at the beginning, because the restored members of etcd expect each other',
-      remedies: ['Start it again, and resume', 'Or begin a new restore with the masters that are there'],
+      remedies: ['Start it again, and resume', 'Or begin a new restore with the available masters'],
     }),
     zh: (p) => ({
       what: '缺少开始恢复时参与的 master',
@@ -231,7 +231,7 @@ export const restoreProblems = {
       remedies: [
         'Start one of the masters again',
         'If a disk is not mounted, mount it',
-        'If all masters are lost: reset the hosts that are left, deploy the cluster again from this workspace, and restore the backup then',
+        'If all masters are lost: reset the remaining hosts, deploy the cluster again from this workspace, and restore the backup then',
       ],
     }),
     zh: () => ({
@@ -250,7 +250,7 @@ export const restoreProblems = {
     en: (p) => ({
       what: 'The master is missing the binary that restores etcd',
       found: `no ${p.path}: the cluster was made by an earlier Barque`,
-      expected: 'etcdutl of the version of etcd that runs; nothing was started',
+      expected: 'etcdutl of the running etcd version; nothing was started',
       remedies: [`Copy it there: it is in etcd's release archive beside etcdctl, and in the image of etcd`],
     }),
     zh: (p) => ({
@@ -266,7 +266,7 @@ export const restoreProblems = {
       what: 'The backup cannot be opened',
       found: `the vault has no key that opens ${p.name}, or the file was changed`,
       expected: 'the vault that the workspace had when the backup was made, and the file as it was written',
-      remedies: ['Put back `vault.json` from a copy of the workspace', 'Choose another backup'],
+      remedies: ['Restore `vault.json` from a copy of the workspace', 'Choose another backup'],
     }),
     zh: (p) => ({
       what: '无法打开备份',
@@ -312,8 +312,8 @@ export const restoreProblems = {
     isNotice: true,
     en: () => ({
       what: 'This master is skipped',
-      found: 'it was not reached, or has no trace of the cluster any more',
-      expected: 'the others start without it; its old etcd member can never join them',
+      found: 'the host is unreachable, or has no cluster files',
+      expected: 'the other masters start without it; its old etcd member cannot rejoin',
       remedies: [
         'If possible, bring it back first, and start again',
         'Otherwise keep it off the network until it was replaced or removed: with other skipped masters it could continue as the former cluster',
@@ -334,9 +334,9 @@ export const restoreProblems = {
   'restore.still-running': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'A master that cannot take part in the restore may still be running',
+      what: 'A master excluded from the restore may still be running',
       found: 'it is Ready, or its etcd member answers or could not be queried',
-      expected: 'masters that take part, or are off: otherwise they continue as a second cluster with other data',
+      expected: 'every master restored or powered off: otherwise a second cluster runs with other data (split brain)',
       remedies: ['Restore SSH access to it, and begin a new restore', 'Or switch it off, wait a minute, and try again'],
     }),
     zh: () => ({

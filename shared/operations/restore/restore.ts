@@ -7,7 +7,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import { type FoundCluster, type Planner, states } from '../operation.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
 import { dataQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
@@ -68,11 +68,13 @@ export const restore: Planner<RestoreRequest> = {
         answerTo({ host: cluster.first.name, argv: memberQuery(cluster.first.layout, spec, node) }),
       ]),
     );
+    const { ordered: lastRequestedAt } = record.restore ?? {};
+    const hasStarted = lastRequestedAt === requestedAt;
     const versions = checkBackupVersions(cluster, backup, answerTo);
     const unready = findUnreadyPods(cluster, answerTo, true);
     const refused = [
       // a restore that has started must be able to finish
-      ...(record.restore?.ordered === requestedAt ? [] : versions.refused),
+      ...(hasStarted ? [] : versions.refused),
       ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
       ...findBlockers(
         cluster,
@@ -147,9 +149,9 @@ function chooseRevision(
  * Whether etcd's current data is worth a backup. A member that restarted empty, or a split cluster, keeps its data on its own
  * disk.
  */
-const hasCurrentData = ({ state, record, observed }: FoundCluster): boolean =>
-  state.kind !== 'split' &&
-  observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(record.seen?.revision ?? 0));
+const hasCurrentData = ({ state, record: { seen: lastObserved }, observed }: FoundCluster): boolean =>
+  state.kind !== states.dataDiverged &&
+  observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(lastObserved?.revision ?? 0));
 
 /** Whether a node joined after the backup, possibly replacing another one of the same name. */
 function hasJoinedSince(cluster: FoundCluster, backup: Backup, name: string): boolean {
@@ -191,10 +193,13 @@ function markSettingsAttempted(backup: Backup, record: ClusterRecord): ClusterRe
 const droppableSettings =
   /^merge\.kubeadm\.(\w+\.nodeRegistration\.kubeletExtraArgs|cluster\.featureGates|cluster\.etcd\.local\.extraArgs)\b/;
 
+/** The change policies of settings that cannot be changed: in principle, or because Barque does not support it. */
+const immutablePolicies: readonly string[] = ['never', 'not-yet'];
+
 /** Immutable settings that differ from the backup's. A cluster re-created with other values cannot use the backup's data. */
 const findImmutableChanges = (backup: Backup, record: ClusterRecord): string[] =>
   findChangedSettings(backup, record)
-    .filter((difference) => difference.node === undefined && ['never', 'not-yet'].includes(findChangePolicy(difference)))
+    .filter((difference) => difference.node === undefined && immutablePolicies.includes(findChangePolicy(difference)))
     .map(({ path }) => path)
     .filter((path) => !droppableSettings.test(path));
 

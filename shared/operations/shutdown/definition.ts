@@ -1,13 +1,12 @@
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { shutDownRequest } from './request.ts';
 import * as steps from './steps.ts';
 
 export const shutDownOperation = clusterOperation(shutDownRequest, {
   planner: async () => (await import('./shut-down.ts')).shutDown,
-  // an interrupted shutdown leaves the cluster unresponsive (`silent`)
-  // `standing`: running, `locked-out`: rejects all credentials
-  allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
-  button: { request: { operation: 'shut-down' }, shownIn: ['standing', 'degraded', 'locked-out'] },
+  // an interrupted shutdown leaves the cluster unresponsive
+  allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive],
+  button: { request: { operation: 'shut-down' }, shownIn: [states.running, states.degraded, states.credentialsRejected] },
   steps: Object.values(steps),
   shutsDown: true,
   titles: {
@@ -24,7 +23,7 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   },
   dialog: {
     fields: [
-      { name: 'powerOff', label: { en: 'Switch the hosts off too, a minute after the end', zh: '停机完成一分钟后关闭主机电源' } },
+      { name: 'powerOff', label: { en: 'Also power off the hosts, a minute afterwards', zh: '停机完成一分钟后关闭主机电源' } },
     ],
     en: {
       buttonLabel: 'Shut down…',

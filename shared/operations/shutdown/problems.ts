@@ -5,9 +5,9 @@ export const shutdownProblems = {
   'shut-down.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'This host was not reached, so nothing is stopped on it',
+      what: 'This host is unreachable, so nothing is stopped on it',
       found: 'no connection',
-      expected: 'a host that is off, or reached',
+      expected: 'a reachable host, unless off',
       remedies: [
         'If it is off, there is nothing to do',
         {

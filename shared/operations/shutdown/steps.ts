@@ -20,13 +20,13 @@ export const stopSystemPods: StepKind = {
 
 export const checkEtcdConsistency: StepKind = {
   title: 'etcd-level',
-  label: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
-  skipWarning: notVerified('all members of etcd have the same data', '所有 etcd 成员数据一致'),
+  label: { en: 'test: all etcd members have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  skipWarning: notVerified('all etcd members have the same data', '所有 etcd 成员数据一致'),
 };
 
 export const stopEtcd: StepKind = {
   title: 'stop-etcd',
-  label: { en: 'stop the member of etcd', zh: '停止 etcd 成员' },
+  label: { en: 'stop the etcd member', zh: '停止 etcd 成员' },
 };
 
 export const powerOff: StepKind = {

@@ -1,13 +1,12 @@
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { startRequest } from './request.ts';
 import { startNode } from './steps.ts';
 
 export const startOperation = clusterOperation(startRequest, {
   planner: async () => (await import('./start.ts')).start,
-  // `standing`: running, `silent`: unresponsive
-  allowedIn: ['standing', 'degraded', 'silent'],
+  allowedIn: [states.running, states.degraded, states.unresponsive],
   // if no API server answers, the overview's advice has the button
-  button: { request: { operation: 'start' }, shownIn: ['degraded'] },
+  button: { request: { operation: 'start' }, shownIn: [states.degraded] },
   steps: [startNode],
   titles: {
     en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The start stopped' },

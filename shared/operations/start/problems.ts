@@ -5,9 +5,9 @@ export const startProblems = {
   'start.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'This host was not reached, so nothing is started on it',
+      what: 'This host is unreachable, so nothing is started on it',
       found: 'no connection',
-      expected: 'a host that is on',
+      expected: 'a running host',
       remedies: [
         'Switch it on: its services start automatically',
         {

@@ -17,5 +17,5 @@ export const backup: ResourceKind<BackupResource> = {
   subject: ({ name, label = name }) => label,
   label: { en: 'backup', zh: '备份' },
   action: { en: 'copies etcd snapshots to the workspace', zh: '将 etcd 快照取回工作区' },
-  shell: ({ path }) => comment(`${path}: take it to a safe place, encrypted, and remove it here`),
+  shell: ({ path }) => comment(`${path}: store an encrypted copy safely, then delete this file`),
 };

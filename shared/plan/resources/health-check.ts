@@ -17,6 +17,8 @@ export interface HealthCheckResource {
   readonly unlessNospace?: EtcdClientPki;
 }
 
+export const isHealthCheck = (resource: { readonly kind: string }): resource is HealthCheckResource => resource.kind === 'proof';
+
 export type HealthCheck =
   | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki; readonly despiteNospace?: true }
   /** Every member is compacted to the current revision. */
@@ -212,7 +214,7 @@ function manualCommand(healthCheck: HealthCheck): string {
 
 export const healthCheck: ResourceKind<HealthCheckResource> = {
   subject: (resource) => resource.proof.name,
-  label: { en: 'proof', zh: '验证' },
+  label: { en: 'check', zh: '验证' },
   // the step's title says what is verified
   action: { en: () => 'verifies that it works', zh: () => '验证可用' },
   isTest: true,

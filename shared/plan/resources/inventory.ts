@@ -17,7 +17,7 @@ export const inventoryIndexPath = `${barqueFiles.state}/before/inventoried`;
 export const inventory: ResourceKind<InventoryResource> = {
   label: { en: 'inventory of existing files', zh: '原有文件清单' },
   format: () => 'inventory of existing files',
-  action: { en: 'notes which files exist already, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
+  action: { en: 'records existing files, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
   chineseTerms: { inventoried: '已记录' },
   shell: () => comment('Barque notes here which files exist already, and never deletes them'),
 };

@@ -1,4 +1,4 @@
-// The kinds of resources: one line each, with the name that resources have in `kind`.
+// The kinds of resources: one line each, with the name that resources have in `kind`. `noted` saves the original sysctls.
 export { absent } from './absent.ts';
 export { backup } from './backup.ts';
 export { binary } from './binary.ts';

@@ -53,7 +53,7 @@ export const labels: ResourceKind<LabelsResource> = {
     ].join(' '),
   action: { en: 'sets labels and taints of nodes', zh: '设置节点的标签与污点' },
   undoHint: {
-    en: 'Set the former ones with kubectl label and kubectl taint.',
+    en: 'Restore old values with kubectl label and kubectl taint.',
     zh: '用 kubectl label 和 kubectl taint 恢复原有的标签与污点。',
   },
   chineseTerms: { node: '节点', 'no answer': '无应答', 'an answer': '应答' },

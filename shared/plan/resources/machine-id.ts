@@ -20,7 +20,7 @@ export const machineId: ResourceKind<MachineIdResource> = {
   label: { en: 'machine-id', zh: '机器标识' },
   action: { en: 'sets a new machine-id, and restarts udev and journald', zh: '设置新的 machine-id，并重启 udev 和 journald' },
   undoHint: {
-    en: 'Write the former one to /etc/machine-id, and restart the host.',
+    en: 'Write the old ID to /etc/machine-id, and restart the host.',
     zh: '将原值写回 /etc/machine-id，并重启主机。',
   },
   shell: ({ id }) =>

@@ -13,9 +13,9 @@ export interface NotedResource {
 export const savedSysctlsPath = `${barqueFiles.state}/before/settings`;
 
 export const noted: ResourceKind<NotedResource> = {
-  label: { en: 'note of kernel settings', zh: '内核参数备注' },
-  format: ({ settings }) => `note of ${settings.length} kernel settings as they are`,
-  action: { en: 'notes kernel settings as they are', zh: '记录内核参数的现值' },
+  label: { en: 'saved kernel settings', zh: '内核参数备注' },
+  format: ({ settings }) => `saved values of ${settings.length} kernel settings`,
+  action: { en: 'saves the current kernel settings', zh: '记录内核参数的现值' },
   chineseTerms: { noted: '已记录' },
   shell: ({ settings }) =>
     `mkdir -p ${quoted(savedSysctlsPath.replace(/\/[^/]*$/, ''))}\nsysctl --ignore ${commandLine(settings)} >${quoted(savedSysctlsPath)}`,

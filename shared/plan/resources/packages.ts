@@ -18,11 +18,11 @@ export const packages: ResourceKind<PackagesResource> = {
   label: { en: 'packages', zh: '软件包' },
   format: ({ names }) => `packages ${names.join(' ')}`,
   action: {
-    en: 'installs OS packages that are not there, from files and without a repository',
+    en: 'installs missing OS packages, from files and without a repository',
     zh: '从文件安装尚未安装的操作系统软件包，不使用软件仓库',
   },
   undoHint: {
-    en: 'Remove them with dpkg --purge or rpm -e; what was installed before is listed in /var/lib/barque/before/packages.',
+    en: 'Remove them with dpkg --purge or rpm -e; pre-existing packages are listed in /var/lib/barque/before/packages.',
     zh: '用 dpkg --purge 或 rpm -e 删除；安装前已有的软件包列在 /var/lib/barque/before/packages。',
   },
   chineseTerms: { 'not installed': '未安装', installed: '已安装' },

@@ -22,5 +22,5 @@ export const restarted: ResourceKind<RestartedResource> = {
   label: { en: 'restart of', zh: '重启' },
   action: { en: 'restarts containers', zh: '重启容器' },
   chineseTerms: { older: '更早启动', newer: '更晚启动' },
-  shell: (resource) => comment(`${names(resource)}: end these containers, the kubelet starts them again`),
+  shell: (resource) => comment(`${names(resource)}: stop these containers; the kubelet restarts them`),
 };

@@ -27,7 +27,7 @@ export const startEtcd: StepKind = {
 
 export const etcdConsistent: StepKind = {
   title: 'etcd-agrees',
-  label: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  label: { en: 'test: all etcd members have the same data', zh: '验证：所有 etcd 成员数据一致' },
 };
 
 export const startControlPlane: StepKind = {

@@ -21,7 +21,7 @@ export const trust: StepKind = {
   label: { en: 'SSH between nodes', zh: '节点间 SSH 互信' },
   typicalMs: 300,
   skipWarning: {
-    en: 'root of this node and root of the others cannot log in to each other over SSH with Barque’s keys. The cluster does not need it.',
+    en: 'SSH as root between this node and the others does not work with Barque’s keys. The cluster does not need it.',
     zh: '此节点与其他节点的 root 之间无法用 Barque 的密钥通过 SSH 互相登录。集群本身不需要。',
   },
 };

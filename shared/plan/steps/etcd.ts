@@ -20,10 +20,10 @@ export const returnEtcdToService: StepKind = { title: 'serve-again', label: retu
 
 export const clearProgress: StepKind = {
   title: 'clear-progress',
-  label: { en: 'remove the record of the progress', zh: '清除进度记录' },
+  label: { en: 'delete progress markers', zh: '清除进度记录' },
 };
 
 export const disarm: StepKind = {
   title: 'disarm-etcd',
-  label: { en: 'check the size of etcd, and disarm the alarm NOSPACE', zh: '检查 etcd 的大小，解除 NOSPACE 告警' },
+  label: { en: 'check the size of etcd, and disarm the NOSPACE alarm', zh: '检查 etcd 的大小，解除 NOSPACE 告警' },
 };

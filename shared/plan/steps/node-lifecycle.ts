@@ -14,7 +14,7 @@ export const drain: StepKind = {
   label: { en: 'drain the node', zh: '排空节点' },
   typicalMs: 3_300,
   skipWarning: {
-    en: 'The pods that are left on the node are ended with it, without asking their disruption budgets. Those that no controller makes anew are lost.',
+    en: 'The node’s remaining pods are terminated with it, regardless of their disruption budgets. Pods without a controller are lost.',
     zh: '节点上剩余的 Pod 会随节点一起终止，不再检查 PodDisruptionBudget；没有控制器管理的 Pod 会丢失。',
   },
 };
@@ -24,7 +24,7 @@ export const awaitWorkloads: StepKind = {
   label: { en: 'wait until the evicted workloads are available', zh: '等待被驱逐的工作负载恢复可用' },
   typicalMs: 2_000,
   skipWarning: {
-    en: 'The run continues while these workloads have fewer Ready pods than before. The next drain may take their remaining replicas.',
+    en: 'The run continues while these workloads have fewer Ready pods than before. The next drain may evict their remaining replicas.',
     zh: '这些工作负载的就绪 Pod 少于排空前，运行仍会继续；下一次排空可能驱逐它们剩余的副本。',
   },
 };
@@ -75,6 +75,6 @@ export const removeNode: StepKind = {
 
 export const updateNodeLists: StepKind = {
   title: 'follow',
-  label: { en: 'update its lists of nodes', zh: '更新本机的节点列表' },
+  label: { en: 'update the node lists', zh: '更新本机的节点列表' },
   typicalMs: 300,
 };

@@ -40,5 +40,5 @@ export const encryptionSwitched: StepKind = { ...returnMasterToService, title: '
 
 export const rewriteSecrets: StepKind = {
   title: 'rewrite-secrets',
-  label: { en: 'store all Secrets again', zh: '重新存储所有 Secret' },
+  label: { en: 'rewrite all Secrets', zh: '重新存储所有 Secret' },
 };

@@ -32,6 +32,7 @@ import { type OwnedPaths, tempFilePattern, statePaths } from '../owned-paths.ts'
 import type { EndpointHostPlanner, StepDraft } from '../step.ts';
 import { directorPaths, directorUnit } from '../../../components/endpoint/lvs/hosts.ts';
 import { healthCheck } from '../restart.ts';
+import { removalPhase } from '../../../plan/phases.ts';
 
 /**
  * Reconciles the LVS directors, one at a time. A director that receives no VRRP advertisements takes the VIP. So running
@@ -64,13 +65,17 @@ const update = (site: Site, needs: readonly StepId[]): StepDraft[] =>
   (site.endpointHosts ?? [])
     .filter((node) => isUpdatable(node, site.cluster))
     .map((node) => ({
-      // `leave` is the phase that removes nodes
-      ...{ phase: 'leave', kind: directorSteps.configure, node, needs },
+      ...{ phase: removalPhase, kind: directorSteps.configure, node, needs },
       resources: configResources(site, node, removedEndpointHosts(site)),
     }));
 
 const reset: EndpointHostPlanner['reset'] = (site) =>
-  ownedEndpointHosts(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: cleanupResources }));
+  ownedEndpointHosts(site).map((node) => ({
+    phase: removalPhase,
+    kind: directorSteps.remove,
+    node,
+    resources: cleanupResources,
+  }));
 
 function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters, first } = site;

@@ -12,7 +12,7 @@ export const drainProblems = {
   'leave.bare-pods': kind<Pods>({
     retry: true,
     en: (p) => ({
-      what: 'Pods on the node would be lost: no controller would create them again',
+      what: 'Pods on the node would be lost: no controller would recreate them',
       found: truncatedList(p.pods, ', '),
       expected: 'pods of a Deployment, StatefulSet, Job or the like',
       remedies: [
@@ -31,10 +31,10 @@ export const drainProblems = {
   'leave.scratch': kind<Pods>({
     retry: false,
     en: (p) => ({
-      what: 'Pods keep files on the node’s own disk (emptyDir), which do not move with them',
+      what: 'Pods have local storage (emptyDir), whose data is deleted on eviction',
       found: truncatedList(p.pods, ', '),
       expected: 'no files that are still needed',
-      remedies: ['Save what is needed first'],
+      remedies: ['Save needed data first'],
     }),
     zh: (p) => ({
       what: '有 Pod 在节点本地磁盘上保存了文件（emptyDir），迁移时不会带走',
@@ -77,7 +77,7 @@ export const drainProblems = {
   'leave.budget': kind<{ budgets: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A disruption budget prevents pods from leaving the node now, so the drain will wait',
+      what: 'A disruption budget currently blocks the eviction of pods, so the drain will wait',
       found: truncatedList(p.budgets, ', '),
       expected: 'budgets that allow a disruption',
       remedies: ['Run one more replica elsewhere, or find out why some are not Ready'],
@@ -92,7 +92,7 @@ export const drainProblems = {
   'leave.several-budgets': kind<Pods>({
     retry: true,
     en: (p) => ({
-      what: 'Several disruption budgets select the same pod, so it is never evicted and the drain cannot end',
+      what: 'Several disruption budgets select the same pod, so it is never evicted and the drain hangs',
       found: truncatedList(p.pods, ', '),
       expected: 'one PodDisruptionBudget for a pod at most',
       remedies: ['Narrow the selector of one budget, or delete it'],
@@ -109,7 +109,7 @@ export const drainProblems = {
     en: (p) => ({
       what: 'Pods are still terminating after their grace period, and the drain will wait for them',
       found: truncatedList(p.pods, ', '),
-      expected: 'pods that are deleted once they have ended',
+      expected: 'pods that are deleted after termination',
       remedies: ['Check the controller of each finalizer in parentheses. For a pod without one, check the kubelet of the node'],
     }),
     zh: (p) => ({
@@ -140,17 +140,15 @@ export const drainProblems = {
   >({
     retry: true,
     en: (p) => ({
-      what: `Pods have not left the node within ${p.seconds} s`,
-      found: `${truncatedList(p.pods, ', ')}${p.budgets.length > 0 ? `; held by the disruption budget ${truncatedList(p.budgets, ', ')}` : ''}`,
+      what: `Pods were not evicted within ${p.seconds} s`,
+      found: `${truncatedList(p.pods, ', ')}${p.budgets.length > 0 ? `; blocked by disruption budget ${truncatedList(p.budgets, ', ')}` : ''}`,
       expected: 'only pods of DaemonSets',
       remedies: [
         ...(p.budgets.length > 0 ? ['Run one more replica elsewhere, or change the budget; then resume'] : []),
-        ...(p.overlapping?.length
-          ? [`Leave each of these pods one disruption budget only: ${truncatedList(p.overlapping, ', ')}`]
-          : []),
+        ...(p.overlapping?.length ? [`Keep only one disruption budget per pod: ${truncatedList(p.overlapping, ', ')}`] : []),
         ...(p.finalizers?.length ? [`Check the controllers of these finalizers: ${truncatedList(p.finalizers, ', ')}`] : []),
-        'Find out why they do not end (kubectl describe pod), then resume',
-        'Or skip this step: they end with the node',
+        'Check why the pods are stuck (kubectl describe pod), then resume',
+        'Or skip this step: pods stop with the node',
       ],
     }),
     zh: (p) => ({

@@ -7,10 +7,10 @@ export const maintenanceProblems = {
   'node.cordoned-by-other': kind<{ hostname: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Somebody else has cordoned the node',
+      what: 'The node was cordoned outside Barque',
       found: 'an unschedulable node without Barque’s label',
       expected: 'a node that Barque has cordoned',
-      remedies: [`Find out why it was cordoned. If it may have pods again: kubectl uncordon ${p.hostname}`],
+      remedies: [`Find out why it was cordoned. To make it schedulable: kubectl uncordon ${p.hostname}`],
     }),
     zh: (p) => ({
       what: '该节点是由其他人停止调度的',
@@ -39,7 +39,7 @@ export const maintenanceProblems = {
     retry: true,
     en: (p) => ({
       what: `Workloads that were evicted from ${p.node} are less available than before, so no further node is drained`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => describeUnmet(one, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((workload) => describeUnmet(workload, 'en')))}`,
       expected: 'as many Ready pods as before the drain',
       remedies: [
         'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
@@ -50,7 +50,7 @@ export const maintenanceProblems = {
     zh: (p) => ({
       what: `从 ${p.node} 驱逐的工作负载尚未恢复到之前的可用程度，因此不再排空其他节点`,
       found: `${p.seconds} 秒后：${list(
-        p.amiss.map((one) => describeUnmet(one, 'zh')),
+        p.amiss.map((workload) => describeUnmet(workload, 'zh')),
         '、',
       )}`,
       expected: '就绪的 Pod 数量与排空前相同',
@@ -64,7 +64,7 @@ export const maintenanceProblems = {
   'cluster.unready-pods': kind<{ pods: readonly string[]; count: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods are not Ready already, and the run will not wait for them',
+      what: 'Some pods are already unready, and the run will not wait for them',
       found: `${list(p.pods)}${p.count > p.pods.length ? ` … (${p.count})` : ''}`,
       expected: 'Ready pods',
       remedies: ['Repair them first, if their workloads must stay available'],
@@ -103,7 +103,7 @@ export const maintenanceProblems = {
       what: 'The host did not reboot',
       found: `it still answers ${p.seconds} s after systemctl reboot`,
       expected: 'a host that shuts down',
-      remedies: ['See what delays the shutdown (systemd-inhibit --list, systemctl list-jobs), or reboot it by hand; then resume'],
+      remedies: ['Find the shutdown blocker (systemd-inhibit --list, systemctl list-jobs), or reboot it by hand; then resume'],
     }),
     zh: (p) => ({
       what: '主机没有重启',
@@ -118,7 +118,7 @@ export const maintenanceProblems = {
       what: 'The API is unavailable while a master restarts',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
       expected: 'three or more, for a rolling update without an outage',
-      remedies: ['Choose a time at which nobody needs the API. Pods on other nodes keep running'],
+      remedies: ['Schedule a maintenance window. Pods on other nodes keep running'],
     }),
     zh: (p) => ({
       what: 'master 重启期间 API 不可用',

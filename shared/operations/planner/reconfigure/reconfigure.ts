@@ -44,7 +44,7 @@ const kubeletConfigSettings: readonly MutableSetting[] = ['hardening', 'merge.ku
  */
 export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile' }>, before: readonly StepId[]): StepDraft[] {
   const { spec, nodes, masters, first, unreachable } = site;
-  const { settings, joining, brokenMasters: brokenMasters } = scope;
+  const { settings, joining, brokenMasters } = scope;
   const has = (...candidates: readonly MutableSetting[]) => candidates.some((setting) => settings.has(setting));
   const isExisting = ({ name }: NamedNode) => !joining.has(name);
   const stepOnFirstMaster = (kind: StepKind, needs: readonly StepId[], resources: readonly Resource[]): StepDraft => ({

@@ -32,6 +32,7 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
       unlessSucceeded: stepId(steps.saveBackup, draft.node),
       timeoutSeconds: 30,
       resources: [
+        // the `-aside` units are the test restore and its temporary etcd member
         ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),
         { kind: 'absent', path: barqueFiles.snapshots },
       ],
@@ -123,8 +124,10 @@ export function verifyAndSaveSteps(cluster: FoundCluster, node: SiteNode, name: 
 }
 
 /** The uid of the namespace kube-system; undefined if no API server has ever answered. */
-export const kubeSystemUid = ({ observed, record }: Pick<FoundCluster, 'observed' | 'record'>): string | undefined =>
-  observedUidAndRevision(observed)?.uid ?? record.seen?.uid;
+export const kubeSystemUid = ({
+  observed,
+  record: { seen: lastObserved },
+}: Pick<FoundCluster, 'observed' | 'record'>): string | undefined => observedUidAndRevision(observed)?.uid ?? lastObserved?.uid;
 
 /**
  * Chooses the master to take the snapshot from: a healthy follower, since it has the least load. Without a quorum, it prefers the
