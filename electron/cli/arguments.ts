@@ -48,6 +48,8 @@ const optionsSchema = z.object({
   'dry-run': flag,
   'discard-edits': flag,
   'allow-unmanaged': flag,
+  stage: flag,
+  unstage: flag,
   'skip-drain': flag,
   keys: flag,
   notify: flag,

@@ -24,9 +24,17 @@ export interface DialogField<Name extends string> {
   readonly overrides?: readonly ProblemCode[];
 }
 
+/** A checkbox that switches a dialog between two operations, by their names. Their requests have the same fields. */
+export interface OperationSwitch {
+  readonly label: LocalizedText;
+  readonly unchecked: string;
+  readonly checked: string;
+}
+
 /** The dialog that previews an operation and starts it. */
 export interface Dialog<Request> extends Readonly<Record<Language, DialogTexts<Request>>> {
   readonly fields?: readonly DialogField<Flag<Request>>[];
+  readonly operationSwitch?: OperationSwitch;
   /** A name must be typed even if no single step is irreversible. */
   readonly isIrreversible?: true;
   /** The nodes whose data is erased. For a single node, the user types its name instead of the cluster's. */

@@ -73,6 +73,8 @@ export interface Intent {
   /** What the user should know before it starts: its consequences, and what remains to be done by hand. */
   readonly warnings: readonly Problem[];
   readonly steps: readonly StepDraft[];
+  /** The steps of a later run that this one prepares. The health preflight checks these instead of `steps`; they do not run. */
+  readonly preflightSteps?: readonly StepDraft[];
   /** The clean-up steps of a host run in this order, even if an earlier one fails. */
   readonly cleanup?: readonly CleanupStep[];
   /** What is measured during the run. */
@@ -117,6 +119,8 @@ export type Titles = Readonly<Record<'name' | 'running' | 'success' | 'failed', 
 
 /** The result of a successful run. */
 export interface RunSuccess {
+  /** The workspace's directory. */
+  readonly workspace: string;
   /** The workspace's directory with the kubeconfig. */
   readonly exports: string;
   readonly hasSkips: boolean;

@@ -11,6 +11,8 @@ export { repairOperation as repair } from './repair/definition.ts';
 export { resetOperation as reset } from './reset/definition.ts';
 export { restoreOperation as restore } from './restore/definition.ts';
 export { shutDownOperation as 'shut-down' } from './shutdown/definition.ts';
+export { stageUpgradeOperation as 'stage-upgrade' } from './upgrade/definition.ts';
 export { startOperation as start } from './start/definition.ts';
+export { unstageUpgradeOperation as 'unstage-upgrade' } from './upgrade/definition.ts';
 export { upgradeOperation as upgrade } from './upgrade/definition.ts';
 export { verifyOperation as verify } from './verify/definition.ts';

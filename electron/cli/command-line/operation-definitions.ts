@@ -107,22 +107,27 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         zh: '以滚动方式将集群升级到离线包中的版本',
       },
       oneOf: ['file', 'workspace'],
-      required: ['bundle'],
       options: [
-        ...([...hosts, 'bundle', 'allow-unsigned', 'dry-run', 'markdown', 'until', 'batch'] as const),
+        ...([...hosts, 'bundle', 'allow-unsigned', 'stage', 'unstage', 'dry-run', 'markdown', 'until', 'batch'] as const),
         ...(['service', 'skip-drain', 'lose-pods', 'discard-edits', 'allow-unmanaged', 'skip-backup'] as const),
       ],
       json: ['run', 'plan'],
-      examples: ['upgrade -w prod.barque -b 1.37.barque --dry-run', 'upgrade -w prod.barque -b 1.37.barque --until 05:30'],
+      examples: ['upgrade -w prod.barque -b 1.37.barque --stage', 'upgrade -w prod.barque -b 1.37.barque --until 05:30'],
     },
     operation((args) => {
-      const { bundle, batch, 'discard-edits': discardEdits, 'allow-unmanaged': allowUnmanaged } = args;
+      const { bundle, batch, stage, unstage, 'discard-edits': discardEdits, 'allow-unmanaged': allowUnmanaged } = args;
+      if ([stage, unstage, args.until].filter(Boolean).length > 1)
+        throw new UsageError({
+          en: 'Use only one of --stage, --unstage and --until',
+          zh: '--stage、--unstage 和 --until 只能使用其中一个',
+        });
+      if (unstage) return { operation: 'unstage-upgrade' };
       if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
       if (batch !== undefined && !(/^[1-9]\d*$/.test(batch) && Number(batch) <= limits.nodes))
         throw invalidValueError(`--batch ${batch}`, `1 … ${limits.nodes}`);
       const size = batch === undefined ? undefined : Number(batch);
       return {
-        operation: 'upgrade',
+        operation: stage ? 'stage-upgrade' : 'upgrade',
         bundle,
         accepted: [],
         batch: size,

@@ -255,6 +255,15 @@ export const options = define({
   'allow-unmanaged': {
     about: { en: 'upgrade although nodes have joined without Barque', zh: '存在未经 Barque 加入的节点时仍然升级' },
   },
+  stage: {
+    about: {
+      en: 'only run the preflight checks and send the images and binaries, before the maintenance window; restarts nothing',
+      zh: '在维护窗口之前，仅执行预检并发送镜像和程序；不重启任何组件',
+    },
+  },
+  unstage: {
+    about: { en: 'remove what --stage has sent; needs no bundle', zh: '移除 --stage 发送的内容；无需离线包' },
+  },
   'skip-drain': {
     about: { en: 'leave the pods on a node during its turn', zh: '不排空节点，Pod 留在原处' },
   },

@@ -143,7 +143,9 @@ async function buildClosingLines(
   const consequences = skipped.map((step) => msg.skipped(step, skipCost(stepTitleFromId(step), language) ?? ''));
   if (outcome === 'success')
     return [
-      successMessage?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? msg.done,
+      successMessage?.(request, { workspace: workspace.dir, exports: workspace.exports, hasSkips: skipped.length > 0 })?.[
+        language
+      ] ?? msg.done,
       ...consequences,
     ];
   if (resumable === 'never') return [];

@@ -117,9 +117,11 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const desired = { plan: buildPlan(site, intent.steps), diffs: await diffSteps(intent.steps) };
   const changes = listChangingSteps(desired);
   const firstAttempt = await firstAttemptAt(workspace, request);
+  const { preflightSteps } = intent;
+  const checked = preflightSteps ? { plan: buildPlan(site, preflightSteps), diffs: await diffSteps(preflightSteps) } : desired;
   const healthFindings = healthWarnings(
     health,
-    { ...desired, site },
+    { ...checked, site },
     {
       ...(operation.restarts && { restarts: operation.restarts }),
       isResumed: firstAttempt !== undefined,
@@ -168,7 +170,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
       await deleteNodeCredentials(workspace, removed);
       const { spec: upgraded } = intent.recordOnSuccess(record) ?? record;
-      if (needsBundle(request))
+      if (needsBundle(request) && !operation.readOnly)
         await saveUpgraded(workspace, record.spec, upgraded, { bundle: resolve(request.bundle), accepted: [...accepted] });
       await removeNodesFromSpec(
         workspace,

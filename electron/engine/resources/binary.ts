@@ -10,16 +10,21 @@ import type { Progress } from './progress.ts';
 
 const modeOf = ({ mode = 0o755 }: BinaryResource): number => mode;
 /** The blob store on the target's file system, if that is not the default store. */
-const storeOf = ({ path }: BinaryResource): string | undefined => (path.startsWith('/opt/') ? layout.programStore : undefined);
+const storeOf = ({ path, store }: BinaryResource): string | undefined =>
+  store ?? (path.startsWith('/opt/') ? layout.programStore : undefined);
 
 export const binary: QuickKind<BinaryResource> = {
-  probes: (resource) => ({ paths: [resource.path, storePath(resource.installed, storeOf(resource))] }),
+  probes: (resource) => ({
+    paths: [resource.path, storePath(resource.installed, storeOf(resource))].concat(resource.unlessInstalledAt ?? []),
+  }),
   differences: (resource, current) => {
+    const other = resource.unlessInstalledAt === undefined ? undefined : observedPath(current, resource.unlessInstalledAt);
+    if (other?.type === 'file' && other.digest === resource.installed) return [];
     const state = observedPath(current, resource.path);
     const found = diffFileAttributes('file', state, modeOf(resource));
     return state.type === 'file' ? [...found, ...differs('content', state.digest, resource.installed)] : found;
   },
-  blobs: (resource) => [resource.blob.digest],
+  blobs: (resource) => (resource.store === undefined ? [resource.blob.digest] : []),
   changes: (resource) => [
     install(resource.path, resource.installed, classifyOwnership(resource.path), modeOf(resource), storeOf(resource)),
   ],

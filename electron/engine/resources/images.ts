@@ -21,7 +21,10 @@ function imageStatus({ name, digest }: ImagesResource['images'][number], present
 const findSuperseded = ({ images, supersedes = [] }: ImagesResource, present: readonly ImageState[]): string[] =>
   present
     .filter(
-      ({ name, pinned }) => pinned && supersedes.includes(repositoryOf(name)) && !images.some((image) => image.name === name),
+      ({ name, pinned }) =>
+        pinned &&
+        (supersedes.includes(name) || supersedes.includes(repositoryOf(name))) &&
+        !images.some((image) => image.name === name),
     )
     .map(({ name }) => name);
 

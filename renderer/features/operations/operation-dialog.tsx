@@ -1,7 +1,12 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import { clusterOperationOf, type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
+import {
+  clusterOperationOf,
+  type OperationRequest,
+  operationRequest,
+  withoutBackup,
+} from '../../../shared/operations/requests.ts';
 import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { renderChangeRequest } from '../../../shared/reports/change-request.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -64,7 +69,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const { title, lead, confirm: confirmLabel } = operationDialogText(request, language);
   const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   // a field is a checkbox; one with `overrides` is a button instead, offered after a refusal with one of those problem codes
-  const { fields = [], isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
+  const { fields = [], operationSwitch, isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
   const values: Readonly<Record<string, unknown>> = request;
   const refusals = preview.state === 'failed' ? preview.problems.map(({ code }) => code) : [];
   const needsConfirmation = isIrreversible ?? pendingSteps.some(({ risk }) => risk === 'irreversible');
@@ -76,6 +81,17 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
       <div className="stack">
         <p>{lead}</p>
         {children}
+        {operationSwitch && (
+          <Checkbox
+            label={operationSwitch.label[language]}
+            checked={request.operation === operationSwitch.checked}
+            onChange={(event) => {
+              const operation = event.currentTarget.checked ? operationSwitch.checked : operationSwitch.unchecked;
+              setPlan(undefined);
+              setRequest(operationRequest.parse({ ...request, operation }));
+            }}
+          />
+        )}
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
         {fields.map(({ name: field, label, overrides }) =>
           overrides === undefined ? (

@@ -2,6 +2,6 @@
 export const upgradePage = {
   title: { en: 'Upgrade', zh: '升级' },
   help: ['operations', 'upgrade'],
-  synonyms: ['upgrade', 'update', '升级', '更新'],
+  synonyms: ['upgrade', 'update', 'stage', '升级', '更新', '预分发'],
   showsStatus: true,
 } as const;

@@ -87,6 +87,9 @@ function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
           >
             {operationButtonLabel('upgrade', language)}
           </OperationButton>
+          <OperationButton variant="default" buildRequest={() => ({ operation: 'unstage-upgrade' })}>
+            {operationButtonLabel('unstage-upgrade', language)}
+          </OperationButton>
         </div>
       </div>
     </Panel>

@@ -145,7 +145,7 @@ export const statePaths: readonly OwnedPaths[] = [
     layout.state,
     tempFilePattern,
     ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
-    ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'repair', 'discarded', baseName(layout.baseline)],
+    ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'staged', 'repair', 'discarded', baseName(layout.baseline)],
     ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
   ],
   [layout.state, 'before', baseName(layout.clusterMarker)],

@@ -1,7 +1,29 @@
+import { commandLine } from '../../model/text/shell-quoting.ts';
+import type { Dialog, OperationSwitch } from '../dialog.ts';
 import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation } from '../operation.ts';
-import { upgradeRequest } from './request.ts';
+import { stageRequest, unstageRequest, type UpgradeRequest, upgradeRequest } from './request.ts';
 import * as steps from './steps.ts';
+
+const fields: NonNullable<Dialog<UpgradeRequest>['fields']> = [
+  losePodsField,
+  {
+    name: 'discardEdits',
+    label: { en: 'Discard these edits', zh: '放弃这些修改' },
+    overrides: ['upgrade.edited-manifests', 'drift.edit-overwritten'],
+  },
+  {
+    name: 'allowUnmanaged',
+    label: { en: 'Upgrade without these nodes', zh: '不含这些节点，继续升级' },
+    overrides: ['upgrade.unmanaged-nodes'],
+  },
+];
+
+const stageSwitch: OperationSwitch = {
+  label: { en: 'Stage only: send the images and binaries now, upgrade later', zh: '仅预分发：现在发送镜像和程序，稍后再升级' },
+  unchecked: 'upgrade',
+  checked: 'stage-upgrade',
+};
 
 export const upgradeOperation = clusterOperation(upgradeRequest, {
   planner: async () => (await import('./upgrade.ts')).upgrade,
@@ -23,19 +45,8 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
     zh: { name: '升级', running: '正在升级集群', success: '集群已升级', failed: '升级已停止' },
   },
   dialog: {
-    fields: [
-      losePodsField,
-      {
-        name: 'discardEdits',
-        label: { en: 'Discard these edits', zh: '放弃这些修改' },
-        overrides: ['upgrade.edited-manifests', 'drift.edit-overwritten'],
-      },
-      {
-        name: 'allowUnmanaged',
-        label: { en: 'Upgrade without these nodes', zh: '不含这些节点，继续升级' },
-        overrides: ['upgrade.unmanaged-nodes'],
-      },
-    ],
+    fields,
+    operationSwitch: stageSwitch,
     offersChangeRequest: true,
     en: {
       buttonLabel: 'Plan the upgrade…',
@@ -55,4 +66,71 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
     en: 'Done. From now on use this bundle. If you keep your own copy of the spec, set kubernetes.version in it.',
     zh: '已完成。此后请使用这个离线包。如果另存有配置文件，请修改其中的 kubernetes.version。',
   }),
+});
+
+export const stageUpgradeOperation = clusterOperation(stageRequest, {
+  planner: async () => (await import('./staging.ts')).stageUpgrade,
+  allowedIn: ['standing', 'degraded'],
+  readOnly: true,
+  resumable: 'until-used',
+  // for the upgrade's preflight; staging itself restarts nothing
+  restarts: 'kubelets',
+  usesDraftMerge: true,
+  titles: {
+    en: { name: 'Upgrade staging', running: 'Staging the upgrade', success: 'Upgrade staged', failed: 'Staging stopped' },
+    zh: { name: '升级预分发', running: '正在预分发升级文件', success: '升级文件已预分发', failed: '预分发已停止' },
+  },
+  display: {
+    result: {
+      note: {
+        en: 'The cluster still runs its present version. In the maintenance window, upgrade with the same bundle on the page Upgrade.',
+        zh: '集群仍在运行当前版本。请在维护窗口内，到“升级”页面用同一个离线包执行升级。',
+      },
+    },
+  },
+  dialog: {
+    fields,
+    operationSwitch: stageSwitch,
+    en: {
+      buttonLabel: 'Stage…',
+      title: () => 'Stage the upgrade',
+      description: () => 'Runs the preflight checks, and sends the images and binaries to the nodes. The cluster keeps running.',
+    },
+    zh: {
+      buttonLabel: '预分发…',
+      title: () => '预分发升级文件',
+      description: () => '执行升级预检，并将镜像和程序发送到各节点。期间集群照常运行。',
+    },
+  },
+  successMessage: ({ bundle }, { workspace }) => {
+    const command = commandLine(['barque', 'upgrade', '-w', workspace, '-b', bundle]);
+    return {
+      en: `Staged. In the maintenance window, run with the same options: ${command}`,
+      zh: `预分发完成。请在维护窗口内加上相同的选项执行：${command}`,
+    };
+  },
+});
+
+export const unstageUpgradeOperation = clusterOperation(unstageRequest, {
+  planner: async () => (await import('./staging.ts')).unstageUpgrade,
+  allowedIn: ['standing', 'degraded'],
+  readOnly: true,
+  resumable: 'until-used',
+  titles: {
+    en: { name: 'Unstaging', running: 'Removing the staged files', success: 'Staged files removed', failed: 'Unstaging stopped' },
+    zh: { name: '撤销预分发', running: '正在移除预分发的文件', success: '预分发的文件已移除', failed: '撤销预分发已停止' },
+  },
+  dialog: {
+    en: {
+      buttonLabel: 'Remove staged files…',
+      title: () => 'Remove the staged upgrade',
+      description: () =>
+        'Deletes the staged binaries and unpins the staged images, which the kubelet deletes when it needs the space.',
+    },
+    zh: {
+      buttonLabel: '移除预分发的文件…',
+      title: () => '撤销预分发',
+      description: () => '删除预分发的程序，并解除预分发镜像的固定；kubelet 在需要空间时会删除这些镜像。',
+    },
+  },
 });

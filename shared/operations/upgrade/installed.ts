@@ -7,6 +7,7 @@ import { manifestPath } from '../../model/host-layout.ts';
 import type { FoundCluster } from '../operation.ts';
 import { manifestCommandUnit } from '../planner/reconfigure/kubeadm-manifests.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
+import { parsePinnedImages } from './staged.ts';
 
 /** Exists on every node during an upgrade. Holds a master's previous manifests while that master is upgraded. */
 export const workDirectory = `${layout.state}/upgrade`;
@@ -26,6 +27,8 @@ export interface Installed {
   readonly digests: ReadonlyMap<string, string>;
   /** The content of the file with the flags that kubeadm gave its kubelet. */
   readonly kubeletFlags: string | undefined;
+  /** The names of its pinned images, staged ones included. */
+  readonly pinnedImages?: ReadonlySet<string> | undefined;
   readonly isUpgradeInProgress: boolean;
   /** The versions in a master's manifests, the oldest first; empty if they could not be read. */
   readonly controlPlane: readonly string[];
@@ -96,6 +99,7 @@ export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: 
     kubelet: extractVersion(kubeNode?.version ?? ''),
     digests: new Map([...checksums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
     kubeletFlags: flags.status === 0 ? flags.output : undefined,
+    pinnedImages: parsePinnedImages(node, answerTo),
     isUpgradeInProgress: work.status === 0,
     // grep finds no image in the manifests of simulated hosts that an earlier release saved
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : parseControlPlaneVersions(images.output),

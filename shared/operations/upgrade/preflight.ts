@@ -5,6 +5,7 @@ import { minorOf } from '../../catalog/upgrade-path.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
 import type { Site } from '../../cluster/site.ts';
 import { diffSpecs } from '../../cluster/spec-differences.ts';
+import type { ImagePart } from '../../model/bundle.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
@@ -145,16 +146,19 @@ export function checkUpgradeRequirements(site: Site, installed: readonly Install
 }
 
 /** The free space required in addition to the images, in bytes. */
-const headroomBytes = 2 ** 30;
+export const headroomBytes = 2 ** 30;
 
 /** An image is on the disk three times for a while: as it was sent, in containerd's store, and unpacked to about three times that size. */
-function checkDiskSpace({ spec, bundle }: Site, { node }: Installed): Problem[] {
-  const blobs = imagesForNode(node, spec, podImages(spec, bundle)).flatMap(
-    (name) => requireImage(bundle, archOf(node), name).blobs,
-  );
-  const needed =
-    headroomBytes +
-    5 * [...new Map(blobs.map(({ digest, size }) => [digest, size])).values()].reduce((sum, size) => sum + size, 0);
+export function imageDiskBytes(images: readonly ImagePart[]): number {
+  const sizes = new Map(images.flatMap(({ blobs }) => blobs).map(({ digest, size }) => [digest, size]));
+  return 5 * [...sizes.values()].reduce((sum, size) => sum + size, 0);
+}
+
+function checkDiskSpace({ spec, bundle }: Site, { node, pinnedImages }: Installed): Problem[] {
+  const missingImages = imagesForNode(node, spec, podImages(spec, bundle))
+    .map((name) => requireImage(bundle, archOf(node), name))
+    .filter(({ name }) => pinnedImages?.has(name) !== true);
+  const needed = headroomBytes + imageDiskBytes(missingImages);
   const path = node.storage.containerd;
   const free = findMount(path, node.facts.mounts)?.freeBytes;
   return free !== undefined && free < needed ? [problem('upgrade.no-room', { path, free, needed }, { host: node.name })] : [];

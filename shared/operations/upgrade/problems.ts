@@ -439,6 +439,36 @@ export const upgradeProblems = {
       remedies: ['请先扩容，或接受这次中断'],
     }),
   }),
+  'upgrade.window-blocked': kind<{ count: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Staging can proceed, but the upgrade itself would be refused now',
+      found: `blockers of a drain or the backup, listed next: ${p.count}`,
+      expected: 'no blockers in the maintenance window',
+      remedies: ['Resolve them before the maintenance window, and check with a dry run of the upgrade'],
+    }),
+    zh: (p) => ({
+      what: '可以预分发，但升级本身目前会被拒绝',
+      found: `有 ${p.count} 个阻碍排空或备份的问题，列在下方`,
+      expected: '维护窗口内没有阻碍',
+      remedies: ['请在维护窗口之前解决，并通过预览升级来确认'],
+    }),
+  }),
+  'upgrade.still-staged': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'An unreachable node keeps its staged images and binaries',
+      found: 'no SSH connection',
+      expected: 'a reachable node',
+      remedies: ['Remove the staged files again when the node is reachable'],
+    }),
+    zh: () => ({
+      what: '无法连接的节点会保留预分发的镜像和程序',
+      found: '没有 SSH 连接',
+      expected: '节点可以连接',
+      remedies: ['节点恢复连接后，请再次移除预分发的文件'],
+    }),
+  }),
   'bundle.delta': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
@@ -527,6 +557,8 @@ export const upgradeSamples: SamplesOf<typeof upgradeProblems> = {
   'upgrade.removed-apis': [{ apis: ['flowcontrol.apiserver.k8s.io/v1beta3 flowschemas (1.32)'], hours: 72 }],
   'upgrade.apis-unknown': [{}],
   'upgrade.single-replicas': [{ workloads: ['shop/database'] }],
+  'upgrade.window-blocked': [{ count: 2 }],
+  'upgrade.still-staged': [{}],
   'bundle.delta': [{ path: bundle }],
   'bundle.no-delta': [{ path: bundle }],
   'bundle.other-base': [{ path: bundle, parts: [part] }],

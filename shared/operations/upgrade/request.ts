@@ -19,3 +19,13 @@ export const upgradeRequest = z.object({
   skipBackup: z.boolean().optional(),
 });
 export type UpgradeRequest = z.infer<typeof upgradeRequest>;
+
+/**
+ * Stages an upgrade, whose options decide the preflight's findings. It is an operation of its own rather than a flag, so that no
+ * release can resume it as an upgrade.
+ */
+export const stageRequest = upgradeRequest.extend({ operation: z.literal('stage-upgrade') });
+export type StageRequest = z.infer<typeof stageRequest>;
+
+/** Removes a staged upgrade from the nodes. */
+export const unstageRequest = z.object({ operation: z.literal('unstage-upgrade') });

@@ -18,3 +18,5 @@ export const upgradeNode = kind(
 export const upgradeAddOns = kind('upgrade-system-pods', 'upgrade kube-proxy and CoreDNS', '升级 kube-proxy 和 CoreDNS', 3_000);
 export const rollBackDns = kind('roll-back-coredns', 'roll CoreDNS back', '回滚 CoreDNS', 3_000);
 export const finish = kind('finish-upgrade', 'delete the files of the upgrade', '清理升级文件', 300);
+export const stageFiles = kind('stage-files', 'stage the new images and binaries', '预分发新的镜像和程序', 35_000);
+export const unstageFiles = kind('unstage-files', 'remove the staged images and binaries', '移除预分发的镜像和程序', 500);

@@ -52,6 +52,7 @@ import {
 import type { UpgradeRequest } from './request.ts';
 import { requiredActionQueries, requiredActions } from './required-actions.ts';
 import { type UpgradeSettings, upgradeSettings } from './settings.ts';
+import { stagedQueries, stagingDirectory, useStagedBinaries } from './staged.ts';
 import * as kinds from './steps.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import { repositories } from '../../catalog/repositories.ts';
@@ -62,6 +63,7 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
   cordonsQuery(cluster.first),
   unreadyPodsQuery(cluster.first),
   ...installedQueries(cluster),
+  ...stagedQueries(cluster.nodes),
   ...preflightQueries(cluster),
   ...requiredActionQueries(cluster),
   ...addOnQueries(cluster),
@@ -75,8 +77,13 @@ const refuse = (refused: readonly Problem[]): Intent => ({
   recordOnSuccess: (record) => record,
 });
 
+export interface UpgradeIntent extends Intent {
+  /** The refusals that concern only the maintenance window. They do not stop staging. */
+  readonly windowBlockers?: readonly Problem[];
+}
+
 /** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
-export const upgrade: Planner<UpgradeRequest> = {
+export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
   // `silent` is an unresponsive cluster
@@ -144,15 +151,19 @@ export const upgrade: Planner<UpgradeRequest> = {
     const allowsUnmanaged = request.allowUnmanaged === true || isResumed;
     // already upgraded components keep their former settings until the next apply
     const needsApplyAfterwards = settings.isReconfigured && masters.some((master) => !isBehind(master, version));
+    const windowBlockers = [
+      // without an API server nothing can be listed; a drain still stops at pods without a controller
+      ...(cluster.state.kind === 'silent' ? [] : drainFindings.refused),
+      ...(backup?.refused ?? []),
+    ];
     return {
+      windowBlockers,
       refused: [
         ...requirements.flatMap(({ refused }) => refused),
         ...(allowsUnmanaged ? [] : unmanaged),
         ...unknownServices,
         ...(request.discardEdits ? [] : edited),
-        // without an API server nothing can be listed; a drain still stops at pods without a controller
-        ...(cluster.state.kind === 'silent' ? [] : drainFindings.refused),
-        ...(backup?.refused ?? []),
+        ...windowBlockers,
       ],
       warnings: [
         ...requirements.flatMap(({ warnings }) => warnings),
@@ -168,7 +179,7 @@ export const upgrade: Planner<UpgradeRequest> = {
         ...(path.kubernetes.length + path.etcd.length > 0 ? apiOutageWarnings(cluster) : []),
         ...(backup?.warnings ?? []),
       ],
-      steps: unready.ignoreInSteps(steps),
+      steps: useStagedBinaries(unready.ignoreInSteps(steps), answerTo),
       cleanup,
       monitoring,
       backup: backup ? 'none' : 'required',
@@ -309,6 +320,7 @@ const finalStage = ({ spec, bundle, nodes }: Site): Stage => ({
         supersedes: prunedRepositories,
       },
       ...removeBlobStores,
+      { kind: 'absent', path: stagingDirectory },
       { kind: 'absent', path: workDirectory },
     ],
   })),

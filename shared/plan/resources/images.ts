@@ -6,7 +6,7 @@ import { blobFile } from './script.ts';
 export interface ImagesResource {
   readonly kind: 'images';
   readonly images: readonly { readonly name: string; readonly digest: string; readonly blobs: readonly string[] }[];
-  /** Other images of these repositories are unpinned, so that the kubelet deletes them when it needs the space. */
+  /** Other images with these names, or of these repositories, are unpinned, so that the kubelet deletes them when it needs the space. */
   readonly supersedes?: readonly string[];
 }
 

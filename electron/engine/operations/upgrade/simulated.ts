@@ -10,6 +10,7 @@ export const upgradeCommands: readonly SimulatedCommand[] = [
     run: withApiServer(printMetrics),
   },
   { program: 'etcd', matches: (argv) => argv.includes('--version'), run: printEtcdVersion },
+  { program: 'ctr', matches: (argv) => argv.includes('images') && argv.includes('--quiet'), run: printPinnedImages },
 ];
 
 /** `kubectl get --raw /metrics`: an API server that has had no requests for deprecated APIs. */
@@ -20,5 +21,10 @@ function printMetrics({ machine, print }: Call): number {
 
 function printEtcdVersion({ machine, print }: Call): number {
   print(`etcd Version: ${etcdVersion(machine)}\n`);
+  return 0;
+}
+
+function printPinnedImages({ machine, print }: Call): number {
+  for (const [name, { pinned }] of machine.images) if (pinned) print(`${name}\n`);
   return 0;
 }
