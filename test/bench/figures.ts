@@ -17,3 +17,10 @@ export function table(rows: readonly (readonly string[])[]): string {
     cells.map((cell, i) => (i === 0 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0))).join('  ');
   return `${rows.map(line).join('\n')}\n`;
 }
+
+/** The ratio of two medians, with the goal for it. */
+export function formatRatio(runs: readonly number[], baseline: readonly number[], goal?: number): string {
+  const ratio = median(runs) / median(baseline);
+  if (Number.isNaN(ratio)) return 'not measured';
+  return goal === undefined ? ratio.toFixed(2) : `${ratio.toFixed(2)} (goal ${goal}: ${ratio <= goal ? 'met' : 'missed'})`;
+}

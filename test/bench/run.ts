@@ -12,12 +12,18 @@ import { noop } from './noop.ts';
 import { benchmarkPlanning } from './plan.ts';
 import { status, statusAtScale } from './status.ts';
 import { measureTable } from './table/measure.ts';
+import type { Tool } from './table/part.ts';
 import { upgrade } from './upgrade.ts';
 
 const usage = `npm run bench -- NAME [--runs N] [--keep]
   table [PART...]  regenerates docs/performance.md, or these parts of it; the page lists them (1 deployment each)
-  deploy      the same cluster by a plain script and by barque apply, in alternation on fresh nodes (3 runs each)
+  deploy      the same cluster by a plain script and by barque apply, in alternation on fresh nodes; recorded in docs/performance.md (3 runs each)
+                --release           also by release 0.3.0
+                --only TOOL[,TOOL]  only by these of barque, script and release
   upgrade     one minor version and three, by barque upgrade and by a script with kubeadm's procedure (1 run each)
+                --only TOOL         only by barque or by script
+                --minors 1|3        only this case
+                --stage             runs barque upgrade --stage first, and reports both times
   noop        a repeated apply on a deployed cluster, and observing 60 resources on each of four nodes (5 runs)
   status      barque status of six nodes, in alternation with the last release's (7 runs each)
   distribute  400 MB to eight nodes over a 200 Mbit/s link, and to one over a fast link, each against scp (3 runs each)
@@ -27,8 +33,31 @@ const usage = `npm run bench -- NAME [--runs N] [--keep]
   face        the UI: size, first paint, frames and memory with 500 nodes; fails on a missed goal; needs chromium and no lab (5 runs)
 `;
 
-const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> = {
-  deploy: (runs = 3) => ({ name: 'deploy', shows: 'straight-line against barque apply', minutes: 15 * runs, run: deploy(runs) }),
+const options = {
+  runs: { type: 'string' },
+  keep: { type: 'boolean' },
+  release: { type: 'boolean' },
+  only: { type: 'string' },
+  minors: { type: 'string' },
+  stage: { type: 'boolean' },
+} as const;
+type Flags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
+
+/** @throws {TypeError} for a tool that the benchmark does not have */
+function selectTools(available: readonly Tool[], { only, release = false }: Flags): Tool[] {
+  const names = [...(only?.split(',') ?? ['script', 'barque']), ...(release ? ['release'] : [])];
+  const unknown = names.find((name) => !available.some((tool) => tool === name));
+  if (unknown !== undefined) throw new TypeError(`no tool '${unknown}'; there are ${available.join(', ')}`);
+  return available.filter((tool) => names.includes(tool));
+}
+
+const benches: Readonly<Record<string, (runs: number | undefined, flags: Flags) => Scenario>> = {
+  deploy: (runs = 3, flags) => ({
+    name: 'deploy',
+    shows: 'straight-line against barque apply',
+    minutes: 20 * runs,
+    run: deploy(runs, selectTools(['barque', 'script', 'release'], flags)),
+  }),
   noop: (runs = 5) => ({ name: 'noop', shows: 'an apply without changes', minutes: 20, run: noop(runs) }),
   status: (runs = 7) => ({ name: 'status', shows: 'the health check', minutes: 20, run: status(runs) }),
   distribute: (runs = 3) => ({
@@ -37,14 +66,24 @@ const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> 
     minutes: 10 + 5 * runs,
     run: distribute(runs),
   }),
-  upgrade: () => ({ name: 'upgrade', shows: "barque upgrade against kubeadm's procedure", minutes: 120, run: upgrade }),
+  upgrade: (runs = 1, flags) => ({
+    name: 'upgrade',
+    shows: "barque upgrade against kubeadm's procedure",
+    minutes: 120 * runs,
+    run: upgrade({
+      runs,
+      tools: selectTools(['barque', 'script'], flags),
+      minors: flags.minors === undefined ? undefined : Number(flags.minors),
+      isStaged: flags.stage ?? false,
+    }),
+  }),
 };
 
 async function main(args: readonly string[]): Promise<number> {
-  const options = { runs: { type: 'string' }, keep: { type: 'boolean' } } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const [name = '', ...more] = positionals;
-  const { runs, keep = false } = values;
+  const { runs, minors, keep = false } = values;
+  if (minors !== undefined && !/^[13]$/.test(minors)) throw new TypeError(`--minors: '${minors}' is neither 1 nor 3`);
   if (runs !== undefined && !/^[1-9]\d?$/.test(runs)) throw new TypeError(`--runs: '${runs}' is not a number from 1 to 99`);
   if (name === 'hostile') {
     const env = { ...process.env, BARQUE_CASES: String(hostileCases.numRuns * Number(runs ?? 10)) };
@@ -62,13 +101,14 @@ async function main(args: readonly string[]): Promise<number> {
   if (name === 'face') return (await benchmarkUi(runs === undefined ? undefined : Number(runs))) ? 0 : 1;
   const bench = Object.hasOwn(benches, name) && more.length === 0 ? benches[name] : undefined;
   if (!bench) throw new TypeError(name ? `no bench '${positionals.join(' ')}'` : 'name a benchmark');
+  const scenario = bench(runs === undefined ? undefined : Number(runs), values);
   const signal = terminationSignal();
   const missing = await listMissingPrerequisites(signal);
   for (const prerequisite of missing) say(`cannot run: this machine has no ${prerequisite}`);
   if (missing.length > 0) return 1;
   const lab = labFromEnvironment();
   if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
-  const { passed } = await runAndCleanUp(bench(runs === undefined ? undefined : Number(runs)), { keep, signal });
+  const { passed } = await runAndCleanUp(scenario, { keep, signal });
   return passed ? 0 : 1;
 }
 

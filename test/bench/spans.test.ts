@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunEvent } from '../../shared/operations/run/event.ts';
-import { findCriticalPath, type Span, buildSpans } from './spans.ts';
+import { findLongestChain, type Span, buildSpans } from './spans.ts';
 
 const span = (what: string, from: number, to: number): Span => ({ what, from, to });
 
@@ -15,16 +15,16 @@ describe('the time spans of a run', () => {
   });
 });
 
-describe('the critical path', () => {
+describe('the longest chain of steps', () => {
   it('follows the step that ended last before each one started', () => {
     const first = span('prepare/m1', 0, 2);
     const slow = span('images/m1', 2, 9);
     const quick = span('certificates/m1', 2, 3);
     const end = span('proof/m1', 9, 10);
-    expect(findCriticalPath([first, quick, slow, end], 'proof/')).toEqual([first, slow, end]);
+    expect(findLongestChain([first, quick, slow, end], 'proof/')).toEqual([first, slow, end]);
   });
 
   it('is empty if the given last step did not run', () => {
-    expect(findCriticalPath([span('prepare/m1', 0, 2)], 'proof/')).toEqual([]);
+    expect(findLongestChain([span('prepare/m1', 0, 2)], 'proof/')).toEqual([]);
   });
 });

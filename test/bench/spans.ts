@@ -23,8 +23,8 @@ export function buildSpans(events: readonly RunEvent[], from: number): Span[] {
 /** By how many seconds a step may overlap its predecessor. */
 const overlapSeconds = 0.05;
 
-/** The critical path to the first span whose name begins with `last`. A span's predecessor is the last one to end before it starts. */
-export function findCriticalPath(spans: readonly Span[], last: string): Span[] {
+/** The chain of steps to the first span whose name begins with `last`. A span's predecessor is the last one to end before it starts. */
+export function findLongestChain(spans: readonly Span[], last: string): Span[] {
   const chain: Span[] = [];
   let at = spans.find((span) => span.what.startsWith(last));
   while (at !== undefined) {

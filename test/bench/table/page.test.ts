@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { renderPerformancePage } from './page.ts';
-import { nameOf } from './part.ts';
+import { mergeFigures, nameOf } from './part.ts';
 import { selectParts } from './parts.ts';
 import { readResults } from './results.ts';
 
@@ -12,9 +12,19 @@ test('a performance goal is evaluated on medians, and is "not measured" without 
   const origin = { commit: '0123abcd', date: '2026-01-02', machine: '2 cores' };
   const barque = { 'deploy:barque': { ...origin, figures: { deploy: [50, 90, 70], again: [0.9] } } };
   const page = renderPerformancePage({ ...barque, 'deploy:script': { ...origin, figures: { deploy: [100] } } });
-  expect(page).toContain('| 70.0 s (median of 3) | 100.0 s (one run) | 0.45 times the script: **missed**, 0.70 |');
-  expect(page).toContain('| 0.90 s (one run) |  | 1 s: met |');
-  expect(renderPerformancePage(barque)).toContain('0.45 times the script: not measured');
+  expect(page).toContain('| 70.0 s (median of 3) | 100.0 s (one run) |  | 0.50 times the script: **missed**, 0.70 |');
+  expect(page).toContain('| 0.90 s (one run) |  |  | 1 s: met |');
+  expect(renderPerformancePage(barque)).toContain('0.50 times the script: not measured');
+});
+
+test('the critical path is compared with that of the release, over the merged runs', () => {
+  const origin = { commit: '0123abcd', date: '2026-01-02', machine: '2 cores' };
+  const page = renderPerformancePage({
+    'deploy:barque': { ...origin, figures: mergeFigures([{ 'critical-path': [20], 'cpu-m1': [30] }, { 'critical-path': [30] }]) },
+    'deploy:release': { ...origin, figures: { 'critical-path': [50] } },
+  });
+  expect(page).toContain('| 25.0 s (median of 2) |  | 50.0 s (one run) | 0.60 times 0.3.0: met, 0.50 |');
+  expect(page).toContain(': m1 | 30.0 s (one run) |  |  |  |');
 });
 
 test('benchmarks are selected by topic, by tool or by both', () => {

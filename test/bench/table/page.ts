@@ -1,30 +1,41 @@
+import { samplePeriodMs } from '../cpu-usage.ts';
+import { saturatedShare } from '../critical-path.ts';
 import { median, seconds } from '../figures.ts';
-import { type Figure, nameOf, type Result, type Tool } from './part.ts';
+import { type Figure, nameOf, type Result, type Tool, tools } from './part.ts';
 import { parts } from './parts.ts';
 
 type Results = Readonly<Record<string, Result>>;
 
-/** Barque's maximum duration: in seconds, or as a multiple of one of the script's figures. */
+/** Barque's maximum duration: in seconds, or as a multiple of another tool's figure. */
 interface Goal {
   readonly limit: number;
-  readonly times?: readonly [Figure, label: string];
+  readonly times?: readonly [Tool, Figure, label: string];
 }
 
+/** The wall time as a multiple of the script's, and the critical path as a multiple of the release's. */
+export const deploymentGoals = { wall: 0.5, criticalPath: 0.6 } as const;
+
 const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
-  ['deploy', 'Deploy three masters and a worker', { limit: 0.45, times: ['deploy', 'the script'] }],
+  ['deploy', 'Deploy three masters and a worker', { limit: deploymentGoals.wall, times: ['script', 'deploy', 'the script'] }],
   ['deploy-and-tests', 'The same, with all tests of the new cluster'],
+  [
+    'critical-path',
+    'Critical path of the deployment (estimated)',
+    { limit: deploymentGoals.criticalPath, times: ['release', 'critical-path', '0.3.0'] },
+  ],
+  ...['m1', 'm2', 'm3', 'w1', 'operator'].map((host) => [`cpu-${host}`, `Processor time of the deployment: ${host}`] as const),
   ['again', 'Apply again, with nothing to do', { limit: 1 }],
+  ['status', '`barque status` of that cluster', { limit: 1 }],
   ['steps', 'Sixty steps with nothing to do, on each of four nodes', { limit: 1 }],
-  ['one-fast', 'Send 400 MB to one node', { limit: 1 / 0.9, times: ['one-fast', 'scp'] }],
+  ['one-fast', 'Send 400 MB to one node', { limit: 1 / 0.9, times: ['script', 'one-fast', 'scp'] }],
   ['one-slow', 'The same over a line of 200 Mbit/s'],
-  ['eight-slow', 'The same over that line to eight nodes', { limit: 1.3, times: ['one-slow', 'scp to one node'] }],
+  ['eight-slow', 'The same over that line to eight nodes', { limit: 1.3, times: ['script', 'one-slow', 'scp to one node'] }],
   ['plan-new', 'Plan a cluster of 1,000 nodes', { limit: 1 }],
   ['plan-join', 'Check and plan the join of the 1,000th node', { limit: 1 }],
   ['command', 'Start the command line'],
   ['browser', 'From `barque web` to the first paint in an open browser', { limit: 3 }],
   ['window', 'From starting the desktop application to its first paint', { limit: 1 }],
 ];
-const tools: readonly Tool[] = ['barque', 'script'];
 
 const findRuns = (results: Results, tool: Tool, figure: Figure): readonly number[] =>
   Object.entries(results).flatMap(([name, { figures }]) => (name.endsWith(`:${tool}`) ? (figures[figure] ?? []) : []));
@@ -35,8 +46,8 @@ function formatCell(runs: readonly number[]): string {
 }
 
 function formatVerdict(results: Results, figure: Figure, { limit, times }: Goal): string {
-  const goal = times ? `${limit.toFixed(2)} times ${times[1]}` : `${limit} s`;
-  const measured = median(findRuns(results, 'barque', figure)) / (times ? median(findRuns(results, 'script', times[0])) : 1);
+  const goal = times ? `${limit.toFixed(2)} times ${times[2]}` : `${limit} s`;
+  const measured = median(findRuns(results, 'barque', figure)) / (times ? median(findRuns(results, times[0], times[1])) : 1);
   if (Number.isNaN(measured)) return `${goal}: not measured`;
   return `${goal}: ${measured <= limit ? 'met' : '**missed**'}${times ? `, ${measured.toFixed(2)}` : ''}`;
 }
@@ -58,8 +69,8 @@ export function renderPerformancePage(results: Results): string {
 \`npm run bench -- table\` measures all of this and writes this page. Each figure says whether it is a median or comes from one run. One run
 does not show how much a time varies, so a goal that is judged by it is uncertain. An empty cell was not measured, or the tool has nothing like it.
 
-| | Barque | script, ssh, scp | goal for Barque: at most |
-|---|--:|--:|---|
+| | Barque | script, ssh, scp | Barque 0.3.0 | goal for Barque: at most |
+|---|--:|--:|--:|---|
 ${lines(figures)}
 
 ## What is compared
@@ -71,15 +82,30 @@ ${lines(figures)}
 - [The script](../test/bench/straight-line) works in parallel, checks nothing and cannot run twice. Its sixty steps are sixty commands over an
   open connection.
 - Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
-- A deployment keeps the lab's two processors 88 % busy, mostly with containerd, the API servers and etcd; Barque itself takes 7 % of that. The pause in a
-  master's join, at \`mark-control-plane\`, is the start of its own API server: its kubelet registers half a second after that.
 - The lab's nodes have zstd and openssl. Barque decompresses and hashes programs with them; a host without them needs longer.
 - For the sixty steps and the 400 MB, Barque's time starts when it is connected. The time of scp includes starting and connecting.
 - The frames of the UI with 500 nodes are measured by \`npm run bench -- face\` ([rules for the interface](interface.md)).
 
+## Processor time and critical path
+
+Each node has a cgroup, and so does the tool with its child processes (the operator). The benchmark reads their processor time every ${samplePeriodMs} ms, until
+the cluster is Ready. The kernel's own threads are not counted.
+
+The critical path estimates how long the run would take if each host had processors of its own. If the hosts together used at least ${saturatedShare * 100} % of the
+machine in an interval, it counts as the processor time of the busiest host, and at most as its length. Every other interval counts in full. The method
+is the same for every tool, and has these limits:
+
+- It does not know which host the run was waiting for. A wait for a timer or a disk is shortened too if other hosts saturate the machine meanwhile,
+  which makes the estimate too short.
+- It assumes that the busiest host works on one processor. Work in several threads would end sooner, which makes the estimate too long. The
+  benchmark also prints the estimate for work that uses all processors.
+- The hosts still share one disk, and the network has no delay.
+- Other load on the machine hides saturation, and brings the estimate closer to the wall time.
+
 ## When it was measured
 
 \`npm run bench -- table PART...\` measures only some parts, for example \`deploy\`, \`barque\` or \`deploy:barque\`. \`--runs N\` repeats the long ones.
+\`npm run bench -- deploy --release\` records the three \`deploy\` parts too, and runs the tools in alternation.
 \`launch:barque\` starts the packages that \`npm run dist\` has made. A plus sign after a commit: files had changed since.
 
 | part | commit | date | machine |

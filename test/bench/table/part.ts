@@ -2,12 +2,17 @@ import { z } from 'zod';
 import { down, type LabNode, up } from '../../lab/lab.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
 
-export type Tool = 'barque' | 'script';
+/** `release` is Barque 0.3.0. */
+export const tools = ['barque', 'script', 'release'] as const;
+export type Tool = (typeof tools)[number];
 
 export type Figure =
   | 'deploy'
   | 'deploy-and-tests'
+  | 'critical-path'
+  | `cpu-${string}`
   | 'again'
+  | 'status'
   | 'one-fast'
   | 'one-slow'
   | 'eight-slow'
@@ -20,6 +25,14 @@ export type Figure =
 
 /** The seconds of every run. */
 export type Figures = Partial<Record<Figure, readonly number[]>>;
+
+/** Joins the runs of each figure. */
+export function mergeFigures(all: readonly Figures[]): Figures {
+  const merged: Record<string, readonly number[]> = {};
+  for (const [figure, runs = []] of all.flatMap((figures) => Object.entries(figures)))
+    merged[figure] = [...(merged[figure] ?? []), ...runs];
+  return merged;
+}
 
 /** A benchmark: a group of figures that are measured and recorded together. */
 export interface Part {

@@ -52,6 +52,8 @@ export interface BarqueOptions {
   readonly preload?: string;
   /** Runs it at a high CPU priority, for measurements. */
   readonly isHighPriority?: true;
+  /** A command that executes barque in its own process. */
+  readonly launcher?: readonly string[];
   /** Another build of barque. */
   readonly program?: string;
   readonly signal?: AbortSignal;
@@ -76,6 +78,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   const { onEvent, onText, preload, program: file = program, signal } = options;
   const preloads = preload === undefined ? [] : ['--import', preload];
   const [command, ...argv] = argvInLab(lab, [
+    ...(options.launcher ?? []),
     ...(options.isHighPriority ? ['nice', '-n', '-15'] : []),
     process.execPath,
     ...preloads,
