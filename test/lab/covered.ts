@@ -35,6 +35,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   drill: [...endpoint, ...shared('operations/drill'), ...engine('operations/drill', 'cluster/availability')],
   smoke: [...deployment, ...shared('catalog'), ...engine('bundle/fetch')],
   stacked: deployment,
+  'deploy-equals-release': deployment,
   version: [...shared('catalog', 'templates')],
   readme: [...deployment, ...units, ...shared('catalog')],
   selinux: [...shared('operations/planner/prepare.ts'), ...units],
@@ -49,6 +50,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'company-ca': engine('secrets/pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
   secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/handover.ts'),
   killed: commands,
+  'resume-release': [...commands, ...clusterState, ...shared('operations/planner/control-plane.ts')],
   'join-interrupted': [...commands, ...shared('operations/planner/control-plane.ts')],
   distribute: [
     ...shared('bundle/distribution'),

@@ -12,6 +12,7 @@ import { clusterStates } from './cluster-states.ts';
 import { companyCa } from './company-ca.ts';
 import { conformanceUpgraded } from './conformance/conformance.ts';
 import { dataGuards } from './data-guards.ts';
+import { deployEqualsRelease } from './deploy-equals-release.ts';
 import { distribute } from './distribute.ts';
 import { drillDefects, drillKilled, drills } from './drill/drill.ts';
 import { endpoints } from './endpoints/endpoints.ts';
@@ -47,6 +48,7 @@ import { removeWorker } from './remove-worker.ts';
 import { renew, renewStacked } from './renew.ts';
 import { reset } from './reset.ts';
 import { restore, restoreStacked } from './restore.ts';
+import { resumeRelease } from './resume-release.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
 import { secrets } from './secrets.ts';
 import type { SharingScenario } from './shared-cluster.ts';
@@ -64,10 +66,10 @@ const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => di
 /** The areas of behaviour. An inner list has variants of one behaviour. */
 const listed: Areas<SharingScenario> = {
   deployment: each(smoke),
-  'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests)],
+  'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests, deployEqualsRelease)],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite),
   'bundles and applications': each(bundle, registry, applications, addOns),
-  'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails),
+  'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),
   UI: each(wizard),
   certificates: [[renew, renewStacked], [autoRenewal, autoRenewalStacked], ...each(companyCa, tenYears)],
   'backup and restore': [

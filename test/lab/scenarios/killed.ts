@@ -109,7 +109,7 @@ type Identity = Readonly<Record<string, string>>;
 const formatIdentity = (identity: Identity = {}): string =>
   Object.keys(identity).length === 0 ? 'nothing existed yet' : `existed: ${Object.keys(identity).join(', ')}`;
 
-async function readIdentity({ lab }: Stage, { nodes, topology }: Cluster): Promise<Identity> {
+export async function readIdentity({ lab }: Stage, { nodes, topology }: Cluster): Promise<Identity> {
   const masters = nodes.filter((node) => node.role === 'master').map((node) => node.name);
   const etcd = `${etcdctl(topology, 'endpoint', 'status', '-w', 'json')} 2>/dev/null | grep -o '"cluster_id":[0-9]*'`;
   const kubectl = '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=5s';

@@ -19,13 +19,21 @@ const compared = {
   programs: 'sha256sum /opt/barque/bin/* /opt/cni/bin/*',
 };
 
-async function readConfiguration({ lab }: Stage, { nodes }: Cluster, kubectl: Kubectl): Promise<Map<string, Footprint>> {
+/** @param onFailure gives the text for a command that fails; without it the failure is thrown */
+export async function readConfiguration(
+  { lab }: Stage,
+  { nodes }: Cluster,
+  kubectl: Kubectl,
+  onFailure?: (error: unknown) => string,
+): Promise<Map<string, Footprint>> {
   const lines = (text: string): string[] => text.trim().split('\n');
   const readNode = async (name: string): Promise<[string, Footprint]> => [
     name,
     new Map(
       await Promise.all(
-        Object.entries(compared).map(async ([part, command]) => [part, lines(await onNode(lab, name, command))] as const),
+        Object.entries(compared).map(
+          async ([part, command]) => [part, lines(await onNode(lab, name, command).catch(onFailure))] as const,
+        ),
       ),
     ),
   ];

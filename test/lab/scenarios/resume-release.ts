@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { describeExit } from './barque.ts';
+import { checkReapplyIsNoOp, expectSuccess, fromParts, prepareLab } from './deploy.ts';
+import { readIdentity } from './killed.ts';
+import { buildRelease, findMissingCommit, releases } from './releases.ts';
+import type { Scenario } from './stage.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
+
+const commit = releases.third;
+const lacks = () => findMissingCommit(commit);
+
+/** @param stepPrefix the release is killed at kubeadm's first output in such a step */
+const killedIn = (part: string, when: string, stepPrefix: string): Scenario => ({
+  name: `resume-release/${part}`,
+  shows: `killed ${when}`,
+  minutes: 15,
+  expectedSeconds: 160,
+  lacks,
+  run: async (stage) => {
+    const { step } = stage;
+    const program = await buildRelease(stage, commit);
+    const cluster = await prepareLab(stage, { as: 'root' });
+    const { operator } = cluster;
+    await step(`the apply of ${commit} is killed ${when}`, async () => {
+      const onEvent = (event: RunEvent) => {
+        if (event.type === 'step-output' && event.step.startsWith(stepPrefix)) barque.kill();
+      };
+      const barque = operator.start('apply', { program, onEvent });
+      const ended = await barque.ended;
+      assert.equal(ended.status, null, `it was to be killed: ${describeExit(ended)}`);
+    });
+    const before = await readIdentity(stage, cluster);
+    await step('this checkout resumes it', () => expectSuccess(operator.startInWorkspace('resume').ended));
+    await step("the CA's hash, etcd's cluster ID and kube-system's UID are the same as at the kill", async () => {
+      const now = await readIdentity(stage, cluster);
+      assert.ok(Object.keys(before).length > 0, 'nothing existed at the kill');
+      for (const [what, value] of Object.entries(before)) assert.equal(now[what], value, `${what} has changed`);
+    });
+    await verifyClusterExternally(stage, cluster);
+    await checkReapplyIsNoOp(stage, operator);
+  },
+});
+
+export const resumeRelease: Scenario = {
+  name: 'resume-release',
+  shows: `a deployment by ${commit} is killed during the masters' joins, or during kubeadm init: this version resumes it`,
+  minutes: 30,
+  lacks,
+  ...fromParts([
+    killedIn('join', 'while the other masters join', 'join/m'),
+    killedIn('init', 'while kubeadm init runs', 'init/'),
+  ]),
+};
