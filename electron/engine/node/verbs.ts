@@ -238,9 +238,12 @@ export const modprobe = (name: string): NodeRequest<void> => request('modprobe',
 export const swapoff = (): NodeRequest<void> => request('swapoff', [], ignoreOutput, { seconds: SLOW_SECONDS });
 export const hostname = (name: string): NodeRequest<void> => request('hostname', [name], ignoreOutput);
 
-/** Enables a unit. With `start` it is also (re)started and the stamp saved, without waiting until it is active or has failed. */
+/**
+ * Enables a unit. With `start` it is also (re)started and the stamp saved, without waiting until it is active or has failed. So
+ * the request is not `long`, and does not queue behind uploads.
+ */
 export const service = (unit: string, action: 'start' | 'enable', stamp: string): NodeRequest<void> =>
-  request('service', [unitName.parse(unit), action, stamp], ignoreOutput, { seconds: SLOW_SECONDS, long: true });
+  request('service', [unitName.parse(unit), action, stamp], ignoreOutput, { seconds: SLOW_SECONDS });
 
 /** Stops a unit; it will start again with the host. */
 export const stopService = (unit: string): NodeRequest<void> =>

@@ -142,11 +142,15 @@ describe('a service that depends on peers on other hosts', () => {
     expect(starts).toEqual([]);
   });
 
-  it('is still awaited if its probe succeeds and then fails again', async () => {
-    const answers = [1, 1, 0, 1, 0, 0];
-    node.run = ([binary]) => ({ status: binary === 'ask' ? (answers.shift() ?? 0) : 0 });
-    expect(await reconcile([service({ restart: false, timeoutSeconds: 60 })], context)).toBe('changed');
-    expect(answers).toEqual([]);
+  it('is probed until it succeeds once, and its peers are not probed during a short wait', async () => {
+    const statuses = [1, 1, 0];
+    const probed: string[] = [];
+    node.run = ([, name = '']) => {
+      probed.push(name);
+      return { status: statuses.shift() ?? 1 };
+    };
+    expect(await reconcile([service({ restart: false, others, timeoutSeconds: 60 })], context)).toBe('changed');
+    expect(probed).toEqual(['x', 'x', 'x']);
     expect(starts).toEqual([unit]);
   });
 

@@ -37,7 +37,11 @@ async function collectEvidence(unit: string, probeOutput: string, { node, signal
 const START_SECONDS = 300;
 /** How long a running unit may fail its probe before it is restarted. */
 const SETTLE_SECONDS = 10;
-const PAUSE_MS = 500;
+/** The pause between polls doubles, because most units are ready within a fraction of a second. */
+const FIRST_PAUSE_MS = 100;
+const MAX_PAUSE_MS = 500;
+/** Peers are probed only to explain a long wait, and each probe starts a kubectl. */
+const PEER_INTERVAL_MS = 2000;
 /** The timeout for probing a peer on another host. */
 const PEER_TIMEOUT_SECONDS = 5;
 
@@ -90,27 +94,23 @@ async function waitUntilServing(
   const seconds = serves?.timeoutSeconds ?? START_SECONDS;
   const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
   let current = await observeBatch([serviceProbes(resource)], contents, context, [first]);
-  let state = classifyService(resource, current);
-  if (state === 'ready') return { state, current, unresponsive: [] };
+  let peersProbedAt = performance.now();
   let lastReported = '';
-  for (;;) {
-    if (state === 'ready') {
-      // observe it with its files again; on a busy host the probe may fail once more
-      current = await observeBatch([serviceProbes(resource)], contents, context);
-      state = classifyService(resource, current);
-    }
+  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
+    const state = classifyService(resource, current);
     if (state === 'ready' || state === 'needs-start') return { state, current, unresponsive: [] };
-    const unresponsive = await findUnresponsivePeers(resource, context);
-    deadline.recordState([state, ...unresponsive].join());
-    if (deadline.passed || (mayRestart && state === 'not-ready' && settling.passed)) return { state, current, unresponsive };
-    const what = unresponsive.length > 0 ? unresponsive : [unmet(state === 'starting' ? 'starting' : 'no-answer', unit)];
-    if (waitingFor(what) !== lastReported) emit({ type: 'step-waiting', what: waitingFor(what) });
-    lastReported = waitingFor(what);
-    await sleep(node.speed.pauseMs(PAUSE_MS), undefined, { signal });
-    // without its files, which are large and have been observed already
-    const unwatched = { ...resource, watch: [] };
-    current = await observeBatch([serviceProbes(unwatched)], contents, context);
-    state = classifyService(unwatched, current);
+    const isOverdue = () => deadline.passed || (mayRestart && state === 'not-ready' && settling.passed);
+    if (serves?.others === undefined || isOverdue() || performance.now() - peersProbedAt >= PEER_INTERVAL_MS) {
+      const unresponsive = await findUnresponsivePeers(resource, context);
+      peersProbedAt = performance.now();
+      deadline.recordState([state, ...unresponsive].join());
+      if (isOverdue()) return { state, current, unresponsive };
+      const what = unresponsive.length > 0 ? unresponsive : [unmet(state === 'starting' ? 'starting' : 'no-answer', unit)];
+      if (waitingFor(what) !== lastReported) emit({ type: 'step-waiting', what: waitingFor(what) });
+      lastReported = waitingFor(what);
+    }
+    await sleep(node.speed.pauseMs(pauseMs), undefined, { signal });
+    current = await observeBatch([serviceProbes(resource)], contents, context);
   }
 }
 
