@@ -56,4 +56,13 @@ describe('images', () => {
     expect(node.images.get('r/b:1')?.pinned).toBe(true);
     expect(await states([resource])).toEqual(['satisfied']);
   });
+
+  it('that were relayed to the host pass a shared layer to containerd only once', async () => {
+    const images = [image('r/a:1', ['base', 'a']), image('r/b:1', ['base', 'b'])];
+    simulateImport(images);
+    const supply = { waitForBlobs: () => Promise.resolve({ from: 'store' } as const) };
+    expect(await reconcile([{ kind: 'images', images }], { ...context, supply })).toBe('changed');
+    const entry = `blobs/${sha256('base').replace(':', '/')}`;
+    expect(node.imported.map((archive) => archive.includes(entry))).toEqual([true, false]);
+  });
 });

@@ -1,6 +1,6 @@
 import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { queryContentStore, queryImages as listImages, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
+import { queryContentStore, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
@@ -52,10 +52,16 @@ export const images: SlowKind<ImagesResource> = {
  * store; the others are sent from the operator's machine in one archive.
  * @throws {ProblemError} `node.verb-failed` if containerd refuses an image
  */
-async function reconcile(resource: ImagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
+async function reconcile(
+  resource: ImagesResource,
+  context: ResourceContext,
+  { current, progress }: ReconcileState,
+): Promise<undefined> {
   const { node, blobs, signal } = context;
   const socket = node.layout.containerdSocket;
-  const [present, existingBlobs] = await node.request([listImages(socket), queryContentStore(socket)], signal);
+  const present = current.observed.images.get(socket) ?? [];
+  const [contentStore] = await node.request([queryContentStore(socket)], signal);
+  const existingBlobs = new Set(contentStore);
   const missing = resource.images.filter((image) => ['missing', 'other'].includes(imageStatus(image, present)));
   const unpinned = resource.images.filter((image) => imageStatus(image, present) === 'unpinned').map((image) => image.name);
 
@@ -68,6 +74,8 @@ async function reconcile(resource: ImagesResource, context: ResourceContext, { p
   const importStored = async (image: Image): Promise<boolean> => {
     try {
       await node.request([importImages(socket, await storedArchive([image], blobs, existingBlobs))], signal);
+      // later images share layers with this one
+      for (const digest of blobsOf(image)) existingBlobs.add(digest);
       return true;
     } catch (error) {
       if (!isRejection(error)) throw error;
