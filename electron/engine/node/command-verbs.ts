@@ -47,7 +47,7 @@ export const startCommand = (unit: string, cluster: string, argv: readonly strin
 };
 
 /** The largest chunk of new output that the helper sends at once. */
-const MAX_OUTPUT_BYTES = 64 * 1024;
+export const MAX_OUTPUT_BYTES = 64 * 1024;
 
 /** The state of a command and its output from `offset` on (at most 64 KiB); waits up to `seconds` for its end. */
 export const waitForCommand = (unit: string, offset: number, seconds: number): NodeRequest<CommandState> => ({

@@ -1,7 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ResumeCommand, CommandResource } from '../../../shared/plan/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { queryCommand, startCommand, stopCommand, waitForCommand, type CommandState } from '../node/command-verbs.ts';
+import {
+  MAX_OUTPUT_BYTES,
+  queryCommand,
+  startCommand,
+  stopCommand,
+  waitForCommand,
+  type CommandState,
+} from '../node/command-verbs.ts';
 import { Deadline } from '../node/deadline.ts';
 import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
@@ -217,7 +224,7 @@ async function waitForExit(resource: CommandResource, context: ResourceContext):
     deadline.recordState(String(offset));
     const isTimedOut = deadline.passed;
     if (poll.state !== 'running') {
-      if (poll.output.length > 0 && !isTimedOut) continue; // there may be more of it
+      if (poll.output.length === MAX_OUTPUT_BYTES && !isTimedOut) continue; // there may be more of it
       lines.end();
       if (poll.state === 'lost') throw await failure(problem('command.lost', { command }));
       if (poll.status !== 0) throw await failure(problem('command.failed', { command, status: poll.status }));

@@ -1,14 +1,17 @@
 # Files.
 
+# PATH: creates the parents of one of Barque's own files. The test saves a process.
+own_parent() { [ -d "${1%/*}" ] || mkdir -p "${1%/*}"; }
+
 # PATH: before Barque's first change, backs up the file with its mode in a directory that only root can read, or records that it did not
 # exist.
 keep() {
   kept=$state/before/kept$1 none=$state/before/none$1
   if [ -e "$kept" ] || [ -L "$kept" ] || [ -e "$none" ]; then return 0; fi
   if [ -e "$1" ] || [ -L "$1" ]; then
-    mkdir -p "${kept%/*}" && cp -pP "$1" "$kept.new" && mv -f "$kept.new" "$kept"
+    own_parent "$kept" && cp -pP "$1" "$kept.new" && mv -f "$kept.new" "$kept"
   else
-    mkdir -p "${none%/*}" && true >"$none"
+    own_parent "$none" && true >"$none"
   fi
 }
 
@@ -16,7 +19,7 @@ keep() {
 # manages only a part of the file.
 own() {
   put=$state/before/own$1
-  if [ -n "$2" ]; then mkdir -p "${put%/*}" && printf '%s\n' "$2" >"$put"; else rm -f "$put"; fi
+  if [ -n "$2" ]; then own_parent "$put" && printf '%s\n' "$2" >"$put"; else rm -f "$put"; fi
 }
 
 # PATH: prints the current digest or link target, in the format of `own`.
@@ -39,7 +42,10 @@ directory() {
   while [ -n "$missing" ] && [ ! -e "$missing" ]; do
     case $missing in
       "$state" | "$state"/* | "$run" | "$run"/*) ;;
-      *) (umask 022 && mkdir -p "$state") && mkdir -p "$state/before" && printf '%s\n' "$missing" >>"$state/before/made" ;;
+      *)
+        { [ -d "$state/before" ] || { (umask 022 && mkdir -p "$state") && mkdir -p "$state/before"; }; } &&
+          printf '%s\n' "$missing" >>"$state/before/made"
+        ;;
     esac
     missing=${missing%/*}
   done
@@ -131,13 +137,14 @@ verb_install() {
   new=${1%/*}/.barque.$$
   locate "$2"
   parent "$1" && chmod "$4" "$blob" && { ln "$blob" "$new" 2>/dev/null || cp -p "$blob" "$new"; } &&
-    { [ "$3" != keep ] || { keep "$1" && own "$1" "$hex"; }; } && mv -f "$new" "$1" && label "$1" && remember "$1" "$hex"
+    { [ "$3" != keep ] || { keep "$1" && own "$1" "$hex"; }; } && mv -f "$new" "$1" && label "$1" &&
+    { [ "$1" -ef "$blob" ] || remember "$1" "$hex"; } # a hard link shares the blob's cached digest
   failed=$?
-  rm -f "$new" # rename leaves both names of one file
+  [ ! -e "$new" ] || rm -f "$new" # rename leaves both names of one file
   return $failed
 }
 
 # PATH HEX: caches the digest for digest_of.
 remember() {
-  same=$(stat -c '%d.%i %y' "$1") && { [ -d "$run/digests" ] || mkdir -p "$run/digests"; } && printf '%s %s\n' "$2" "$same" >"$run/digests/${same%% *}"
+  same=$(stat -c '%d.%i %y' "$1") && own_parent "$run/digests/" && printf '%s %s\n' "$2" "$same" >"$run/digests/${same%% *}"
 }
