@@ -47,6 +47,19 @@ export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSig
 export const observeForPreflight = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
   observeWith(spec, fleet, (row) => buildNodeFactsQuery(spec, row), signal);
 
+/**
+ * Like `observeForPreflight`, for a deployed cluster. Its VIP is probed only if no node holds it: preflight ignores the result
+ * otherwise, and the probe takes a second on a host without ping, or if ICMP is dropped.
+ */
+export async function observeDeployedForPreflight(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> {
+  const observation = await observeWith(spec, fleet, (row) => ({ ...buildNodeFactsQuery(spec, row), addresses: [] }), signal);
+  // `cards` are the NICs
+  const nics = [...observation.facts.values()].flatMap(({ cards }) => cards);
+  const held = new Set(nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
+  const isVipHeld = buildSpecFactsQuery(spec).addresses.every((address) => held.has(address));
+  return isVipHeld ? observation : observeForPreflight(spec, fleet, signal);
+}
+
 async function observeWith(
   spec: ClusterSpec,
   fleet: Fleet,

@@ -1,18 +1,6 @@
-import { resolveEndpoint } from '../../../shared/components/chosen.ts';
-import {
-  type ClusterStatus,
-  isWorking,
-  type StatusInput,
-  type ObservedSchedule,
-  buildClusterStatus,
-} from '../../../shared/cluster/status.ts';
-import { unitPath } from '../../../shared/model/layout.ts';
+import { type ClusterStatus, isWorking, buildClusterStatus } from '../../../shared/cluster/status.ts';
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
-import { findNewestSnapshot, scheduledQuery } from '../../../shared/cluster/backups/scheduled.ts';
-import { parseEtcdQuota, etcdQuotaQuery } from '../../../shared/cluster/health/etcd-space.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { resolveNode } from '../../../shared/spec/resolve.ts';
-import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { isUserCertificate } from '../../../shared/model/pki-names.ts';
 import { summarizeCertificates } from './certificates/summaries.ts';
@@ -20,17 +8,14 @@ import { loadCertificates } from './material/cluster-material.ts';
 import { loadOrDeriveRecord } from './record.ts';
 import { retryWithoutFaultyHosts } from '../hosts/faulty-hosts.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { statPaths, run } from '../node/verbs.ts';
 import { type Observation, observeCluster } from './observe.ts';
-import { findAddressHolders } from './health/single-vip.ts';
 import { listSkippedSteps } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { parseHostUsage, usageQuery } from '../../../shared/cluster/usage.ts';
 import { readClusterCondition, recordClusterRestarted } from '../workspace/condition.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
+import { collectStatusDetails } from './status-details.ts';
 import { examineCluster } from './examine/examine.ts';
-import { probeEndpointHosts } from './endpoint-hosts.ts';
 
 /** A cluster's status, plus the health details that repair and preflight need. */
 export interface ClusterCheckResult {
@@ -112,76 +97,4 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   if (first === undefined) return undefined;
   const { name, host, notBefore, notAfter } = first;
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
-}
-
-type StatusDetails = Required<Pick<StatusInput, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
-
-async function collectStatusDetails(
-  spec: ClusterSpec,
-  fleet: Fleet,
-  observation: Observation,
-  signal: AbortSignal,
-): Promise<StatusDetails> {
-  const { virtualService, vip = virtualService?.address } = resolveEndpoint(spec.endpoint);
-  const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
-  const endpointHosts = await probeEndpointHosts([spec], fleet.nodes, signal);
-  const candidates = virtualService ? endpointHosts.map(({ name }) => name) : masters;
-  const vipHolders = vip === undefined ? [] : await findAddressHolders(fleet.nodes, candidates, vip, signal);
-  const scheduled = await queryScheduledBackups(fleet, masters, observation.observed.at, signal);
-  const quotas = await queryQuotas(fleet, observation, signal);
-  const usages = await queryUsages(spec, fleet, observation, signal);
-  return { vipHolders, endpointHosts, scheduled, quotas, usages, problems: [...fleet.unreachable] };
-}
-
-async function queryUsages(
-  spec: ClusterSpec,
-  { nodes }: Fleet,
-  { facts }: Observation,
-  signal: AbortSignal,
-): Promise<StatusDetails['usages']> {
-  const pending = spec.nodes.map(async (row) => {
-    const [answer] = (await nodes.get(row.name)?.request([run(5, usageQuery)], signal)) ?? [];
-    const { storage, master } = resolveNode(spec, row);
-    const directories = [storage.containerd, storage.kubelet, ...(master ? [storage.etcd] : [])];
-    const hostFacts = facts.get(row.name);
-    return [row.name, answer && hostFacts && parseHostUsage(answer.output, hostFacts, directories)] as const;
-  });
-  return new Map(await Promise.all(pending));
-}
-
-/** Queries the backend quota of the etcd members whose status does not include it. */
-async function queryQuotas({ nodes }: Fleet, { observed }: Observation, signal: AbortSignal): Promise<StatusDetails['quotas']> {
-  const pending = observed.hosts
-    .filter(({ etcd }) => etcd !== undefined && etcd.quota === undefined)
-    .map(async ({ host }) => {
-      const node = nodes.get(host);
-      const [answer] = (await node?.request([run(5, etcdQuotaQuery(node.layout))], signal)) ?? [];
-      return [host, parseEtcdQuota(answer?.output ?? '')] as const;
-    });
-  return new Map(await Promise.all(pending));
-}
-
-/** Finds the newest scheduled etcd snapshot on these masters, and the age of their timers by their own clocks. */
-async function queryScheduledBackups(
-  { nodes }: Fleet,
-  masters: readonly string[],
-  now: number,
-  signal: AbortSignal,
-): Promise<ObservedSchedule> {
-  const answers = await Promise.all(
-    masters.map(async (host) => {
-      const requests = [run(5, scheduledQuery), statPaths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;
-      const [listed, files, clock] = (await nodes.get(host)?.request(requests, signal)) ?? [];
-      const timer = files?.[0];
-      return { host, listed, age: timer?.type === 'file' ? (Number(clock?.output) - timer.changed) * 1000 : NaN };
-    }),
-  );
-  const { newest, unknown } = findNewestSnapshot(new Map(answers.map(({ host, listed }) => [host, listed])), now);
-  // if the clock was set back by more than an hour since, the age is unknown
-  const ages = answers.map(({ age }) => age).filter((age) => age >= -3_600_000);
-  return {
-    ...(newest && { latest: { host: newest.host, at: parseBackupTime(newest.name) } }),
-    unknown,
-    timerAge: ages.length === 0 ? undefined : Math.max(...ages),
-  };
 }

@@ -41,8 +41,11 @@ export interface PreparedRun {
   readonly forcePodNetworkTest?: true;
   /** Changes the workspace once it is certain that the run starts. */
   readonly beforeStart?: (run: string) => Promise<void>;
-  /** Changes the workspace after the run has succeeded and its journal is closed. */
-  readonly afterSuccess?: () => Promise<void>;
+  /**
+   * Changes the workspace after the run has succeeded and its journal is closed.
+   * @param run `wasIdle` if every step was satisfied without waiting
+   */
+  readonly afterSuccess?: (run: { readonly wasIdle: boolean }) => Promise<void>;
 }
 
 /** Plans an operation. @throws {ProblemError} if it is refused */

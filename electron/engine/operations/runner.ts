@@ -135,9 +135,15 @@ async function execute(
   listener: RunListener,
   signal: AbortSignal,
 ): Promise<RunEnd> {
-  const progress: { hasStarted: boolean; skipped: RunEnd['skipped'] } = { hasStarted: false, skipped: [] };
+  const progress: { hasStarted: boolean; isIdle: boolean; skipped: RunEnd['skipped'] } = {
+    hasStarted: false,
+    isIdle: true,
+    skipped: [],
+  };
   const observer = (event: RunEvent) => {
     progress.hasStarted ||= event.type === 'step-started';
+    if (event.type === 'step-waiting' || (event.type === 'step-finished' && event.outcome !== 'satisfied'))
+      progress.isIdle = false;
     listener.event(event);
   };
   try {
@@ -148,7 +154,7 @@ async function execute(
       signal,
     );
     progress.skipped = result.skipped;
-    if (result.outcome === 'success') await afterSuccess?.();
+    if (result.outcome === 'success') await afterSuccess?.({ wasIdle: progress.isIdle });
     return result;
   } catch (error) {
     if (!progress.hasStarted || !(error instanceof ProblemError)) throw error;

@@ -1,8 +1,15 @@
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
+import type { NodeRequest } from '../../node/request.ts';
 import { run } from '../../node/verbs.ts';
 import type { Nodes } from './probe.ts';
 import type { HealthProbe } from './probe.ts';
+
+/** Requests whether a host has this address on a NIC. */
+export function queryAddress(address: string): NodeRequest<boolean> {
+  const request = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
+  return { ...request, read: (answer) => request.read(answer).output.includes(` ${address}/`) };
+}
 
 /** Finds the hosts that have this address on a NIC. Returns their names in the spec. */
 export async function findAddressHolders(
@@ -15,8 +22,8 @@ export async function findAddressHolders(
     hosts.map(async (host) => {
       const node = nodes.get(host);
       if (!node) return false;
-      const [answer] = await node.request([run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`])], signal);
-      return answer.output.includes(` ${address}/`);
+      const [isHeld] = await node.request([queryAddress(address)], signal);
+      return isHeld;
     }),
   );
   return hosts.filter((_, i) => holdsAddress[i]);

@@ -28,6 +28,9 @@ const editPolicyFor = (request: ApplyRequest): ApplyOptions['edits'] =>
       ? 'overwrite'
       : undefined;
 
+/** How long the health check from planning is valid for the report of a run that changes nothing. A run may be paused. */
+const maxStatusAgeMs = 30_000;
+
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, connectOptions, addToMask, blocked, maskSecrets, stage } = context;
@@ -66,8 +69,12 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       }
       await saveChecks(deployment, run, maskSecrets);
     },
-    afterSuccess: async () => {
-      const status = (abort: AbortSignal) => queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
+    afterSuccess: async ({ wasIdle }) => {
+      const { idleStatus } = deployment;
+      const isCurrent = idleStatus !== undefined && wasIdle && Date.now() - idleStatus.at < maxStatusAgeMs;
+      // the tests have just confirmed it; with its earlier time, the list of clusters would show it as outdated by this run
+      const status = async (abort: AbortSignal) =>
+        isCurrent ? { ...idleStatus, at: Date.now() } : queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
       const health = await checkCurrentHealth(
         workspace,
         { status, mask: maskSecrets, timeoutSeconds: healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor) },

@@ -32,7 +32,7 @@ import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hos
 import type { Fleet } from '../../hosts/fleet.ts';
 import { membersWith } from '../../cluster/material/deferred-values.ts';
 import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
-import { type Observation, observeForPreflight } from '../../cluster/observe.ts';
+import { type Observation, observeDeployedForPreflight, observeForPreflight } from '../../cluster/observe.ts';
 import { joinIdentity } from '../../secrets/pki/identities.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { findObjectConflicts } from '../../cluster/object-conflicts.ts';
@@ -44,7 +44,7 @@ import { refuseIfKeysErased } from '../../workspace/key-custody/erase-keys.ts';
 import { saveConnectivityCheck } from '../../workspace/connectivity-checks.ts';
 import { saveRecord, readRecord } from '../../workspace/record.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
-import { type RecordTransition, refuseStaleRecord, refuseUnsafeRecordChange } from '../current-record.ts';
+import { changesRecord, type RecordTransition, refuseStaleRecord, refuseUnsafeRecordChange } from '../current-record.ts';
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import {
   listChangingSteps,
@@ -55,7 +55,8 @@ import {
   type DeploymentOptions,
 } from '../deployment.ts';
 import { pendingChanges } from '../../../../shared/cluster/pending.ts';
-import type { Assessment } from '../../../../shared/health/assess.ts';
+import type { ClusterStatus } from '../../../../shared/cluster/status.ts';
+import type { Assessment, Evidence } from '../../../../shared/health/assess.ts';
 import { healthGate } from '../../../../shared/operations/repair/repair.ts';
 import type { Plan } from '../../../../shared/plan/plan.ts';
 import { withCurrentAccess } from '../../../../shared/spec/with-access.ts';
@@ -75,6 +76,11 @@ export interface ApplyOptions extends DeploymentOptions {
   readonly onlyTests?: boolean;
 }
 
+export interface ApplyDeployment extends Deployment {
+  /** The status that planning observed, if the cluster is healthy and the run has only tests. */
+  readonly idleStatus?: ClusterStatus | undefined;
+}
+
 /**
  * Plans an apply: observes the hosts and the cluster, decides what to change, runs preflight, creates missing certificates on
  * the operator's machine, builds the plan and diffs every resource against its host. Changes nothing on any host.
@@ -84,15 +90,18 @@ export async function prepareDeployment(
   options: ApplyOptions,
   signal: AbortSignal,
   enterStage: (stage: PreparationStage) => void = () => undefined,
-): Promise<Deployment> {
+): Promise<ApplyDeployment> {
   const { workspace, spec: requestedSpec, bundle } = options;
   const { uid } = workspace.cluster;
   const accepted = acceptedFor(bundle.digest, options.accepted);
   await refuseIfKeysErased(workspace.dir);
   enterStage('survey');
   const registry = await readRegistryLogin(requestedSpec, options);
+  // the stage `standing` means that the cluster is fully deployed
+  const observeHosts =
+    (await readRecord(workspace.dir))?.stage === 'standing' ? observeDeployedForPreflight : observeForPreflight;
   const [{ observation, fleet }, keys] = await whileGeneratingKeys(workspace, requestedSpec, async () => {
-    const observe = (hosts: Fleet) => observeForPreflight(requestedSpec, hosts, signal);
+    const observe = (hosts: Fleet) => observeHosts(requestedSpec, hosts, signal);
     const [observation, fleet] = await retryWithoutFaultyHosts(
       ignoreRemovedEndpointHosts(options.fleet, requestedSpec),
       listWorkerNames(requestedSpec),
@@ -108,7 +117,6 @@ export async function prepareDeployment(
   if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
   await refuseStaleRecord(workspace, storedRecord, fleet, observation.observed, signal);
   const spec = withFrozenDefaults(requestedSpec, storedRecord);
-  // the stage `standing` means that the cluster is fully deployed
   if (storedRecord?.stage !== 'standing') throwAll(fleet.unreachable);
   const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
     const state = deriveClusterState(uid, record, observed);
@@ -117,7 +125,7 @@ export async function prepareDeployment(
   const { state, scope, refused } = decide(observation, storedRecord); // `refused` lists the problems that forbid this apply
   // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
-  const health = await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal);
+  const { status, health } = (await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal)) ?? {};
   const mayRepair = health !== undefined && !options.onlyTests && mayRepairInApply(health);
   const repair = mayRepair
     ? buildRepair(options, health, observation.facts, { discardEdits: options.edits === 'discard' })
@@ -236,6 +244,10 @@ export async function prepareDeployment(
       parentSecrets.filter((name) => !isClusterSecret(name) && !restOfSpec.includes(JSON.stringify(name))),
     );
   };
+  const needsBaselines = health === undefined || !hasBaselines(site, health);
+  const changesNothing = needsHealthGate && !needsBaselines && !changesRecord(recording, deferredForUnreachable(site));
+  // a `condition`, such as a shutdown, may be outdated, which only the status query corrects
+  const isSettled = changesNothing && status?.health?.verdict === 'healthy' && status.condition === undefined;
   return {
     ...options,
     fleet,
@@ -249,7 +261,8 @@ export async function prepareDeployment(
     confirm,
     finish,
     contextOf,
-    adoptsFiles: !options.onlyTests,
+    adoptsFiles: !options.onlyTests && needsBaselines,
+    idleStatus: isSettled ? status : undefined,
   };
 }
 
@@ -261,12 +274,17 @@ async function checkDeployedHealth(
   record: ClusterRecord | undefined,
   { kind }: ClusterState,
   signal: AbortSignal,
-): Promise<ClusterCheckResult['health']> {
+): Promise<ClusterCheckResult | undefined> {
   const isDeployed = ['standing', 'degraded', 'silent'].includes(kind) && record?.stage === 'standing';
   if (!isDeployed || !record.nodes.some(({ name, master }) => master && observation.facts.has(name))) return undefined;
   // use the recorded spec, so that hosts about to join are not reported as faults
-  return (await checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record })).health;
+  return checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record });
 }
+
+/** Whether every node has a baseline, and no killed run has left one unfinished (`pending`). */
+const hasBaselines = (site: Site, { nodes }: Evidence): boolean =>
+  nodes.length === site.nodes.length &&
+  nodes.every(({ inspection: { baseline } }) => baseline !== undefined && baseline.pending === undefined);
 
 /** Whether the spec is fully applied: no pending change, no unfinished apply (`attempted`) and no omitted step (`left`). */
 const isApplied = (spec: ClusterSpec, { kubernetes }: BundleManifest, record: ClusterRecord): boolean =>
