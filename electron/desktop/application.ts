@@ -1,6 +1,6 @@
 // The desktop application: one window for the UI, and a separate process for the engine, which outlives the window.
 import { join } from 'node:path';
-import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
+import { app, type BrowserWindow, dialog, Menu, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
 import type { Settings } from '../../shared/contract/application.ts';
 import { rendererFiles } from '../engine/api/renderer-files.ts';
 import { resolveFolders } from '../engine/api/folders.ts';
@@ -17,6 +17,8 @@ import { systemLanguage, desktopMessages } from './messages.ts';
 const moduleDir = import.meta.dirname;
 const { config } = resolveFolders(process.env);
 app.setPath('userData', join(config, 'window'));
+// otherwise Electron builds its default menu first
+Menu.setApplicationMenu(null);
 
 /** Reads the settings that the engine process writes. The reader is loaded lazily, because it would delay the window. */
 async function readSettings(): Promise<Settings> {
@@ -60,8 +62,6 @@ async function run(): Promise<void> {
     },
   );
   connectRenderers(engine);
-  // start now rather than after the page has loaded, because its first request is for the list of clusters
-  engine.start();
 
   let mainWindow: BrowserWindow | undefined;
   let isQuitting = false;
@@ -125,5 +125,8 @@ async function run(): Promise<void> {
     if (engine.busy && !isQuitting && (mainWindow !== undefined || process.platform === 'darwin')) void confirmClose(mainWindow);
     else if (!isQuitting) quit();
   });
-  await open();
+  const opened = open();
+  // after the window is created, which needs no engine, but before the page asks for the list of clusters
+  engine.start();
+  await opened;
 }

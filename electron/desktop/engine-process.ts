@@ -1,6 +1,9 @@
 import { type MessagePortMain, utilityProcess, type UtilityProcess } from 'electron';
-import { fromEngineProcess, type ToEngine } from './engine-messages.ts';
+import type { ToEngine } from './engine-messages.ts';
 import { callKeyring, detectKeyring } from './keyring.ts';
+
+/** Loaded with the engine's first message, because zod would delay the window. */
+const loadMessageSchema = async () => (await import('./engine-messages.ts')).fromEngineProcess;
 
 /** Runs the engine in its own process, and restarts it for the next page if it has exited. */
 export class EngineProcess {
@@ -45,13 +48,18 @@ export class EngineProcess {
   #spawn(): UtilityProcess {
     const child = utilityProcess.fork(this.#script, [], { serviceName: 'Barque engine', stdio: 'inherit' });
     const send = (message: ToEngine) => child.postMessage(message);
-    // `asked` means that a run waits at a prompt; the remaining type is a keyring request, answered with `kept`
-    child.on('message', (message) => {
-      const received = fromEngineProcess.parse(message);
+    // one promise keeps the messages in order
+    let schema: ReturnType<typeof loadMessageSchema> | undefined;
+    const receive = async (message: unknown) => {
+      const received = (await (schema ??= loadMessageSchema())).parse(message);
+      // the process may have exited meanwhile
+      if (this.#process !== child) return;
+      // `asked` means that a run waits at a prompt; the remaining type is a keyring request, answered with `kept`
       if (received.type === 'busy') this.#setBusy(received.busy);
       else if (received.type === 'asked') this.#onPrompt();
       else void callKeyring(received.how, received.bytes).then((bytes) => send({ type: 'kept', id: received.id, bytes }));
-    });
+    };
+    child.on('message', (message) => void receive(message));
     // tells the engine which OS keyring is available
     void detectKeyring().then((name) => send({ type: 'keeper', name }));
     child.once('exit', () => {
