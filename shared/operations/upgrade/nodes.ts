@@ -2,7 +2,8 @@ import { findBinary } from '../../bundle/find.ts';
 import { archOf, requireImage } from '../../bundle/resources.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import { minorOf } from '../../catalog/upgrade-path.ts';
-import type { Site } from '../../cluster/site.ts';
+import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
 import { resolveRuntime } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import { yaml } from '../../model/text/yaml.ts';
@@ -67,6 +68,7 @@ function planNodeUpgrade(site: Site, installed: Installed): NodeUpdate {
     ...runtime(site, node).resources.filter((resource) => !('path' in resource) || !isRegistryFile(resource.path)),
     ...kubernetes(site, node).resources,
     ...(isNewKubelet ? [...kubeletConfiguration(site, installed), restartKubelet] : []),
+    ...(isNewKubelet && node.master ? [controlPlanePodsReady(site, node)] : []),
   ];
   // a new kubelet may restart the static pods
   const interruptsEtcd = restarts && node.master && site.spec.etcd.topology === 'stacked';
@@ -76,6 +78,18 @@ function planNodeUpgrade(site: Site, installed: Installed): NodeUpdate {
     ...(interruptsEtcd ? { etcdChanges: changes } : { changes }),
     healthChecks: [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), nodePodsReady(site, node)],
   };
+}
+
+/** A kubelet of another version may replace the static pods, a few seconds after it has started. */
+function controlPlanePodsReady({ spec }: Site, { hostname, nodeAddress }: SiteNode): Resource {
+  const { port, address } = spec.merge.kubeadm.kubelet;
+  const host = typeof address === 'string' && address !== '0.0.0.0' ? address : nodeAddress;
+  const components = [...(spec.etcd.topology === 'stacked' ? ['etcd'] : []), ...controlPlanePods];
+  const kubelet = `https://${host}:${typeof port === 'number' ? port : 10250}`;
+  return healthCheck(
+    { name: 'static-pods-ready', kubelet, pods: components.map((component) => `${component}-${hostname}`) },
+    240,
+  );
 }
 
 const isRegistryFile = (path: string): boolean => path.startsWith(layout.registryHosts) || path.startsWith(layout.registry);

@@ -83,6 +83,8 @@ export type HealthCheck =
   | { readonly name: 'api-servers-ready'; readonly servers: readonly string[] }
   /** These servers (URLs) on the loopback address answer at /healthz. Their certificates are self-signed. */
   | { readonly name: 'components-healthy'; readonly servers: readonly string[] }
+  /** The kubelet at this URL reports these static pods as Ready. */
+  | { readonly name: 'static-pods-ready'; readonly kubelet: string; readonly pods: readonly string[] }
   /**
    * This master has released the VIP. Keepalived's check fails until the time in the file `until`, which is set `seconds` ahead.
    * In a cluster created by an earlier Barque version, it fails while the file `marker` exists.
@@ -178,6 +180,7 @@ function manualCommand(healthCheck: HealthCheck): string {
     case 'nodes-ready':
       return `${kubectl} get nodes -o wide`;
     case 'system-pods-ready':
+    case 'static-pods-ready':
     case 'workloads-available':
       return `${kubectl} get pods --all-namespaces -o wide`;
     case 'dns-spread':

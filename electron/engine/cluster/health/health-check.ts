@@ -14,6 +14,7 @@ import { etcdHashesMatch, etcdQuorum, etcdAcceptsMember } from './etcd-quorum.ts
 import { dnsRolledOut, dnsSettled, dnsSpread, nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
 import { podNetwork } from './pod-network.ts';
 import { snapshotServes } from './snapshot-serves.ts';
+import { staticPodsReady } from './static-pods-ready.ts';
 import { singleVip } from './single-vip.ts';
 import { type Diagnose, diagnoseNodes, diagnosePods } from './diagnose.ts';
 import { workloadsAvailable } from './workloads.ts';
@@ -65,6 +66,8 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
     case 'api-servers-ready':
     case 'components-healthy':
       return serversReady(node, healthCheck);
+    case 'static-pods-ready':
+      return staticPodsReady(node, healthCheck);
     // the master has released the VIP
     case 'stands-aside':
       return { probe: vipReleased(node, healthCheck) };

@@ -2,10 +2,11 @@ import { loadAll } from 'js-yaml';
 import { z } from 'zod';
 import { type JsonObject, merge } from '../../../../shared/model/merge.ts';
 import { json } from '../../../../shared/model/scalars.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { etcdMetricsUrl } from '../../../../shared/cluster/health/etcd-space.ts';
 import { kubeObjectSchema, type KubeNode, type KubeObject, type Taint } from '../cluster/kube-store.ts';
 import { printMetrics } from '../etcd/space.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import { findContainer, listStaticPodNames } from '../machine/containers.ts';
 import { durations } from '../machine/durations.ts';
 import { acceptsTraffic } from '../machine/firewall.ts';
 import { KubeView } from './kube-view.ts';
@@ -27,10 +28,22 @@ export const kubectl: Program = async (call) => {
   const registry = findRegistryAddress(args);
   if (registry !== undefined) return probeRegistry(call, registry);
   if (args.option('--server') === etcdMetricsUrl) return printMetrics(call);
+  if (args.option('--raw') === '/pods') return printKubeletPods(call);
   const isComponentUp = probeComponent(call, args);
   if (isComponentUp !== undefined) return printProbeResult(call, args, isComponentUp);
   return callApiServer(call, args, runVerb);
 };
+
+/** The static pods, as this host's kubelet reports them. */
+function printKubeletPods({ machine, print }: Call): number {
+  if (!machine.isActive(layout.kubeletUnit)) return 1;
+  const items = listStaticPodNames(machine).map((component) => ({
+    metadata: { name: `${component}-${machine.hostname}`, namespace: 'kube-system' },
+    status: { conditions: [{ type: 'Ready', status: findContainer(machine, component) ? 'True' : 'False' }] },
+  }));
+  print(JSON.stringify({ items }));
+  return 0;
+}
 
 /** Runs a command if the API server on its command line answers; otherwise fails as kubectl does. */
 export const withApiServer =
