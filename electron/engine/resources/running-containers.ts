@@ -22,8 +22,12 @@ export interface RunningContainer {
   readonly started: number;
 }
 
-/** Prints the ids of the matching containers, including those that have exited. */
-export const containerIdsQuery = (layout: HostLayout, { namespace, pod, container }: ContainerLabelSelector): ResourceQuery => ({
+/** Prints the ids of the matching containers, or of the pods' sandboxes, including those that have exited. */
+export const containerIdsQuery = (
+  layout: HostLayout,
+  { namespace, pod, container }: ContainerLabelSelector,
+  kind: 'container' | 'sandbox' = 'container',
+): ResourceQuery => ({
   seconds: 15,
   argv: ctr(
     layout,
@@ -33,9 +37,9 @@ export const containerIdsQuery = (layout: HostLayout, { namespace, pod, containe
     [
       ...(namespace === undefined ? [] : [`labels."io.kubernetes.pod.namespace"==${namespace}`]),
       ...(pod === undefined ? [] : [`labels."io.kubernetes.pod.name"==${pod}`]),
-      // the sandboxes of the pods have no name, and are left out
+      // a sandbox has no container name
       container === undefined
-        ? 'labels."io.cri-containerd.kind"==container'
+        ? `labels."io.cri-containerd.kind"==${kind}`
         : `labels."io.kubernetes.container.name"==${container}`,
     ].join(','),
   ),

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { StaticPodsResource } from '../../../shared/plan/resources/static-pods.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { reconcile } from './reconcile.ts';
@@ -89,6 +89,29 @@ describe('static pods', () => {
     pods.set('kube-apiserver', { id: id('a'), started: after });
     expect(await reconcile([resource], context)).toBe('satisfied');
     expect(signalled).toEqual([]);
+  });
+
+  test.each([
+    ['is requeued once its old sandbox has stopped', false, 1],
+    ['is left to the kubelet while a sandbox runs', true, 0],
+  ])('one with a new manifest %s', async (_, hasSandbox, expected) => {
+    const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+    node.put(manifest, 'new');
+    pods.delete('kube-scheduler');
+    if (hasSandbox) pods.set('sandbox', { id: id('d'), started: after });
+    // every poll takes a second on this clock; the kubelet's back-off ends at the fourth
+    let polls = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => polls * 1000);
+    onTestFinished(() => clock.mockRestore());
+    const requeued: unknown[] = [];
+    const answer = node.run;
+    node.run = (argv) => {
+      if (argv[0] === 'sh') requeued.push(argv.at(-1));
+      if (argv[0] === 'find' && ++polls === 4) pods.set('kube-scheduler', { id: id('b'), started: after });
+      return argv.at(-1)?.endsWith('==sandbox') ? { status: 0, output: `${id('d')}\n` } : answer(argv);
+    };
+    await reconcile([{ ...resource, pods: [{ component: 'kube-scheduler', watch: [manifest] }] }], context);
+    expect(requeued).toEqual(Array(expected).fill(manifest));
   });
 
   test('that are not running are out of date; an exited container does not count', async () => {

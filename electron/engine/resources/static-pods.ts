@@ -4,7 +4,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
-import { run, type CommandResult } from '../node/verbs.ts';
+import { run, runMutatingCommand, type CommandResult } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
@@ -18,12 +18,15 @@ import {
   containerStartsQuery,
 } from './running-containers.ts';
 import { queryKey, type ResourceQuery } from './probes.ts';
-import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
+import { type HostLayout, ctr, manifestPath } from '../../../shared/model/host-layout.ts';
 
 type Pod = StaticPodsResource['pods'][number];
 
 const podIdsQuery = (layout: HostLayout, { node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
   containerIdsQuery(layout, { namespace: 'kube-system', pod: `${component}-${node}`, container: component });
+
+const sandboxIdsQuery = (layout: HostLayout, { node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
+  containerIdsQuery(layout, { namespace: 'kube-system', pod: `${component}-${node}` }, 'sandbox');
 
 const buildQueries = (layout: HostLayout, resource: StaticPodsResource): ResourceQuery[] => [
   ...resource.pods.map((pod) => podIdsQuery(layout, resource, pod)),
@@ -109,6 +112,41 @@ const killRequest = (layout: HostLayout, id: string, signalName: 'SIGTERM' | 'SI
   run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
 
 /**
+ * Makes the kubelet remove a pod and add it again. If a manifest changes, the kubelet tries to start the new pod while the old one
+ * is still terminating, and then backs off for 10 to 15 s. A pod that is added again starts within 2 s. The kubelet ignores hidden
+ * files.
+ */
+const requeueRequest = (layout: HostLayout, { component }: Pod) =>
+  runMutatingCommand(['sh', '-c', 'mv "$0" "${0%/*}/.${0##*/}" && mv "${0%/*}/.${0##*/}" "$0"', manifestPath(layout, component)]);
+
+/**
+ * How long after its old sandbox has stopped a pod is requeued, in ms. The kubelet first cleans up the old pod's volumes and
+ * cgroup. There is no third attempt, because each one interrupts a sandbox that is slow to start.
+ */
+const REQUEUE_AFTER_MS = [700, 4000];
+const POLL_MS = 250;
+
+/** Repeats the queries on request. They start a process each, so they are sent only if the set of running containers has changed. */
+function containerWatcher({ node, signal }: ResourceContext, queries: readonly ResourceQuery[]) {
+  const startsQuery = containerStartsQuery(node.layout);
+  const results = new Map<string, CommandResult | undefined>();
+  const resultOf = ({ argv }: ResourceQuery): CommandResult | undefined => results.get(queryKey(argv));
+  const others = queries.filter(({ argv }) => queryKey(argv) !== queryKey(startsQuery.argv));
+  return async (): Promise<typeof resultOf> => {
+    const [starts] = await node.request([run(startsQuery.seconds, startsQuery.argv)], signal);
+    const hasChanged = starts.output !== resultOf(startsQuery)?.output;
+    const outdated = others.filter((query) => hasChanged || resultOf(query)?.status !== 0);
+    const answers = await node.request(
+      outdated.map(({ seconds, argv }) => run(seconds, argv)),
+      signal,
+    );
+    results.set(queryKey(startsQuery.argv), starts);
+    for (const [index, { argv }] of outdated.entries()) results.set(queryKey(argv), answers[index]);
+    return resultOf;
+  };
+}
+
+/**
  * Stops each container that started before its files changed, with SIGKILL after the grace period, and waits until the kubelet
  * has started its replacement. Later steps check that it works.
  * @throws {ProblemError} `resource.not-in-place` after the resource's time limit
@@ -122,7 +160,24 @@ async function reconcile(
   const { layout } = node;
   // `kubeletSeconds` is the time that the kubelet gets to replace a container by itself
   const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
-  const queries = buildQueries(layout, resource);
+  const isReplaceable = ({ component, watch }: Pod): boolean =>
+    watch.includes(manifestPath(layout, component)) && observedPath(current, manifestPath(layout, component)).type !== 'missing';
+  const replaceable = resource.pods.filter(isReplaceable);
+  const poll = containerWatcher(context, [
+    ...buildQueries(layout, resource),
+    ...replaceable.map((pod) => sandboxIdsQuery(layout, resource, pod)),
+  ]);
+  /** The pods without a running sandbox: since when, and how often they were requeued. */
+  const stopped = new Map<Pod, { readonly since: number; readonly requeued: number }>();
+  const isRequeueDue = (pod: Pod, resultOf: (query: ResourceQuery) => CommandResult | undefined): boolean => {
+    const sandboxes = resultOf(sandboxIdsQuery(layout, resource, pod));
+    if (sandboxes?.status !== 0 || parseRunningContainers(sandboxes, resultOf(containerStartsQuery(layout))).length > 0)
+      return false;
+    const { since = performance.now(), requeued = 0 } = stopped.get(pod) ?? {};
+    const isDue = performance.now() - since >= (REQUEUE_AFTER_MS[requeued] ?? Infinity) * node.speed.factor;
+    stopped.set(pod, { since, requeued: requeued + Number(isDue) });
+    return isDue;
+  };
   const deadline = new Deadline(timeoutSeconds, node);
   /** The time and the signal of each container's next stop attempt. */
   const due = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
@@ -137,15 +192,8 @@ async function reconcile(
     return signalName;
   };
   for (let lastReported = ''; ;) {
-    const answers = await node.request(
-      queries.map(({ seconds, argv }) => run(seconds, argv)),
-      signal,
-    );
-    const pods = parsePodStates(
-      layout,
-      resource,
-      (query) => answers[queries.findIndex(({ argv }) => queryKey(argv) === queryKey(query.argv))],
-    );
+    const resultOf = await poll();
+    const pods = parsePodStates(layout, resource, resultOf);
     const mismatches = findMismatches(pods, current);
     const [first] = toDifferences(mismatches);
     if (first === undefined) return;
@@ -153,8 +201,12 @@ async function reconcile(
       const signalName = container && changedAt(pod, current) > container.started ? nextSignal(container.id) : undefined;
       return container && signalName ? [{ id: container.id, signalName }] : [];
     });
+    const requeues = pods.filter(({ pod, container }) => !container && replaceable.includes(pod) && isRequeueDue(pod, resultOf));
     await node.request(
-      kills.map(({ id, signalName }) => killRequest(layout, id, signalName)),
+      [
+        ...kills.map(({ id, signalName }) => killRequest(layout, id, signalName)),
+        ...requeues.map(({ pod }) => requeueRequest(layout, pod)),
+      ],
       signal,
     );
     deadline.recordState(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
@@ -168,6 +220,6 @@ async function reconcile(
     const what = waitingFor([...reasons]);
     if (what !== lastReported) emit({ type: 'step-waiting', what });
     lastReported = what;
-    if (kills.length === 0) await sleep(node.speed.pauseMs(1000), undefined, { signal });
+    if (kills.length === 0) await sleep(node.speed.pauseMs(POLL_MS), undefined, { signal });
   }
 }
