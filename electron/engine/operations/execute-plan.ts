@@ -1,4 +1,4 @@
-import { init } from '../../../shared/plan/steps/core.ts';
+import { init, launchInit } from '../../../shared/plan/steps/core.ts';
 import type { Step, StepId } from '../../../shared/plan/plan.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
@@ -256,7 +256,7 @@ function createStepRunner(
       return 'skipped';
     }
     // the cluster may hold data from here on, so record that (stage `founding`) before kubeadm starts
-    if (step.title === init.title) {
+    if (step.title === launchInit.title || step.title === init.title) {
       await store.save({ ...deployment.recording.atBegin, stage: 'founding' });
       await store.replicate(signal);
     }

@@ -45,6 +45,7 @@ export const command: SlowKind<CommandResource> = {
     const { observed } = current;
     if (!isDone(resource, current)) {
       const state = observed.commands.get(resource.unit)?.state;
+      if (resource.part === 'launch' && state === 'running') return [];
       return [{ aspect: 'done', found: state === 'running' ? 'running' : 'no', wanted: 'yes' }];
     }
     const leftovers = (resource.inputs ?? []).filter(
@@ -74,7 +75,11 @@ export async function reconcileCommand(
     let resume: ResumeCommand | undefined;
     if (previous.state !== 'running') {
       if (hasSucceeded(previous, context) && resource.undo === 'irreversible') throw notVisibleError(resource, context);
-      resume = await launchCommand(resource, previous, context);
+      if (resource.part !== 'wait' || previous.state !== 'finished') resume = await launchCommand(resource, previous, context);
+    }
+    if (resource.part === 'launch') {
+      const launched = await observe([command.probes(resource, context.node.layout)], new Map(), context);
+      if (launched.observed.commands.get(resource.unit)?.state === 'running') return launched;
     }
     await waitWithRetries(resource, resume, context);
   }
@@ -118,7 +123,9 @@ async function launchCommand(
   context: ResourceContext,
 ): Promise<ResumeCommand | undefined> {
   const { node, cluster, signal } = context;
-  const wasAttempted = previous.state !== 'none' && previous.cluster === cluster;
+  const isOurs = (state: CommandState | undefined): boolean =>
+    state !== undefined && state.state !== 'none' && state.cluster === cluster;
+  const wasAttempted = isOurs(await awaitContinued(resource, context)) || isOurs(previous);
   const resume = wasAttempted ? await selectResumeCommand(resource, context) : undefined;
   const { argv } = resume ?? resource;
   const inputs = await Promise.all(
@@ -139,6 +146,19 @@ async function launchCommand(
   // `found` is what the guard detected, which forbids the start
   const found = { command: displayName(resource), found: started.guarded };
   throw new ProblemError(problem('command.guarded', found, { host: node.host }));
+}
+
+/** Waits, within the command's time limit, for the end of the command that it continues. Returns that command's state. */
+async function awaitContinued(
+  { continues: unit, timeoutSeconds }: CommandResource,
+  { node, signal }: ResourceContext,
+): Promise<CommandState | undefined> {
+  if (unit === undefined) return undefined;
+  const deadline = new Deadline(timeoutSeconds, node);
+  for (;;) {
+    const [state] = await node.request([waitForCommand(unit, Number.MAX_SAFE_INTEGER - 1, POLL_SECONDS)], signal);
+    if (state.state !== 'running' || deadline.passed) return state;
+  }
 }
 
 /** Selects the first resume command whose condition holds after an interrupted attempt. */

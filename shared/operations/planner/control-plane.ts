@@ -23,6 +23,8 @@ import { hardeningFiles } from './hardening.ts';
 import { kubeletFiles } from './kubelet.ts';
 import { leafCertificateFiles } from './leaf-files.ts';
 import { stepId } from '../../plan/step-draft.ts';
+import type { StepId } from '../../plan/plan.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 import { healthCheck } from './restart.ts';
@@ -52,9 +54,21 @@ const kubectl = (kubeconfig: string, ...args: string[]) => [
 export function controlPlane(site: Site): StepDraft[] {
   const leafFiles = preissuedCertificates(site);
   return [
-    init(site, leafFiles(site.first)),
-    ...site.masters.slice(1).map((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leafFiles(node))),
+    ...init(site, leafFiles(site.first)),
+    ...site.masters.slice(1).flatMap((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leafFiles(node))),
   ];
+}
+
+/**
+ * Whether all masters start their control planes together, which a new cluster with external etcd allows. They do so with the
+ * phases of `kubeadm init`, which must write the same files as a join. That rules out separate settings for the two commands, and
+ * versions before 1.34, which configure the kubelet differently.
+ */
+function startsTogether({ spec, scope, masters }: Site): boolean {
+  const { init, join, cluster } = spec.merge.kubeadm;
+  const hasOwnSettings = Object.keys({ ...init, ...join }).length > 0 || 'featureGates' in cluster;
+  const isNew = scope.kind === 'create' && !scope.initStarted;
+  return isNew && masters.length > 1 && spec.etcd.topology === 'external' && minor(spec) >= 34 && !hasOwnSettings;
 }
 
 /** Phase 12: the workers join. */
@@ -91,7 +105,7 @@ function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
   };
 }
 
-function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
+function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
   const { spec, first } = site;
   const argv = [
     kubeadm,
@@ -101,44 +115,42 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     '--skip-token-print',
     ...ignorePreflightFlag([...preflightErrorsOnFirstRun(site, first), ...ignoredForCgroup(spec, 'init', first.facts)]),
   ];
-  return {
-    phase: 'control-plane',
-    kind: core.init,
-    node: first,
-    needs: [
-      ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, first)),
-      ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),
-      ...stepIds(endpoint(site).filter(({ node }) => node === first)),
-      ...stepIds(reconcileEndpointHosts(site)),
-    ],
-    risk: 'irreversible',
-    resources: [
-      ...configuration(site, first, kubeadmInit),
-      ...leafFiles,
-      {
-        kind: 'command',
-        unit: 'kubeadm',
-        argv,
-        // runs instead of `argv` after an interrupted attempt
-        again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
-        // init installs the add-ons last
-        done: kubectl(
-          layout.adminConf,
-          ...['-n', 'kube-system', 'get', 'configmap/kubeadm-config', ...listKubeadmAddOns(spec), '-o', 'name'],
-        ),
-        guard: {
-          absent: layout.completed,
-          // with stacked etcd kubeadm itself refuses a data directory that is not empty
-          // `silent` is a command that must print nothing
-          ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
-        },
-        // commands whose output explains a failure
-        tells: diagnostics,
-        timeoutSeconds: 600,
-        undo: 'irreversible',
-      },
-    ],
+  const command: CommandResource = {
+    kind: 'command',
+    unit: 'kubeadm',
+    argv,
+    // runs instead of `argv` after an interrupted attempt
+    again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
+    // init installs the add-ons last
+    done: kubectl(
+      layout.adminConf,
+      ...['-n', 'kube-system', 'get', 'configmap/kubeadm-config', ...listKubeadmAddOns(spec), '-o', 'name'],
+    ),
+    guard: {
+      absent: layout.completed,
+      // with stacked etcd kubeadm itself refuses a data directory that is not empty
+      // `silent` is a command that must print nothing
+      ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
+    },
+    // commands whose output explains a failure
+    tells: diagnostics,
+    timeoutSeconds: 600,
+    undo: 'irreversible',
   };
+  const needs = [
+    ...[core.certificates, core.kubernetes, core.controlPlaneImages].map((kind) => stepId(kind, first)),
+    ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),
+    ...stepIds(endpoint(site).filter(({ node }) => node === first)),
+    ...stepIds(reconcileEndpointHosts(site)),
+  ];
+  const files = [...configuration(site, first, kubeadmInit), ...leafFiles];
+  const onFirst = { phase: 'control-plane', node: first, risk: 'irreversible' } as const;
+  if (!startsTogether(site)) return [{ ...onFirst, kind: core.init, needs, resources: [...files, command] }];
+  // the other API servers start only after the guard has found etcd empty
+  return [
+    { ...onFirst, kind: core.launchInit, needs, resources: [...files, { ...command, part: 'launch' }] },
+    { ...onFirst, kind: core.init, needs: [stepId(core.launchInit, first)], resources: [{ ...command, part: 'wait' }] },
+  ];
 }
 
 /** Prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
@@ -149,40 +161,87 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
 ];
 
 /**
- * In a new cluster with external etcd, all masters join in parallel. With stacked etcd each join adds a member, and two at once
+ * In a new cluster with external etcd, all masters join in parallel (see `startsTogether`). With stacked etcd each join adds a member, and two at once
  * could lose the quorum. In a running cluster each new API server reads all of etcd, and clients would notice two doing so at
  * once.
  */
-function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft {
-  const external = site.spec.etcd.topology === 'external';
-  const isSequential = !external || site.scope.kind === 'reconcile';
-  const predecessor = isSequential && previous !== site.first ? stepId(core.join, previous) : stepId(core.init, site.first);
+function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft[] {
+  const { spec, scope, first } = site;
+  const external = spec.etcd.topology === 'external';
+  const isSequential = !external || scope.kind === 'reconcile';
+  const predecessor = isSequential && previous !== first ? stepId(core.join, previous) : stepId(core.init, first);
+  const prerequisites = (images: StepKind): StepId[] => [
+    ...[core.certificates, core.kubernetes, images].map((kind) => stepId(kind, node)),
+    ...(external ? [stepId(core.etcd, node), stepId(core.etcdPromoteLearner, node)] : []),
+  ];
+  const files = [
+    ...configuration(site, node, kubeadmJoin),
+    ...kubeletCredential(site, node),
+    ...leafFiles,
+    ...(isJoining(site, node) ? [beforeJoining(site, node)] : []),
+  ];
+  const join: CommandResource = {
+    ...joinCommand(site, node, 'join-master'),
+    // a join sets the label last
+    done: kubectl(
+      layout.adminConf,
+      ...['get', 'node', '-l', 'node-role.kubernetes.io/control-plane', '-o', 'name'],
+      `--field-selector=metadata.name=${node.hostname}`,
+    ),
+    donePrints: `node/${node.hostname}`,
+  };
+  const onNode = { phase: 'control-plane', node, risk: 'irreversible' } as const;
+  if (!startsTogether(site)) {
+    // an interrupted run may have started this master's control plane
+    const command = external && scope.kind === 'create' && scope.initStarted ? { ...join, continues: startUnit } : join;
+    return [{ ...onNode, kind: core.join, needs: [predecessor, ...prerequisites(core.images)], resources: [...files, command] }];
+  }
+  const remainingPhases = [
+    ...join.argv,
+    `--ignore-preflight-errors=${preflightErrorsOnRetry('join-master', site, node)}`,
+    '--skip-phases=control-plane-prepare/control-plane,kubelet-start',
+  ];
+  return [
+    {
+      ...{ ...onNode, kind: core.startControlPlane },
+      needs: [stepId(core.launchInit, first), ...prerequisites(core.controlPlaneImages)],
+      resources: [...files, startControlPlane(site, node)],
+    },
+    {
+      ...{ ...onNode, kind: core.join },
+      needs: [predecessor, stepId(core.startControlPlane, node), stepId(core.images, node)],
+      resources: [{ ...join, argv: remainingPhases }],
+    },
+  ];
+}
+
+const startUnit = 'kubeadm-start';
+
+/** The phases of `kubeadm init` that concern the whole cluster, or write credentials that only the first master has. */
+const firstMasterPhases = [
+  ...['kubeconfig/super-admin', 'kubeconfig/kubelet', 'wait-control-plane', 'upload-config', 'upload-certs'],
+  ...['mark-control-plane', 'bootstrap-token', 'kubelet-finalize', 'addon', 'show-join-command'],
+];
+
+/** Writes a further master's certificates, kubeconfigs and manifests, and starts its kubelet. It sends no request to the API. */
+function startControlPlane(site: Site, node: SiteNode): CommandResource {
+  const path = `${layout.config}/kubeadm-start.yaml`;
+  const argv = [
+    ...[kubeadm, 'init', '--config', path, `--skip-phases=${firstMasterPhases.join(',')}`],
+    ...ignorePreflightFlag(ignoredForCgroup(site.spec, 'init', node.facts)),
+  ];
+  const content = kubeadmInit({ ...site, spec: withKubeadmTimeouts(site.spec, site.timeoutFactor) }, node);
   return {
-    phase: 'control-plane',
-    kind: core.join,
-    node,
-    needs: [
-      predecessor,
-      ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, node)),
-      ...(external ? [stepId(core.etcd, node), stepId(core.etcdPromoteLearner, node)] : []),
-    ],
-    risk: 'irreversible',
-    resources: [
-      ...configuration(site, node, kubeadmJoin),
-      ...kubeletCredential(site, node),
-      ...leafFiles,
-      ...(isJoining(site, node) ? [beforeJoining(site, node)] : []),
-      {
-        ...joinCommand(site, node, 'join-master'),
-        // a join sets the label last
-        done: kubectl(
-          layout.adminConf,
-          ...['get', 'node', '-l', 'node-role.kubernetes.io/control-plane', '-o', 'name'],
-          `--field-selector=metadata.name=${node.hostname}`,
-        ),
-        donePrints: `node/${node.hostname}`,
-      },
-    ],
+    kind: 'command',
+    unit: startUnit,
+    argv,
+    again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, node)}`] }],
+    inputs: [{ kind: 'file', path, mode: 0o600, content }],
+    done: ['test', '-f', layout.kubeletConfig],
+    guard: { absent: layout.completed },
+    tells: diagnostics,
+    timeoutSeconds: 600,
+    undo: 'none-needed',
   };
 }
 

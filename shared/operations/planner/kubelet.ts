@@ -59,7 +59,7 @@ export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
       phase: node.master ? 'control-plane' : 'workers',
       kind: core.kubelet,
       node,
-      needs: [stepId(node === first ? core.init : core.join, node)],
+      needs: node === first ? [stepId(core.init, node), stepId(core.images, node)] : [stepId(core.join, node)],
       resources: [
         // kubeadm started it, with settings that kubeadm chose
         { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { serves: probe }) },

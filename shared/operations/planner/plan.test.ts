@@ -87,11 +87,54 @@ describe('the plan of a cluster', () => {
     expect(p.steps.map((s) => s.id)).not.toContain('etcd/m1');
   });
 
-  test('has only init and the joins as irreversible steps, and sets up the endpoint before init', () => {
+  test("marks only kubeadm's steps as irreversible, and sets up the endpoint before init", () => {
     const p = plan();
     const irreversible = p.steps.filter((s) => s.risk === 'irreversible').map((s) => s.id);
-    expect(irreversible.sort()).toEqual(['init/m1', 'join/m2', 'join/m3', 'join/w1']);
-    expect(dependenciesOf(p, 'init/m1')).toContain('endpoint/m1');
+    expect(irreversible.sort()).toEqual([
+      ...['init/m1', 'join/m2', 'join/m3', 'join/w1', 'launch-init/m1'],
+      ...['start-control-plane/m2', 'start-control-plane/m3'],
+    ]);
+    expect(dependenciesOf(p, 'launch-init/m1')).toContain('endpoint/m1');
+  });
+
+  test('with external etcd: the other control planes start once init has passed its guard, and do not wait for its end', () => {
+    const needs = dependenciesOf(plan(), 'start-control-plane/m2');
+    expect(needs).toContain('launch-init/m1');
+    expect(needs).not.toContain('init/m1');
+    expect(stepOf(plan(), 'launch-init/m1').resources.at(-1)).toMatchObject({
+      part: 'launch',
+      guard: { absent: layout.completed },
+    });
+  });
+
+  test.each([
+    ['stacked etcd', { etcd: { topology: 'stacked' } }],
+    [
+      'its own settings for kubeadm join',
+      { merge: { kubeadm: { join: { nodeRegistration: { kubeletExtraArgs: { v: '4' } } } } } },
+    ],
+    ['a version before 1.34', { kubernetes: { version: '1.33.4' } }],
+  ])('with %s: the other masters start their control planes in their joins', (_, settings) => {
+    const titles = buildTestPlan(clusterSpec.parse({ ...buildTestSpec(), ...settings })).steps.map(({ title }) => title);
+    expect(titles).not.toContain('start-control-plane');
+    expect(titles).not.toContain('launch-init');
+  });
+
+  test('imports the images of the pod network while init runs, and on all masters before its manifest is applied', () => {
+    const p = plan();
+    const imported = (id: string) => stepOf(p, id).resources.flatMap((one) => (one.kind === 'images' ? one.images : []));
+    expect(
+      imported('images/m1')
+        .map(({ name }) => name)
+        .join(),
+    ).toMatch(/flannel/);
+    expect(
+      imported('control-plane-images/m1')
+        .map(({ name }) => name)
+        .join(),
+    ).toMatch(/kube-apiserver.*kube-proxy.*coredns/);
+    expect(dependenciesOf(p, 'init/m1')).not.toContain('images/m1');
+    expect([...dependenciesOf(p, 'flannel/m1')]).toEqual(expect.arrayContaining(['images/m1', 'images/m2', 'images/m3']));
   });
 
   test('with external etcd: no member starts before all have the binary, and the quorum check waits for all', () => {

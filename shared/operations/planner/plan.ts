@@ -13,12 +13,20 @@ import { inScope } from './scope.ts';
 import { topologyLabels } from './reconfigure/labels.ts';
 import { renewalTimers } from './auto-renewal.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
-import { step } from '../../plan/step-draft.ts';
+import * as core from '../../plan/steps/core.ts';
+import { step, stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { sortTopologically } from './topological.ts';
 import { trust } from './trust.ts';
 import { verify } from './verify.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
+
+/** A master may be registered before it has the CNI's images, and its kubelet must not try to pull them. */
+const networkAfterImages = (site: Site): StepDraft[] =>
+  network(site).map((draft) => ({
+    ...draft,
+    needs: [...(draft.needs ?? []), ...site.masters.map((master) => stepId(core.images, master))],
+  }));
 
 /** The phases in order, as in an installation manual. */
 const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
@@ -31,7 +39,7 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   endpoint,
   reconcileEndpointHosts,
   controlPlane,
-  network,
+  networkAfterImages,
   workers,
   kubelets,
   topologyLabels,

@@ -58,6 +58,12 @@ export const images: StepKind = {
   typicalMs: 18_800,
 };
 
+export const controlPlaneImages: StepKind = {
+  title: 'control-plane-images',
+  label: { en: 'control plane images', zh: '控制平面镜像' },
+  typicalMs: 14_000,
+};
+
 export const certificates: StepKind = {
   title: 'certificates',
   label: { en: 'certificates', zh: '证书' },
@@ -90,6 +96,18 @@ export const etcdQuorum: StepKind = {
   title: 'etcd-quorum',
   label: { en: 'etcd has a quorum', zh: 'etcd 多数成员可用' },
   typicalMs: 500,
+};
+
+export const launchInit: StepKind = {
+  title: 'launch-init',
+  label: { en: 'start kubeadm init', zh: '启动 kubeadm init' },
+  typicalMs: 600,
+};
+
+export const startControlPlane: StepKind = {
+  title: 'start-control-plane',
+  label: { en: 'start the control plane', zh: '启动控制平面' },
+  typicalMs: 3_000,
 };
 
 export const init: StepKind = {

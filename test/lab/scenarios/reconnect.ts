@@ -26,7 +26,6 @@ const unplugged = (node: string, seconds: number) => async (stage: Stage) => {
   await sleep(seconds * 1000, undefined, { signal: stage.signal });
   await mend(stage.lab, node);
 };
-const isOutputOf = (step: string, event: RunEvent): boolean => event.type === 'step-output' && event.step === step;
 
 const disruptions: readonly Disruption[] = [
   {
@@ -39,14 +38,15 @@ const disruptions: readonly Disruption[] = [
   {
     node: 'm2',
     what: 'a master without its cable for 20 s when its images begin',
-    triggers: (event) => event.type === 'step-started' && event.step === 'images/m2',
+    triggers: (event) => event.type === 'step-started' && event.step === 'control-plane-images/m2',
     inject: unplugged('m2', 20),
     breaks: false,
   },
   {
     node: 'm3',
-    what: 'the logins of a master ended in its join',
-    triggers: (event) => isOutputOf('join/m3', event),
+    what: 'the logins of a master ended while its control plane starts',
+    triggers: (event) =>
+      event.type === 'resource-changing' && event.step === 'start-control-plane/m3' && event.what.startsWith('command '),
     inject: ({ lab }) => onNode(lab, 'm3', killSessions),
     breaks: true,
   },
