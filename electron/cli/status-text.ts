@@ -135,11 +135,11 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       .join(' ')
       .trimEnd()}`;
   const backupTimeCells = (time: number) => [new Date(time).toISOString(), msg.ago(Math.floor((at - time) / 3_600_000))];
-  const scheduledRows = ({ latest, overdue, unknown = [] }: NonNullable<ClusterStatus['scheduled']>) => [
-    ...(latest === undefined && unknown.length > 0
+  const scheduledRows = ({ latest, overdue, unknown: unreadableMasters = [] }: NonNullable<ClusterStatus['scheduled']>) => [
+    ...(latest === undefined && unreadableMasters.length > 0
       ? []
       : [row(...(latest ? [...backupTimeCells(latest.at), latest.host] : [msg.noneYet]), overdue ? msg.overdue : '')]),
-    ...unknown.map((host) => row(host, msg.notQueried)),
+    ...unreadableMasters.map((host) => row(host, msg.notQueried)),
   ];
   const formatMemberState = (member: MemberStatus) =>
     alarmsOf(member).length > 0 ? msg.alarm(alarmsOf(member).join(', ')) : msg.members[member.state];
@@ -151,14 +151,13 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, formatBinarySize(quota), Math.floor((100 * dbSize) / quota));
     return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse)))];
   });
-  // `said` is the diagnostic output that explains the state
-  const details = 'said' in state ? state.said : [];
+  const hostOutput = 'said' in state ? state.said : [];
   const formatDisk = ({ usage }: HostStatus): string =>
     usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
   return [
     msg.state,
     row(clusterStateLabels[language][stateKey] ?? stateKey, msg.checkedAt(new Date(at).toISOString())),
-    ...details.map((line) => `    ${line}`),
+    ...hostOutput.map((line) => `    ${line}`),
     ...(health ? formatHealthAnswers(health, language) : []),
     msg.hosts,
     ...hosts.map((h) =>

@@ -16,8 +16,7 @@ const maxSkewMs = 5 * 60_000;
 /** The colour of a cluster's last known health. A good result loses it with time and with a later run; a bad one does not. */
 export function lastHealthTone(health: ClusterSummary['health'], now: number): '' | 'ok' | 'warn' | 'bad' {
   if (health === undefined) return '';
-  // `at` is the time of the health check; `isBeforeRun` means that a run has started since
-  const { verdict, at, isBeforeRun } = health;
-  const isFresh = !isBeforeRun && now - at < freshMs && at - now < maxSkewMs;
+  const { verdict, at: checkedAt, isBeforeRun: hasRunSince } = health;
+  const isFresh = !hasRunSince && now - checkedAt < freshMs && checkedAt - now < maxSkewMs;
   return verdict === 'healthy' && !isFresh ? '' : verdictTones[verdict];
 }

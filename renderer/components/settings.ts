@@ -9,7 +9,7 @@ import { networkMessages } from '../locales/network.ts';
 import { nodesMessages } from '../locales/nodes.ts';
 import { registryMessages } from '../locales/registry.ts';
 import { shellMessages } from '../locales/shell.ts';
-import type { StepName } from '../router/route.ts';
+import { bundleStep, type StepName } from '../router/route.ts';
 import { endpointHostsKey } from '../../shared/spec/endpoint-hosts.ts';
 
 /** Where a setting is entered: the wizard's step, the labels that lead to its field, and the field, if it has one. */
@@ -46,8 +46,8 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     ...formFields.map(({ draftField, panel, label }) =>
       networkField(draftField, ...(panel ? [network[panel]] : []), label[language]),
     ),
-    // the Kubernetes version comes from the bundle, which the step 'package' selects
-    ['kubernetes', { step: 'package', label: [steps.package] }],
+    // the Kubernetes version comes from the bundle
+    ['kubernetes', { step: bundleStep, label: [steps[bundleStep]] }],
     ['nodes', { step: 'nodes', label: [steps.nodes], field: 'nodes' }],
     nodesField('access.user', nodes.user),
     nodesField('access.auth', nodes.auth),

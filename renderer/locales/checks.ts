@@ -37,7 +37,7 @@ const en = {
     hostname: 'The host name is set',
     time: 'The clock is set',
     firewall: 'The firewall is opened',
-    resolver: 'Pods get a DNS configuration of their own: that of the host does not suit them',
+    resolver: 'Pods get their own resolv.conf, because they cannot use the host’s',
   } satisfies Record<AutoFix['what'], string>,
   manualTitle: 'To do on the hosts, as root',
   manualLead: 'Barque does not run these commands. Review them, run them as root, then check again.',

@@ -68,10 +68,10 @@ const en = {
   importSubmit: (n: number) => (n === 0 ? 'Take the settings' : n === 1 ? 'Add 1 node' : `Add ${n} nodes`),
   importSecrets: (n: number) => (n === 1 ? '1 secret goes into the vault' : `${n} secrets go into the vault`),
   importCluster: 'Also use the cluster settings in the list',
-  quorum: (masters: number, survives: number) =>
+  quorum: (masters: number, tolerated: number) =>
     masters === 0
       ? 'No master yet: choose 1, 3 or 5 nodes'
-      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${survives === 0 ? 'survives no failure' : survives === 1 ? 'survives the loss of one' : `survives the loss of ${survives}`}`,
+      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'survives no failure' : tolerated === 1 ? 'survives the loss of one' : `survives the loss of ${tolerated}`}`,
   quorumEven: (masters: number) => `, as with ${masters - 1}`,
   connect: 'Connect',
   connectAgain: 'Connect again',
@@ -174,10 +174,10 @@ export const nodesMessages = dictionary({
     importSubmit: (n: number) => (n === 0 ? '采用集群设置' : `添加 ${n} 个节点`),
     importSecrets: (n: number) => `${n} 个密码或私钥将存入凭据库`,
     importCluster: '同时采用清单中的集群设置',
-    quorum: (masters: number, survives: number) =>
+    quorum: (masters: number, tolerated: number) =>
       masters === 0
         ? '还没有 master：请选择 1、3 或 5 个节点'
-        : `${masters} 台 master：${survives === 0 ? '不能容忍故障' : `可容忍 ${survives} 台故障`}`,
+        : `${masters} 台 master：${tolerated === 0 ? '不能容忍故障' : `可容忍 ${tolerated} 台故障`}`,
     quorumEven: (masters: number) => `，与 ${masters - 1} 台相同`,
     connect: '连接',
     connectAgain: '重新连接',

@@ -14,7 +14,7 @@ export const scanPanelMessages = dictionary({
     listenerSummary: (reached: number, all: number, outdated: number) =>
       reached === 0
         ? 'No TLS listener was reached, so none was tested.'
-        : `${reached} of ${all} TLS listeners were reached; ${outdated} of them accept something old.`,
+        : `${reached} of ${all} TLS listeners were reached; ${outdated} accept outdated protocols or ciphers.`,
     listeners: 'TLS listeners to look at',
     listenerHeaders: ['Host', 'Listener', 'Found'],
     notReached: 'unreachable',

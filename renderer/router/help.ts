@@ -1,10 +1,9 @@
 import { consolePages, type HelpTopic, isConsolePage } from './console-pages.ts';
-import type { Route, StepName } from './route.ts';
+import { buildBundlePage, bundleStep, type Route, type StepName } from './route.ts';
 
 /** The section of the handbook for each page that is not in `consolePages`. */
-export const helpTopics: Readonly<Record<StepName | 'overview' | 'make-package' | 'practice' | 'open', HelpTopic>> = {
-  // 'package' selects the bundle, and 'make-package' builds one
-  package: ['installing', 'choose-the-bundle'],
+export const helpTopics: Readonly<Record<StepName | 'overview' | typeof buildBundlePage | 'practice' | 'open', HelpTopic>> = {
+  [bundleStep]: ['installing', 'choose-the-bundle'],
   nodes: ['installing', 'enter-the-nodes'],
   network: ['installing', 'configure-the-cluster'],
   checks: ['installing', 'work-through-the-checks'],
@@ -13,7 +12,7 @@ export const helpTopics: Readonly<Record<StepName | 'overview' | 'make-package' 
   'hand-over': ['installing', 'hand-over'],
   survey: ['installing', 'before-the-visit'],
   overview: ['tasks', 'check-the-health-of-the-cluster'],
-  'make-package': ['packages', 'making-one'],
+  [buildBundlePage]: ['packages', 'making-one'],
   practice: ['tasks', 'practise-without-servers'],
   open: ['security', 'after-a-lost-workspace'],
 };

@@ -1,11 +1,15 @@
 import { consolePageNames } from './console-pages.ts';
 
+/** The URL name of the step that selects the bundle. */
+export const bundleStep = 'package';
+/** The URL name of the page that builds a bundle. */
+export const buildBundlePage = 'make-package';
+
 /** The steps of a deployment, in the order of the sidebar. */
-export const deploymentSteps = ['package', 'nodes', 'network', 'checks', 'confirm', 'deploy', 'hand-over'] as const;
+export const deploymentSteps = [bundleStep, 'nodes', 'network', 'checks', 'confirm', 'deploy', 'hand-over'] as const;
 /** The steps of a site survey. */
 export const surveySteps = ['nodes', 'survey'] as const;
 export const stepNames = [...deploymentSteps, 'survey'] as const;
-/** 'package' is the step that selects the bundle. */
 export type StepName = (typeof stepNames)[number];
 
 /** The screens of a cluster. */
@@ -13,7 +17,7 @@ export const screenNames = [...stepNames, ...consolePageNames] as const;
 export type ScreenName = (typeof screenNames)[number];
 
 /** Pages that do not belong to a cluster. */
-export const pageNames = ['practice', 'survey', 'make-package', 'open', 'handbook', 'troubleshooting'] as const;
+export const pageNames = ['practice', 'survey', buildBundlePage, 'open', 'handbook', 'troubleshooting'] as const;
 export type PageName = (typeof pageNames)[number];
 
 /** What the UI shows. A cluster is identified by its workspace directory; without a step its overview is shown. */

@@ -12,6 +12,7 @@ import { useRoute } from '../router/use-route.tsx';
 export interface HeaderProps {
   readonly cluster?:
     | (Pick<ClusterState, 'summary' | 'saving'> & {
+        readonly isDeployed: boolean;
         /** Whether the draft of a deployed cluster has changes that are not applied. */
         readonly isPending: boolean;
         /** The controls of a practice cluster. */
@@ -39,9 +40,9 @@ export function Header({ cluster }: HeaderProps) {
             <a className="name" href={routeToHash({ page: 'cluster', dir: cluster.summary.dir })}>
               {cluster.summary.name}
             </a>
-            {/* `stands`: the cluster has been deployed, so saved changes are only a draft */}
+            {/* the saved changes of a deployed cluster are only a draft */}
             <span className="saving" data-state={cluster.saving.state} role="status">
-              {cluster.saving.state === 'saved' && cluster.summary.stands
+              {cluster.saving.state === 'saved' && cluster.isDeployed
                 ? cluster.isPending && messages.savedAsDraft
                 : messages.saving[cluster.saving.state]}
             </span>

@@ -11,7 +11,7 @@ import { useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
 import { consolePages, isConsolePage } from '../router/console-pages.ts';
 import type { ScreenName } from '../router/route.ts';
-import { openCluster, hasDeploymentStarted, type ClusterStore } from '../store/cluster.ts';
+import { isClusterDeployed, openCluster, hasDeploymentStarted, type ClusterStore } from '../store/cluster.ts';
 import { ClusterContext, useCluster } from '../store/use-cluster.tsx';
 import { Frame } from './frame.tsx';
 import { PendingBar } from './pending-bar.tsx';
@@ -128,7 +128,7 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   return (
     <LiveStatusContext value={live}>
       <Frame
-        cluster={{ summary, saving, isPending, practice }}
+        cluster={{ summary, saving, isDeployed: isClusterDeployed(summary), isPending, practice }}
         sidebar={<Sidebar dir={dir} current={run === undefined ? step : 'history'} />}
       >
         {saving.state === 'failed' && <ProblemList problems={saving.problems} />}

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import { Welcome } from '../features/welcome/welcome.tsx';
-import type { PageName } from '../router/route.ts';
+import { buildBundlePage, type PageName } from '../router/route.ts';
 import { lazyScreen } from '../components/lazy-screen.tsx';
 
 /** Pages without a cluster. Only the first page is part of the initial script. */
@@ -9,7 +9,7 @@ export const pages: Readonly<Record<'welcome' | PageName, ComponentType>> = {
   practice: lazyScreen(async () => (await import('../features/welcome/practice.tsx')).Practice),
   open: lazyScreen(async () => (await import('../features/welcome/open.tsx')).OpenWorkspacePage),
   survey: lazyScreen(async () => (await import('../features/survey/begin-survey.tsx')).BeginSurvey),
-  'make-package': lazyScreen(async () => (await import('../features/build-bundle/build-bundle.tsx')).BuildBundlePage),
+  [buildBundlePage]: lazyScreen(async () => (await import('../features/build-bundle/build-bundle.tsx')).BuildBundlePage),
   handbook: lazyScreen(async () => (await import('../features/handbook/handbook.tsx')).Handbook),
   troubleshooting: lazyScreen(async () => (await import('../features/troubleshooting/troubleshooting.tsx')).Troubleshooting),
 };

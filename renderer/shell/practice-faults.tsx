@@ -34,6 +34,8 @@ export function PracticeFaults() {
   );
 }
 
+const clearFaultCall = 'practice.mend';
+
 function Faults() {
   const messages = useMessages(runPageMessages);
   const { dir } = useCluster((state) => state.summary);
@@ -42,9 +44,8 @@ function Faults() {
   const host = selectedHost ?? names[0] ?? '';
   const [fault, setFault] = useState<PracticeFault>('join-fails');
   const [list, refetch] = useCall(dir, (engine, signal) => engine['practice.faults']({ dir }, signal));
-  // `practice.mend` clears a fault. An active fault's `shows` is the host's new password or key fingerprint.
   const change = useAction(
-    async (engine, signal, call: 'practice.inject' | 'practice.mend', hostName: string, faultKind: PracticeFault) => {
+    async (engine, signal, call: 'practice.inject' | typeof clearFaultCall, hostName: string, faultKind: PracticeFault) => {
       await engine[call]({ dir, host: hostName, fault: faultKind }, signal);
       refetch();
     },
@@ -72,15 +73,15 @@ function Faults() {
           ) : (
             <table className="plain">
               <tbody>
-                {faults.map((active) => (
+                {faults.map(({ shows: newCredential, ...active }) => (
                   <tr key={`${active.host} ${active.fault}`}>
                     <td className="mono">{active.host}</td>
                     <td>
                       {messages.faults[active.fault]}
-                      {active.shows !== undefined && (
+                      {newCredential !== undefined && (
                         <small className="shows">
                           {active.fault === 'wrong-password' ? messages.newPassword : messages.newHostKey}{' '}
-                          <code>{active.shows}</code>
+                          <code>{newCredential}</code>
                         </small>
                       )}
                     </td>
@@ -88,7 +89,7 @@ function Faults() {
                       <Button
                         size="compact-xs"
                         variant="default"
-                        onClick={() => change.run('practice.mend', active.host, active.fault)}
+                        onClick={() => change.run(clearFaultCall, active.host, active.fault)}
                       >
                         {messages.clearFault}
                       </Button>

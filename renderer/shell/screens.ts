@@ -1,11 +1,11 @@
 import type { ComponentType } from 'react';
 import { lazyScreen } from '../components/lazy-screen.tsx';
 import { operationPages } from '../features/operations/registry.ts';
-import type { ScreenName } from '../router/route.ts';
+import { bundleStep, type ScreenName } from '../router/route.ts';
 
 /** The screens of a cluster or a survey. */
 export const screens: Readonly<Record<ScreenName, ComponentType>> = {
-  package: lazyScreen(async () => (await import('../features/bundle/bundle.tsx')).BundleScreen),
+  [bundleStep]: lazyScreen(async () => (await import('../features/bundle/bundle.tsx')).BundleScreen),
   nodes: lazyScreen(async () => (await import('../features/nodes/nodes.tsx')).Nodes),
   network: lazyScreen(async () => (await import('../features/network/network.tsx')).Network),
   checks: lazyScreen(async () => (await import('../features/checks/checks.tsx')).Checks),

@@ -3,9 +3,9 @@ import { consoleMessages } from '../locales/console.ts';
 import { useLanguage, useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
 import { consolePageNames, consolePages, isConsolePage } from '../router/console-pages.ts';
-import { routeToHash, type ScreenName } from '../router/route.ts';
+import { bundleStep, routeToHash, type ScreenName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
-import { hasDeploymentStarted } from '../store/cluster.ts';
+import { isClusterDeployed, hasDeploymentStarted } from '../store/cluster.ts';
 import { runState } from './step-state.ts';
 import { WizardSteps } from './wizard-steps.tsx';
 
@@ -20,8 +20,7 @@ export function Sidebar(props: Props) {
   const messages = useMessages(shellMessages);
   const summary = useCluster((state) => state.summary);
   const isSurvey = useCluster(({ draft }) => draft.purpose === 'survey');
-  const isDeployed = summary.stands;
-  if (isDeployed) return <ConsolePages {...props} />;
+  if (isClusterDeployed(summary)) return <ConsolePages {...props} />;
   const hasHistory = hasDeploymentStarted(summary) || summary.condition !== undefined;
   const extraPages = isSurvey
     ? []
@@ -38,8 +37,8 @@ export function Sidebar(props: Props) {
   );
 }
 
-/** The wizard steps listed under Settings; 'package' selects the bundle. */
-const settings = ['network', 'nodes', 'package', 'checks', 'confirm'] as const;
+/** The wizard steps listed under Settings. */
+const settings = ['network', 'nodes', bundleStep, 'checks', 'confirm'] as const;
 
 function ConsolePages(props: Props) {
   const { dir, current } = props;

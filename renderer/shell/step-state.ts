@@ -3,9 +3,9 @@ import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { endpointAddress } from '../../shared/spec/draft/document.ts';
 import { findMissingNetworkSecrets } from '../../shared/spec/draft/secret-names.ts';
 import { isNetworkScreenField } from '../features/network/screen-fields.ts';
-import type { StepName } from '../router/route.ts';
+import { bundleStep, type StepName } from '../router/route.ts';
 import { currentAcceptances } from '../store/accepted.ts';
-import { hasDeploymentStarted, type ClusterState, type BundleVerification } from '../store/cluster.ts';
+import { isClusterDeployed, hasDeploymentStarted, type ClusterState, type BundleVerification } from '../store/cluster.ts';
 import { runPreflightChecks, cachedSpec } from '../store/use-spec.ts';
 
 /** The state of a step in the sidebar. */
@@ -36,8 +36,7 @@ export function stepState(step: StepName, cluster: WizardState): StepState {
 
 function deriveState(step: StepName, cluster: WizardState): StepState {
   switch (step) {
-    // the step that selects the bundle
-    case 'package':
+    case bundleStep:
       return bundleState(cluster);
     case 'nodes':
     case 'survey':
@@ -99,7 +98,8 @@ function networkState({ draft, storedSecrets, summary }: WizardState): StepState
   if (endpointAddress(draft) === '') return 'todo';
   const draftSpec = cachedSpec(draft);
   const errorLocations = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.locations) : [];
-  return errorLocations.some(isNetworkScreenField) || findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length > 0
+  return errorLocations.some(isNetworkScreenField) ||
+    findMissingNetworkSecrets(draft, storedSecrets, isClusterDeployed(summary)).length > 0
     ? 'attention'
     : 'done';
 }

@@ -12,11 +12,11 @@ export function hasChangedSinceRun({
   bundle,
   summary: { run },
 }: Pick<ClusterState, 'draft' | 'bundle' | 'summary'>): boolean {
-  // the request of an unsuccessful deployment: the revision of its `settings`, and the digest of its bundle's `manifest`
+  // only an unsuccessful deployment has one
   const runRequest = run?.ordered;
   if (runRequest === undefined || bundle.state !== 'open') return false;
-  const { settings, manifest } = runRequest;
-  if (manifest !== bundle.digest) return true;
+  const { settings: runRevision, manifest: runBundleDigest } = runRequest;
+  if (runBundleDigest !== bundle.digest) return true;
   const draftSpec = cachedSpec(draft);
-  return 'problems' in draftSpec || settingsRevision(draftSpec.spec, currentAcceptances({ draft, bundle })) !== settings;
+  return 'problems' in draftSpec || settingsRevision(draftSpec.spec, currentAcceptances({ draft, bundle })) !== runRevision;
 }

@@ -134,8 +134,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
       (surveyedBefore) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, surveyedBefore) }),
       (error: unknown) => store.setState({ surveyProblems: toProblems(error) }),
     );
-  // `stands`: the cluster has been deployed
-  if (summary.stands) await store.getState().loadPendingChanges();
+  if (isClusterDeployed(summary)) await store.getState().loadPendingChanges();
   if (draft.bundle !== '') store.getState().selectBundle(draft.bundle);
   // the content of a locked vault is unknown
   void store
@@ -208,7 +207,7 @@ export function createClusterStore(
     };
     const saver = new Saver<Draft>(save, (saving) => {
       set({ saving });
-      if (saving.state === 'saved' && get().summary.stands) void loadPendingChanges();
+      if (saving.state === 'saved' && isClusterDeployed(get().summary)) void loadPendingChanges();
     });
 
     const updateBundle = (
@@ -236,7 +235,7 @@ export function createClusterStore(
         get().edit((previous) => {
           const next = { ...previous, kubernetes: manifest.kubernetes };
           // selecting the wrong bundle must not turn off automatic renewal in a deployed cluster
-          return get().summary.stands ? next : withoutImpossibleRenewal(next);
+          return isClusterDeployed(get().summary) ? next : withoutImpossibleRenewal(next);
         });
       const setVerified = (verified: BundleVerification) => updateBundle({ verified }, abortSignal);
       try {
@@ -375,7 +374,7 @@ export function createClusterStore(
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);
         const record = await loadRecord(engine, latest, signal);
-        if (latest.stands) await loadPendingChanges();
+        if (isClusterDeployed(latest)) await loadPendingChanges();
         if (signal.aborted) return;
         // joining may change a host's name and machine id, so earlier facts would contradict the record
         const areStale = joinedNodesKey(record) !== joinedNodesKey(get().record);
@@ -396,6 +395,9 @@ export function createClusterStore(
     };
   });
 }
+
+/** Whether a deployment of the cluster has finished. */
+export const isClusterDeployed = ({ stands: isDeployed }: Pick<ClusterSummary, 'stands'>): boolean => isDeployed;
 
 /** Whether a deployment of the cluster was ever started, so that its hosts may have been changed. */
 export const hasDeploymentStarted = ({ stage, stands: isDeployed }: Pick<ClusterSummary, 'stage' | 'stands'>): boolean =>

@@ -1,5 +1,5 @@
 import type { PendingChange } from '../../shared/cluster/pending.ts';
-import type { ClusterState } from './cluster.ts';
+import { isClusterDeployed, type ClusterState } from './cluster.ts';
 
 /** Lists the changes that are not applied yet, except the new host of an unfinished replacement, which the status reports. */
 export function listUnappliedChanges({
@@ -14,4 +14,4 @@ export function listUnappliedChanges({
 
 /** Whether the draft of a deployed cluster differs from what was applied. */
 export const hasPending = (state: Pick<ClusterState, 'pending' | 'summary'>): boolean =>
-  state.summary.stands && (state.pending?.isInvalid === true || listUnappliedChanges(state).length > 0);
+  isClusterDeployed(state.summary) && (state.pending?.isInvalid === true || listUnappliedChanges(state).length > 0);

@@ -15,6 +15,9 @@ export function useClusterStore(): ClusterStore {
 /** A part of the store; the component is rendered again when it changes. */
 export const useCluster = <T,>(selector: (state: ClusterState) => T): T => useStore(useClusterStore(), selector);
 
+/** Whether the open cluster has been deployed. */
+export const useIsDeployed = (): boolean => useCluster(({ summary: { stands: isDeployed } }) => isDeployed);
+
 /** A part of the draft. */
 export const useDraft = <T,>(selector: (draft: Draft) => T): T => useCluster((state) => selector(state.draft));
 

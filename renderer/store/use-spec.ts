@@ -4,7 +4,7 @@ import { listAutoFixes } from '../../shared/preflight/fixes.ts';
 import { runChecks } from '../../shared/preflight/run.ts';
 import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { withFrozenDefaults } from '../../shared/cluster/frozen-defaults.ts';
-import { listJoiningNodes } from '../../shared/cluster/record.ts';
+import { isDeployed, listJoiningNodes } from '../../shared/cluster/record.ts';
 import type { Draft } from '../../shared/spec/draft/draft.ts';
 import { draftToSpec, type DraftSpec } from '../../shared/spec/draft/to-spec.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
@@ -76,11 +76,8 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
   if (bundle.state !== 'open' || !spec.nodes.some(({ name, roles }) => facts.has(name) && roles.includes('master')))
     return { findings: [], uncheckedHosts, missingHosts: uncheckedHosts, details: () => ({ skippedChecks: [], autoFixes: [] }) };
   // if all hosts were reinstalled, a new cluster is created
-  // 'standing': the recorded cluster has been deployed
   const record =
-    storedRecord?.stage === 'standing' && [...facts.values()].some((one) => isJoined(one, summary.uid))
-      ? storedRecord
-      : undefined;
+    isDeployed(storedRecord) && [...facts.values()].some((one) => isJoined(one, summary.uid)) ? storedRecord : undefined;
   const joining = new Set(record && listJoiningNodes(spec, record));
   const nodes = spec.nodes.filter(({ name }) => facts.has(name) || (record !== undefined && !joining.has(name)));
   const cluster = record && { record, scope: expectedScope(withFrozenDefaults(spec, record), record) };

@@ -47,15 +47,17 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
   const workerFlows = flowsToRole('worker', flows, 0);
-  const inbound = flowsToRole('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
-    const isApi = port === apiPort(spec) && protocol === 'tcp';
-    const to = workerFlows.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
-    const from =
-      isApi && balancers.length > 0
-        ? [nodes, ...(declared ? endpointHosts : balancers)]
-        : who.flatMap((one): readonly Peer[] => sources[one]);
-    return { from, to: isApi ? [to, ...vips] : [to], protocol, port: port === undefined ? '' : String(port), why };
-  });
+  const inbound = flowsToRole('master', flows, 0).map(
+    ({ protocol, port, clients: { who: clientGroups, why: purpose } }): Connection => {
+      const isApi = port === apiPort(spec) && protocol === 'tcp';
+      const to = workerFlows.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
+      const from =
+        isApi && balancers.length > 0
+          ? [nodes, ...(declared ? endpointHosts : balancers)]
+          : clientGroups.flatMap((one): readonly Peer[] => sources[one]);
+      return { from, to: isApi ? [to, ...vips] : [to], protocol, port: port === undefined ? '' : String(port), why: purpose };
+    },
+  );
   const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
   return [
     ...listSshConnections(spec, rows),
@@ -180,12 +182,12 @@ export function connectionSheet(spec: ClusterSpec, language: Language): Sheet {
   return {
     title,
     head: [...head],
-    rows: listConnections(spec).map(({ from, to, protocol, port, why }) => [
+    rows: listConnections(spec).map(({ from, to, protocol, port, why: purpose }) => [
       ...cells(from),
       ...cells(to),
       protocols[protocol],
       port,
-      why[language],
+      purpose[language],
     ]),
   };
 }

@@ -61,6 +61,7 @@ export function findingRows(health: CurrentHealth, language: Language, reader: F
     const cause = formatObstacles(health.obstacles, language);
     return [{ severity: severities.unknown, host: '', cause, consequence: msg.unknownState, cure: msg.checkAgain }];
   }
+  const isForUi = reader === 'window';
   const groups = new Map<string, { readonly first: HealthReport['findings'][number]; readonly hosts: string[] }>();
   for (const finding of listFaults(health.report)) {
     const { code, params, host } = finding.problem;
@@ -71,7 +72,7 @@ export function findingRows(health: CurrentHealth, language: Language, reader: F
   }
   const rows = [...groups.values()].slice(0, limits.rows).map(({ first: { severity, problem }, hosts }): FindingRow => {
     const { cause, consequence } = findingText(problem, language);
-    const { remedies } = (reader === 'window' ? explainForUi : explain)(problem, language);
+    const { remedies } = (isForUi ? explainForUi : explain)(problem, language);
     return {
       severity: severities[severity],
       host: [

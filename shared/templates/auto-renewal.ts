@@ -94,6 +94,14 @@ const DAY = 86_400;
  * Renews a master's certificates once one of them has less than a third of its lifetime left. An etcd lock serialises the
  * masters, and none starts while another is unhealthy or a run holds its lease. New certificates are staged separately, so a
  * failure until then changes nothing.
+ *
+ * The script is a tracked file on the masters, so renaming anything in it would be drift. Its names:
+ * - `each F` calls F for every certificate. `look` checks its expiry (`left`: seconds remaining) and sets `due`; `make` issues the
+ *   new one as FILE.renewed; `use` moves that into place; `discard` deletes it.
+ * - `take_turn` (the argument `turn`) renews this master and restarts its control plane, while holding the etcd lock.
+ * - `others_are_well`: etcd and the other masters' API servers are healthy.
+ * - `within N COMMAND` retries a command for N seconds; `running` prints the id of a static pod's running container.
+ * - `tell` sets the Node condition that reports the result; `$begun` is the path of `inProgressMarker`.
  */
 export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdClientPki): string {
   const { spec } = cluster;

@@ -18,7 +18,7 @@ export const scheduledBackups = {
 
 /**
  * Saves an etcd snapshot. It runs on all masters at the same time, and one of them acts: the followers rotate, so that the
- * snapshots are on more than one disk.
+ * snapshots are on more than one disk. In the script, `keep` is the backup directory and `own` the id of the local member.
  */
 export const backupScript = (backup: BackupSpec, pki: EtcdClientPki): string => `#!/bin/sh
 # Saves a snapshot of etcd (Barque). ${scheduledBackups.timer} starts this on every master; those that do not lead etcd take turns.

@@ -125,7 +125,7 @@ function zsh(contexts: readonly CompletionContext[], language: Language): string
   return `#compdef barque
 # zsh completion for barque: save it as _barque in a directory of $fpath, or source it after compinit
 _barque() {
-  local command='' longer operand='' i
+  local command='' candidate operand='' i
   local -a choices
   case "$words[CURRENT-1]" in
 ${valueCases({ file: '_files', directory: '_files -/', nothing: ':' }, (words) => `compadd -- ${words}`)}
@@ -135,9 +135,9 @@ ${valueCases({ file: '_files', directory: '_files -/', nothing: ':' }, (words) =
       ${valueFlags.join('|')}) ((i++)) ;;
       -*) ;;
       *)
-        longer="\${command:+$command }$words[i]"
-        case "$longer" in
-          ${commandPattern(contexts)}) command="$longer" ;;
+        candidate="\${command:+$command }$words[i]"
+        case "$candidate" in
+          ${commandPattern(contexts)}) command="$candidate" ;;
         esac ;;
     esac
   done
@@ -174,21 +174,21 @@ ${table.join('\n')}
   $values = @{
 ${fixed.join('\n')}
   }
-  $valued = ${valueFlags.map(quoted).join(', ')}
-  $given = @($commandAst.CommandElements | Select-Object -Skip 1 | ForEach-Object { $_.ToString() })
-  if ($wordToComplete -ne '') { $given = @($given | Select-Object -SkipLast 1) }
+  $valueFlags = ${valueFlags.map(quoted).join(', ')}
+  $words = @($commandAst.CommandElements | Select-Object -Skip 1 | ForEach-Object { $_.ToString() })
+  if ($wordToComplete -ne '') { $words = @($words | Select-Object -SkipLast 1) }
   $command = ''
-  for ($i = 0; $i -lt $given.Count; $i++) {
-    if ($valued -ccontains $given[$i]) { $i++; continue }
-    $longer = "$command $($given[$i])".Trim()
-    if ($choices.ContainsKey($longer)) { $command = $longer }
+  for ($i = 0; $i -lt $words.Count; $i++) {
+    if ($valueFlags -ccontains $words[$i]) { $i++; continue }
+    $candidate = "$command $($words[$i])".Trim()
+    if ($choices.ContainsKey($candidate)) { $command = $candidate }
   }
-  $previous = if ($given.Count -gt 0) { $given[-1] } else { '' }
+  $previous = if ($words.Count -gt 0) { $words[-1] } else { '' }
   if ($values.ContainsKey($previous)) {
     $values[$previous] | Where-Object { $_ -like "$wordToComplete*" } | ForEach-Object {
       [System.Management.Automation.CompletionResult]::new($_, $_, 'ParameterValue', $_)
     }
-  } elseif ($valued -cnotcontains $previous) {
+  } elseif ($valueFlags -cnotcontains $previous) {
     $choices[$command].GetEnumerator() | Where-Object { $_.Key -like "$wordToComplete*" } | ForEach-Object {
       [System.Management.Automation.CompletionResult]::new($_.Key, $_.Key, 'ParameterValue', $_.Value)
     }

@@ -83,7 +83,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'ports',
       about: {
-        en: 'list who connects to whom on which ports, as a request to the network department; contacts no host',
+        en: 'list the connections and ports that the firewalls must allow; contacts no host',
         zh: '列出集群所需的网络访问（源、目的、端口），用于向网络部门申请；不连接任何主机',
       },
       oneOf: ['file', 'workspace'],

@@ -146,11 +146,10 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
     },
-    operation((args, now) => {
+    operation((args, requestedAt) => {
       if (args.run === '' || (args.run?.length ?? 0) > 4096)
         throw invalidValueError('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
-      // `ordered` is the time of the request
-      return { operation: 'reboot', ordered: now, nodes: args.node, command: args.run, ...parseRollingOptions(args) };
+      return { operation: 'reboot', ordered: requestedAt, nodes: args.node, command: args.run, ...parseRollingOptions(args) };
     }),
   ),
   define(
@@ -162,14 +161,13 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['drill -w prod.barque', 'drill -w prod.barque --fault etcd-leader --unplug m1'],
     },
-    operation((args, now) => {
+    operation((args, requestedAt) => {
       const { success, data: faults } = drillRequest.shape.faults.safeParse(
         args.fault.length > 0 ? [...new Set(args.fault)] : undefined,
       );
       if (!success) throw invalidValueError('--fault', timedFaults.join(', '));
       const { reboot, unplug } = args;
-      // `ordered` is the time of the request
-      return { operation: 'drill', ordered: now, faults, reboot, unplug, services: parseRollingOptions(args).services };
+      return { operation: 'drill', ordered: requestedAt, faults, reboot, unplug, services: parseRollingOptions(args).services };
     }),
   ),
   define(
@@ -210,7 +208,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['etcd defrag -w prod.barque', 'etcd defrag -f cluster.yaml --yes'],
     },
-    operation((_, now) => ({ operation: 'defrag', ordered: now })),
+    operation((_, requestedAt) => ({ operation: 'defrag', ordered: requestedAt })),
   ),
   define(
     {

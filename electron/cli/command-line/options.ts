@@ -103,7 +103,7 @@ export const options = define({
   to: { value: file, completes: 'file', about: { en: 'where to write it', zh: '写到哪里' } },
   'verify-after': {
     value: { en: 'MINUTES', zh: '分钟' },
-    about: { en: 'wait so long after the deployment, then check and verify again', zh: '部署完成后等待指定时间，再次检查并验证' },
+    about: { en: 'verify again this many minutes after the deployment', zh: '部署完成后等待指定时间，再次检查并验证' },
   },
   until: {
     value: { en: 'HH:MM', zh: '时:分' },
@@ -125,7 +125,7 @@ export const options = define({
   },
   notify: {
     about: {
-      en: 'tell the webhook (the secret notify.webhook) if certificates run out',
+      en: 'report expiring certificates to the webhook (secret notify.webhook)',
       zh: '有证书即将到期时通知 Webhook（凭据 notify.webhook）',
     },
   },
@@ -265,7 +265,7 @@ export const options = define({
     about: { en: 'remove what --stage has sent; needs no bundle', zh: '移除 --stage 发送的内容；无需离线包' },
   },
   'skip-drain': {
-    about: { en: 'leave the pods on a node during its turn', zh: '不排空节点，Pod 留在原处' },
+    about: { en: 'do not evict the pods of the nodes', zh: '不排空节点，Pod 留在原处' },
   },
   run: {
     value: { en: 'COMMAND', zh: '命令' },

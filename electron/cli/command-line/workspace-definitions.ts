@@ -80,7 +80,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
         'workspace recover -f cluster.yaml -w new.barque --vault vault.json',
       ],
       helpFooter: {
-        en: 'The spec may have one master only: the masters keep the whole one, unless an earlier Barque made them.',
+        en: 'One master in the spec is enough: masters store the full spec, unless an older Barque deployed them.',
         zh: '配置中只写一台 master 即可：master 上存有完整配置；早期版本部署的集群除外。',
       },
     },

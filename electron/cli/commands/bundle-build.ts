@@ -113,8 +113,8 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     ]);
     const total = msg.built(built.parts, megabytes(built.fetched), megabytes(built.present));
     console.print(`${[...contents, total, ...built.files].join('\n')}\n`);
-    // `doubts` are the build's warnings
-    console.warnings(built.doubts.map((problem) => ({ check: 'bundle', ...warning(problem) })));
+    const { doubts: warnings } = built;
+    console.warnings(warnings.map((problem) => ({ check: 'bundle', ...warning(problem) })));
     return exit.success;
   } finally {
     display.end();

@@ -89,7 +89,7 @@ const messages: Readonly<Record<Language, Messages>> = {
 export const certsList: Command = async ({ arguments: args, console, signal }) => {
   const days = parseWithinDays(args);
   const session = await openSession(args, console, false, signal);
-  const { certificates: entries, unreachable, unfinished } = await listCertificates(session, signal);
+  const { certificates: entries, unreachable, unfinished: interruptedRenewalStart } = await listCertificates(session, signal);
   const now = Date.now();
   const flagged = entries.filter((entry) => needsAttention(entry, now, days));
   if (args.json) console.print(jsonLine({ type: 'certificates', certificates: entries }));
@@ -98,8 +98,8 @@ export const certsList: Command = async ({ arguments: args, console, signal }) =
     const msg = messages[console.language];
     console.print(`${flagged.length === 0 ? msg.allValid(entries.length) : msg.attention(flagged.length, days)}\n`);
   }
-  // `unfinished` is the start time of an interrupted renewal
-  if (unfinished !== undefined) warn(console, problem('certificates.renewal-unfinished', { begun: unfinished }));
+  if (interruptedRenewalStart !== undefined)
+    warn(console, problem('certificates.renewal-unfinished', { begun: interruptedRenewalStart }));
   console.problems(unreachable);
   if (args.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
   return flagged.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;

@@ -75,11 +75,12 @@ export const restore: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, bundle } = args;
   if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
-  // `ordered` is the time of the request; `cluster` is the name that the operator types to confirm
+  const requestedAt = formatBackupName(new Date());
+  // `cluster` is the name that the operator types to confirm
   const unconfirmed = {
     operation: 'restore',
     backup: basename(operand),
-    ordered: formatBackupName(new Date()),
+    ordered: requestedAt,
     cluster: '',
   } as const;
   if (bundle === undefined) return operationCommand(() => unconfirmed)(invocation);

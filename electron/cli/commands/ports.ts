@@ -14,9 +14,8 @@ export const ports: Command = async ({ arguments: args, console }) => {
   if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
   if (args.json) {
     const addresses = (ends: readonly { readonly addresses: readonly string[] }[]) => ends.flatMap((end) => end.addresses);
-    // `why` is the purpose of a connection
-    const connections = listConnections(spec).map(({ from, to, protocol, port, why }) => {
-      return { from: addresses(from), to: addresses(to), protocol, port, why: why[language] };
+    const connections = listConnections(spec).map(({ from, to, protocol, port, why: purpose }) => {
+      return { from: addresses(from), to: addresses(to), protocol, port, why: purpose[language] };
     });
     console.print(jsonLine({ type: 'ports', connections }));
   } else if (args.to === undefined) console.print(formatTable([head, ...rows.map((row) => row.map(String))]));

@@ -15,7 +15,7 @@ const messages = {
     until: (time: string) => `After ${time} no step is started that cannot be undone.`,
     connecting: (hosts: number) => `Connecting to ${hosts} hosts, checking them and comparing them with the plan …`,
     missing: (hosts: readonly string[], minutes: number) =>
-      `Waiting for ${hosts.join(', ')}, for ${minutes} minutes at most: switch on what is off …`,
+      `Waiting for ${hosts.join(', ')}, for ${minutes} minutes at most: power on the hosts …`,
     start: 'Start?',
     declined: 'Nothing was started.',
     done: 'Done.',
@@ -77,10 +77,9 @@ export async function runInTerminal(
       progress.note(msg.connecting(session.spec.nodes.length));
     },
     missing: (hosts, timeoutMs) => progress.note(msg.missing(hosts, Math.ceil(timeoutMs / 60_000))),
-    // `leftOut` has the problems of the hosts that the run excludes
-    planned: ({ deployment, leftOut = [], summary }) => {
+    planned: ({ deployment, leftOut: excludedHostProblems = [], summary }) => {
       console.warnings(deployment.warnings);
-      console.problems(leftOut);
+      console.problems(excludedHostProblems);
       for (const line of summary(language)) progress.note(line);
     },
     confirm: async () => args.yes || (console.interactive && (await console.confirm(msg.start, signal))),

@@ -44,8 +44,8 @@ export function BuildBundlePage() {
         <Loading />
       </Screen>
     );
-  // 'going-on': the build is in progress
-  if (build.state === 'going-on') return <RunningBuild build={build} />;
+  const isInProgress = build.state === 'going-on';
+  if (isInProgress) return <RunningBuild build={build} />;
   if (build.state === 'finished' && build.built && !isBuildingAnother)
     return (
       <Screen
@@ -103,8 +103,8 @@ const estimate = { bytes: 600e6, mbits: 20 };
 
 function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readonly onStarted: () => void }) {
   const messages = useMessages(buildBundleMessages);
-  // `build.order` is the request of the latest build
-  const form = useStore(formStore, (state) => state.form) ?? (build.order ? requestToForm(build.order) : emptyForm);
+  const { order: latestRequest } = build;
+  const form = useStore(formStore, (state) => state.form) ?? (latestRequest ? requestToForm(latestRequest) : emptyForm);
   const change = (patch: Partial<RequestForm>) =>
     formStore.setState(({ form: before = form }) => ({ form: { ...before, ...patch } }));
   const parsed = formToRequest(form);
@@ -140,7 +140,7 @@ function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readon
         <div className="banner warn" role="status">
           <div>
             <strong>{messages.interrupted}</strong>
-            <p>{messages.interruptedLead(build.order?.out ?? '')}</p>
+            <p>{messages.interruptedLead(latestRequest?.out ?? '')}</p>
           </div>
         </div>
       )}

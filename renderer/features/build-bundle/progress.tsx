@@ -37,11 +37,11 @@ export function BuildResult({ built }: { readonly built: NonNullable<BuildProgre
   // older releases stored no warnings, only the charts that could not be rendered without Helm (`unread`)
   const { contents = [], doubts: warnings = (built.unread ?? []).map(({ chart }) => problem('build.helm-missing', { chart })) } =
     built;
-  // `parts` counts binaries, images and files; `fetched` is the bytes downloaded, and `present` the bytes already cached
+  const { parts: partCount, fetched: downloadedBytes, present: cachedBytes } = built;
   const facts: readonly (readonly [string, string])[] = [
-    [messages.parts, formatCount(built.parts, language)],
-    [messages.fetched, formatByteSize(built.fetched, language)],
-    [messages.cached, formatByteSize(built.present, language)],
+    [messages.parts, formatCount(partCount, language)],
+    [messages.fetched, formatByteSize(downloadedBytes, language)],
+    [messages.cached, formatByteSize(cachedBytes, language)],
   ];
   return (
     <>

@@ -22,6 +22,7 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import './bundle.css';
 import { Signature } from './signature.tsx';
 import { WizardActions } from '../../components/wizard-actions.tsx';
+import { bundleStep } from '../../router/route.ts';
 
 /** The bundle for the cluster, its content, and the result of verifying it. The operator can continue while that runs. */
 export function BundleScreen() {
@@ -43,7 +44,7 @@ export function BundleScreen() {
   };
   return (
     <Screen
-      title={titles.package}
+      title={titles[bundleStep]}
       lead={messages.bundleLead}
       actionHint={bundle.state === 'none' ? messages.bundleNone : undefined}
       actions={

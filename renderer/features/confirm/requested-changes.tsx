@@ -49,10 +49,10 @@ export function RequestedChanges({ changes }: { readonly changes: readonly Pendi
     if (change.kind === 'add-node') return [messages.addNode(change.node), '–', `${change.roles.join(', ')} · ${change.address}`];
     // 'missing-row': a node of the cluster was deleted from the node table, which does not remove it
     if (change.kind === 'missing-row') return [messages.missingRow(change.node), change.node, '–', messages.removeInstead];
-    // `was` is the applied value and `wanted` the requested one, both as JSON
-    const { path, node, was, wanted, applicable } = change;
+    // both values are JSON
+    const { path, node, was: applied, wanted: requested, applicable } = change;
     const what = `${settingLabel(path, language)}${node === undefined ? '' : ` · ${node}`}`;
-    const cells = [what, formatValue(path, was, language), formatValue(path, wanted, language)] as const;
+    const cells = [what, formatValue(path, applied, language), formatValue(path, requested, language)] as const;
     return applicable ? cells : [...cells, path === 'kubernetes.version' ? messages.upgradeInstead : messages.cannotChange];
   };
   return (

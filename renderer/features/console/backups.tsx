@@ -66,8 +66,7 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const applied = useCluster(({ record }) => record?.spec.backup);
-  // `unknown` lists the masters whose scheduled backups could not be read
-  const { latest, unknown, overdue } = scheduled ?? {};
+  const { latest, unknown: unreadableMasters, overdue } = scheduled ?? {};
   return (
     <Panel
       title={networkLabels.backup}
@@ -98,8 +97,8 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
         <p className="quiet">
           {latest
             ? statusLabels.scheduled(formatDayAndTime(latest.at, language), latest.host)
-            : unknown === undefined && statusLabels.noScheduled}{' '}
-          {unknown && statusLabels.scheduledUnknown(unknown.join(', '))}{' '}
+            : unreadableMasters === undefined && statusLabels.noScheduled}{' '}
+          {unreadableMasters && statusLabels.scheduledUnknown(unreadableMasters.join(', '))}{' '}
           {overdue && <StatusLabel tone="warn">{statusLabels.overdue}</StatusLabel>}
         </p>
       )}

@@ -66,13 +66,13 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
       rows={etcd}
     >
       {(member) => {
-        // a healthy API server is in the state 'answers'
         const api = apiServers.find(({ host }) => host === member.host)?.state ?? 'unknown';
+        const isApiHealthy = api === 'answers';
         return (
           <tr key={member.host}>
             <td className="mono long">{member.host}</td>
             <td>
-              <StatusLabel tone={toneFor(api === 'answers', api)}>{messages.apis[api]}</StatusLabel>
+              <StatusLabel tone={toneFor(isApiHealthy, api)}>{messages.apis[api]}</StatusLabel>
             </td>
             <td>
               <StatusLabel tone={toneFor(member.state === 'healthy', member.state)}>
@@ -120,11 +120,10 @@ function MemberCells({ member }: { readonly member: MemberStatus }) {
         <td className="right">–</td>
       </>
     );
-  const { dbSize, dbSizeInUse, quota } = member;
-  // `member.leads` is true for the etcd leader
+  const { dbSize, dbSizeInUse, quota, leads: isLeader } = member;
   return (
     <>
-      <td>{member.leads ? messages.leader : ''}</td>
+      <td>{isLeader ? messages.leader : ''}</td>
       <td className="mono long">{member.version}</td>
       <td className="right number">{formatMebibytes(dbSize, language)}</td>
       <td className="right number">{dbSizeInUse === undefined ? '–' : formatMebibytes(dbSizeInUse, language)}</td>

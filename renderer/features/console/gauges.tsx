@@ -12,9 +12,8 @@ import { statusPageMessages } from '../../locales/status.ts';
 
 /** Summary cards: Ready nodes, the latest backup, the next certificate to expire, and the fullest etcd disk. */
 export function Gauges({ status }: { readonly status: ClusterStatus }) {
-  // `at` is when the status was read; `expires` is the next certificate to expire; `scheduled` has the masters' own backups
-  const { at, expires, etcdDisks, hosts, nodes, scheduled } = status;
-  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const { at: checkedAt, expires: nextExpiry, etcdDisks, hosts, nodes, scheduled: scheduledBackups } = status;
+  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduledBackups?.latest?.at ?? 0);
   const messages = useMessages(statusPageMessages);
   const common = useMessages(commonMessages);
   const handoverLabels = useMessages(handoverMessages);
@@ -26,7 +25,7 @@ export function Gauges({ status }: { readonly status: ClusterStatus }) {
   };
   const [fullest] = [...etcdDisks].sort((a, b) => a.free / a.size - b.free / b.size);
   const support = findUpstreamSupport(status);
-  const days = expires === undefined ? 0 : daysUntil(expires.until, at);
+  const days = nextExpiry === undefined ? 0 : daysUntil(nextExpiry.until, checkedAt);
   const space = fullest === undefined ? '' : common.disk(usedPercent(fullest), formatByteSize(fullest.free, language));
   return (
     <div className="gauges">
@@ -36,18 +35,27 @@ export function Gauges({ status }: { readonly status: ClusterStatus }) {
       >
         {support && <small className="quiet">Kubernetes {support.version}</small>}
       </Gauge>
-      <Gauge name={messages.latestBackup} value={lastBackupAt === 0 ? messages.none : formatTimeAgo(at - lastBackupAt, language)}>
+      <Gauge
+        name={messages.latestBackup}
+        value={lastBackupAt === 0 ? messages.none : formatTimeAgo(checkedAt - lastBackupAt, language)}
+      >
         {lastBackupAt > 0 && <small className="quiet">{formatDayAndTime(lastBackupAt, language)}</small>}
       </Gauge>
-      {expires !== undefined && (
+      {nextExpiry !== undefined && (
         <Gauge name={messages.certificates} value={handoverLabels.days(days)}>
           <Meter
-            share={(Date.parse(expires.until) - at) / Math.max(1, Date.parse(expires.until) - Date.parse(expires.from))}
+            share={
+              (Date.parse(nextExpiry.until) - checkedAt) / Math.max(1, Date.parse(nextExpiry.until) - Date.parse(nextExpiry.from))
+            }
             tone={days < 0 ? 'bad' : days < expiryWarningDays ? 'warn' : 'ok'}
             label={`${messages.certificates}: ${handoverLabels.days(days)}`}
           />
           <small className="quiet">
-            {messages.expiresFirst(purposeLabel(expires.certificate), expires.host ?? '', formatDay(expires.until, language))}
+            {messages.expiresFirst(
+              purposeLabel(nextExpiry.certificate),
+              nextExpiry.host ?? '',
+              formatDay(nextExpiry.until, language),
+            )}
           </small>
         </Gauge>
       )}

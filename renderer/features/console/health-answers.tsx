@@ -14,18 +14,17 @@ import { StatusLabel } from './status-label.tsx';
  * rows.
  */
 export function HealthAnswers({ health, status }: { readonly health: HealthReport; readonly status: ClusterStatus }) {
-  // `tolerates` is how many masters may fail; `reboots` says for each host whether it recovers from a reboot (`comesBack`)
-  const { works, masters, tolerates, reboots } = health;
+  const { works, masters, tolerates: toleratedFailures, reboots } = health;
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
   const questions = healthLabels[language];
-  // for each master: whether the cluster `survives` its loss, and which components would then be missing
   const survivesMasterLoss = allOf(masters.map((master) => master.survives));
   // masters that are already lost are not listed
   const lostHostNames = lostHosts(status);
   const remainingMasters = masters.filter(({ host }) => !lostHostNames.has(host));
   const eachStopsApi = remainingMasters.every(
-    (master) => master.survives === 'no' && master.lacks.some((part) => ['quorum', 'api-server', 'endpoint'].includes(part)),
+    ({ survives, lacks: missingParts }) =>
+      survives === 'no' && missingParts.some((part) => ['quorum', 'api-server', 'endpoint'].includes(part)),
   );
   const survivesReboot = allOf(reboots.map((host) => host.comesBack));
   const hostsWith = (answer: Answer) => reboots.filter((one) => one.comesBack === answer).map(({ host }) => host);
@@ -33,7 +32,9 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
     <>
       <HealthAnswer question={questions.works} answer={works} failureTone="bad" />
       <HealthAnswer question={questions.redundancy} answer={survivesMasterLoss}>
-        {isWorking(status.state) && (tolerates > 0 || eachStopsApi) && formatFailureTolerance(tolerates, language)}
+        {isWorking(status.state) &&
+          (toleratedFailures > 0 || eachStopsApi) &&
+          formatFailureTolerance(toleratedFailures, language)}
         {survivesMasterLoss !== 'yes' && (
           <ul>
             {remainingMasters.map(({ host, survives: answer, lacks: missingParts }) => (

@@ -27,14 +27,15 @@ export function buildNodeRows(status: ClusterStatus): NodeRow[] {
     const hostFindings = findingsByHost.get(host.name) ?? [];
     const isOnlyLoginRefused =
       nodeObject !== undefined && hostFindings.some(({ problem }) => problem.code === 'health.login-refused');
+    const isInOtherCluster = host.belongs === 'elsewhere';
+    const isInNoCluster = host.belongs === 'nowhere';
     const deriveState = (): NodeState => {
       if (isShutDown) return 'stopped';
       if (replaced.includes(host.name)) return 'not-joined';
       if (!host.reached && !isOnlyLoginRefused) return 'unreachable';
-      // a host belongs to this cluster, to another one ('elsewhere') or to none ('nowhere')
-      if (host.belongs === 'elsewhere') return 'foreign';
+      if (isInOtherCluster) return 'foreign';
       if (nodes === undefined) return 'unknown';
-      if (nodeObject === undefined || host.belongs === 'nowhere') return 'not-joined';
+      if (nodeObject === undefined || isInNoCluster) return 'not-joined';
       return nodeObject.ready ? 'ready' : 'not-ready';
     };
     const [worst] = hostFindings;

@@ -75,8 +75,7 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
   const messages = useMessages(consoleMessages).nodes;
   const { refresh, isLoading } = useLiveStatus();
   const { name, hostname, address, nodeAddress = address, roles = [], version, usage, reached } = row;
-  // the first master with a healthy API server
-  const via = status.apiServers.find(({ state }) => state === 'answers')?.host;
+  const healthyMaster = status.apiServers.find(({ state }) => state === 'answers')?.host;
   return (
     <>
       <ClusterOverview
@@ -93,10 +92,10 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
       />
       <Findings findings={status.health?.findings.filter(({ problem }) => problem.host === name) ?? []} />
       <UnreachableHosts problems={status.problems.filter(({ host }) => host === name)} onRetry={refresh} isRetrying={isLoading} />
-      {via === undefined || version === undefined ? (
-        <p className="quiet">{via === undefined ? messages.noApi : messages.noObject}</p>
+      {healthyMaster === undefined || version === undefined ? (
+        <p className="quiet">{healthyMaster === undefined ? messages.noApi : messages.noObject}</p>
       ) : (
-        <KubernetesDetails node={name} via={via} state={`${row.state} ${String(row.isCordoned)}`} />
+        <KubernetesDetails node={name} via={healthyMaster} state={`${row.state} ${String(row.isCordoned)}`} />
       )}
       {reached && <ServiceLogs node={name} isMaster={roles.includes('master')} />}
     </>

@@ -18,7 +18,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { operationButtonLabel } from '../../locales/operations.ts';
 import { shellMessages } from '../../locales/shell.ts';
 import { statusPageMessages } from '../../locales/status.ts';
-import { routeToHash } from '../../router/route.ts';
+import { bundleStep, routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { hasDeploymentStarted } from '../../store/cluster.ts';
@@ -51,14 +51,13 @@ export function Overview() {
       ]}
     />
   );
-  // link to the wizard's first step: the survey, or the choice of the bundle ('package')
   if (!hasDeploymentStarted(summary))
     return (
       <Screen
         title={overview}
         lead={condition?.kind === 'deleted' ? runResultDisplay({ operation: 'reset' }).note?.[language] : undefined}
         actions={
-          <Button component="a" href={routeToHash({ page: 'cluster', dir, step: stage === 'survey' ? 'survey' : 'package' })}>
+          <Button component="a" href={routeToHash({ page: 'cluster', dir, step: stage === 'survey' ? 'survey' : bundleStep })}>
             {consoleLabels.toWizard}
           </Button>
         }

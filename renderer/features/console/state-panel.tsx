@@ -11,7 +11,7 @@ import { statusPageMessages } from '../../locales/status.ts';
 import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { HealthAnswers } from './health-answers.tsx';
-import { statusHeadline, isCoveredByVerdict } from './tones.ts';
+import { isRunningNormally, isUndeployed, statusHeadline, isCoveredByVerdict } from './tones.ts';
 import { isOutdated, type LiveStatus, type StatusSnapshot } from '../../store/use-live-status.ts';
 import { hasPending } from '../../store/pending.ts';
 import { type Advice, recommendActions } from '../../../shared/cluster/advice.ts';
@@ -61,7 +61,6 @@ function ObservedState({
 }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
-  // 'standing' means running; 'begun' and 'founded' are an unfinished deployment, before and after `kubeadm init` started
   const displayState = deriveDisplayState(status);
   const [explanation, nextAction] = messages.stateExplanations[displayState];
   const { health } = status;
@@ -75,13 +74,13 @@ function ObservedState({
   const advice = isStale || running ? [] : recommendActions(status);
   // in these states the advice replaces the generic hint
   const isExplained =
-    advice.some(({ kind }) => displayState === 'standing' || !routineAdvice.includes(kind)) &&
+    advice.some(({ kind }) => isRunningNormally(displayState) || !routineAdvice.includes(kind)) &&
     (isCoveredByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(displayState));
   const hasFaults = health !== undefined && listFaults(health).length > 0;
   const suggested =
     hasFaults && isCoveredByVerdict(status)
       ? messages.resolve
-      : displayState === 'standing' && isPending
+      : isRunningNormally(displayState) && isPending
         ? messages.applyFirst
         : nextAction;
   return (
@@ -118,7 +117,7 @@ function ObservedState({
         <dt>{messages.next}</dt>
         <dd>
           {!isExplained && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : suggested)}{' '}
-          {!isStale && !running && ['absent', 'begun', 'founded'].includes(displayState) && (
+          {!isStale && !running && isUndeployed(displayState) && (
             <a href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
           )}
           {advice.length > 0 && <AdviceList advice={advice} />}
@@ -132,8 +131,8 @@ function ObservedState({
 function StateDetails({ status: { state, health } }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const isDiagnosed = health?.findings.every(({ problem }) => problem.code !== 'health.cluster-state') === true;
-  // `said` has the hosts' output
-  const lines = 'said' in state && !isDiagnosed ? state.said : [];
+  const hostOutput = 'said' in state ? state.said : [];
+  const lines = isDiagnosed ? [] : hostOutput;
   const { visibleRows, filter, showMore } = useLongList(lines);
   if (lines.length === 0) return null;
   return (

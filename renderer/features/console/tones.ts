@@ -38,14 +38,19 @@ export const severityTones: Readonly<Record<HealthFinding['severity'], '' | 'war
   advice: '',
 };
 
+/** Whether the cluster is running, with all nodes available and no faults. */
+export const isRunningNormally = (state: DisplayState): boolean => state === 'standing';
+
+/** Whether the deployment has not started or not finished. */
+export const isUndeployed = (state: DisplayState): boolean => state === 'absent' || state === 'begun' || state === 'founded';
+
 /** Whether the health verdict fully describes the state. A cluster that could not be queried is not known to be unavailable. */
 export function isCoveredByVerdict(status: ClusterStatus): boolean {
   const displayState = deriveDisplayState(status);
   if (status.health === undefined) return false;
-  return (
-    ['standing', 'unhealthy', 'degraded'].includes(displayState) ||
-    (displayState === 'silent' && status.health.verdict === 'unknown')
-  );
+  const isRunning = isRunningNormally(displayState) || displayState === 'unhealthy' || displayState === 'degraded';
+  const isUnresponsive = displayState === 'silent';
+  return isRunning || (isUnresponsive && status.health.verdict === 'unknown');
 }
 
 /** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green. */
@@ -59,5 +64,7 @@ export function statusHeadline(status: ClusterStatus, language: Language): { rea
 }
 
 /** Whether the components should be responding: not before the deployment has finished, nor after a shutdown. */
-export const isExpectedToRun = (status: ClusterStatus): boolean =>
-  !['absent', 'begun', 'founded', 'shut-down'].includes(deriveDisplayState(status));
+export function isExpectedToRun(status: ClusterStatus): boolean {
+  const displayState = deriveDisplayState(status);
+  return !isUndeployed(displayState) && displayState !== 'shut-down';
+}

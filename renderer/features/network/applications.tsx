@@ -10,11 +10,16 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 
-/** The add-ons with one setting each: its `field` in the draft, its labels (`words`) and its default (`usual`). */
+/** The add-ons with one setting each; `field` is its key in the draft. */
 const addOns = [
-  { choice: localPath, field: 'volumes', words: localPath.fields['path'], usual: localPath.schema.shape.path.parse(undefined) },
-  { choice: nfs, field: 'nfsExport', words: nfs.fields['export'], usual: '' },
-  { choice: metallb, field: 'addressPool', words: metallb.fields['addresses'], usual: '' },
+  {
+    choice: localPath,
+    field: 'volumes',
+    labels: localPath.fields['path'],
+    defaultValue: localPath.schema.shape.path.parse(undefined),
+  },
+  { choice: nfs, field: 'nfsExport', labels: nfs.fields['export'], defaultValue: '' },
+  { choice: metallb, field: 'addressPool', labels: metallb.fields['addresses'], defaultValue: '' },
 ] as const;
 
 /** Selects which of the bundle's add-ons, manifests and charts to install. They are applied in the bundle's order. */
@@ -46,7 +51,7 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
   return (
     <Panel title={messages.applications}>
       <div className="fields">
-        {configurableAddOns.map(({ choice, field, words: labels, usual: defaultValue }) => {
+        {configurableAddOns.map(({ choice, field, labels, defaultValue }) => {
           const value = draft[field];
           const change = (to: string | undefined) => edit((previous) => ({ ...previous, [field]: to }));
           return (

@@ -7,13 +7,13 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { networkMessages } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
+import { isClusterDeployed } from '../../store/cluster.ts';
 
 /** The level of hardening. A cluster deployed by Barque's first release has none until one is chosen. */
 export function Hardening({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
   const messages = useMessages(networkMessages);
   const language = useLanguage();
-  // `stands`: the cluster has been deployed
-  const applied = useCluster(({ summary, record }) => (summary.stands ? record?.spec.hardening : defaultHardening));
+  const applied = useCluster(({ summary, record }) => (isClusterDeployed(summary) ? record?.spec.hardening : defaultHardening));
   const level = readDraftHardening(draft) ?? applied;
   return (
     <Panel title={messages.hardening}>

@@ -42,6 +42,7 @@ import { WizardActions } from '../../components/wizard-actions.tsx';
 import { Hardening } from './hardening.tsx';
 import { CniPlugin } from './cni-plugin.tsx';
 import { endpointHostsKey } from '../../../shared/spec/endpoint-hosts.ts';
+import { isClusterDeployed } from '../../store/cluster.ts';
 
 /** 'host' keeps each host's own time settings; 'servers' means NTP servers. */
 const timeSources = ['host', 'servers', 'first-master'] as const;
@@ -57,9 +58,8 @@ export function Network() {
   const edit = useEdit();
   const hosts = useCluster((state) => state.hosts);
   const { draftSpec, errors } = useDraftSpec();
-  // `stands`: the cluster has been deployed
   const missingSecrets = useCluster(
-    ({ draft, storedSecrets, summary }) => findMissingNetworkSecrets(draft, storedSecrets, summary.stands).length,
+    ({ draft, storedSecrets, summary }) => findMissingNetworkSecrets(draft, storedSecrets, isClusterDeployed(summary)).length,
   );
   const errorCount =
     [...errors.keys()].filter((field) => !field.includes('/') && isNetworkScreenField({ field })).length + missingSecrets;
@@ -204,10 +204,11 @@ function useOverlaps(cidrs: Draft['network'], hosts: Hosts) {
       podSubnet: validCidr(podSubnet, defaultNetworks.podSubnet, '240.0.0.0/32'),
       serviceSubnet: validCidr(serviceSubnet, defaultNetworks.serviceSubnet, '240.0.0.0/32'),
     };
-    // `facts.cards` are the host's NICs
-    return [...hosts].flatMap(([name, host]) =>
-      host.state === 'probed' ? networkOverlaps(network, name, host.facts.cards) : [],
-    );
+    return [...hosts].flatMap(([name, host]) => {
+      if (host.state !== 'probed') return [];
+      const { cards: nics } = host.facts;
+      return networkOverlaps(network, name, nics);
+    });
   }, [podSubnet, serviceSubnet, hosts]);
 }
 

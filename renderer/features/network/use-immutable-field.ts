@@ -2,7 +2,7 @@ import { findChangePolicy } from '../../../shared/cluster/mutability.ts';
 import { pathOfField } from '../../../shared/spec/draft/field-location.ts';
 import { fieldMessages } from '../../locales/fields.ts';
 import { useMessages } from '../../locales/language.tsx';
-import { useCluster } from '../../store/use-cluster.tsx';
+import { useIsDeployed } from '../../store/use-cluster.tsx';
 
 /** The input props that mark a field as immutable after the deployment. */
 export interface ImmutableFieldProps {
@@ -13,11 +13,11 @@ export interface ImmutableFieldProps {
 /** Marks fields, by their paths in the draft, that cannot be changed once the cluster is deployed. */
 export function useImmutableFieldProps(): (fieldPath: string) => ImmutableFieldProps {
   const messages = useMessages(fieldMessages);
-  const isDeployed = useCluster(({ summary }) => summary.stands);
+  const isDeployed = useIsDeployed();
   return (fieldPath) => {
     const rule = findChangePolicy({ path: pathOfField(fieldPath), node: undefined });
-    // 'not-yet': Barque does not support changing this setting on an existing cluster
-    return rule === 'never' || rule === 'not-yet'
+    const isChangeUnsupported = rule === 'not-yet';
+    return rule === 'never' || isChangeUnsupported
       ? { description: messages.immutable, ...(isDeployed && { classNames: { input: 'fixed' } }) }
       : {};
   };

@@ -7,7 +7,7 @@ import { Panel } from '../../components/panel.tsx';
 import { useMessages } from '../../locales/language.tsx';
 import { nodesMessages } from '../../locales/nodes.ts';
 import { commonMessages } from '../../locales/shared.ts';
-import { useCluster, useDraft, useEdit } from '../../store/use-cluster.tsx';
+import { useIsDeployed, useDraft, useEdit } from '../../store/use-cluster.tsx';
 import type { StoredSecrets } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { FindNode } from './find-node.tsx';
@@ -34,7 +34,7 @@ export function NodeTable({
   const messages = useMessages(nodesMessages);
   const common = useMessages(commonMessages);
   const edit = useEdit();
-  const isDeployed = useCluster(({ summary }) => summary.stands);
+  const isDeployed = useIsDeployed();
   const draft = useDraft((current) => current);
   const { nodes, change, undo, redo } = edits;
   const [wide, setWide] = useState(() =>
@@ -44,8 +44,7 @@ export function NodeTable({
   const [invalidRoles, setInvalidRoles] = useState<readonly string[]>([]);
   // a link may lead to a column that is not shown
   const isWide = wide || cursor.at.column >= basicColumnCount;
-  // `survives` is the number of master failures that the cluster tolerates
-  const quorum = draftQuorum(draft);
+  const { survives: toleratedFailures, ...quorum } = draftQuorum(draft);
   const add = ({ nodes: rows, access, bastion, settings }: Imported) => {
     change((previous) => [...previous, ...rows]);
     edit((current) => ({ ...applyImportedSettings(current, settings), ...(access && { access }), ...(bastion && { bastion }) }));
@@ -61,7 +60,7 @@ export function NodeTable({
           {/* for a deployed cluster, only the health check knows the quorum */}
           {nodes.length > 0 && draft.purpose !== 'survey' && !isDeployed && (
             <span className={`chip ${quorum.warning ? 'warn' : 'ok'}`} role="status">
-              {messages.quorum(quorum.masters, quorum.survives)}
+              {messages.quorum(quorum.masters, toleratedFailures)}
               {quorum.even && quorum.masters > 1 && messages.quorumEven(quorum.masters)}
             </span>
           )}

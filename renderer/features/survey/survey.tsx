@@ -19,6 +19,7 @@ import { groupIdenticalFindings } from '../checks/group-findings.ts';
 import { HostTable } from './host-table.tsx';
 import { NewestKubernetes } from './newest-kubernetes.tsx';
 import { SurveyFiles } from './survey-files.tsx';
+import { bundleStep } from '../../router/route.ts';
 
 /**
  * The results of a survey: each host, possible conflicts, and the usable Kubernetes versions. They can be saved, or used for a
@@ -58,8 +59,7 @@ export function Survey() {
     edit((previous) => ({ ...previous, purpose: undefined }));
     forgetHosts([...hosts.keys()]);
     void flush().then(refresh);
-    // 'package' is the step that selects the bundle
-    goTo({ page: 'cluster', dir, step: 'package' });
+    goTo({ page: 'cluster', dir, step: bundleStep });
   };
   const cards = groupIdenticalFindings(survey.findings, []);
   const blockers = cards.filter(([{ severity }]) => severity === 'blocker').length;

@@ -9,7 +9,7 @@ import { Topology } from '../../components/topology.tsx';
 import { useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
 import { welcomeMessages } from '../../locales/welcome.ts';
-import { routeToHash, welcomeRoute } from '../../router/route.ts';
+import { bundleStep, routeToHash, welcomeRoute } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { startMessages } from './words.ts';
 
@@ -37,8 +37,7 @@ export function Practice() {
   const start = useAction(async (engine, signal) => {
     const input = { masters: Number(masters), workers: Number(workers), speed: Number(speed) };
     const { dir } = await engine['practice.start'](input, signal);
-    // 'package' is the step that selects the bundle
-    goTo({ page: 'cluster', dir, step: 'package' });
+    goTo({ page: 'cluster', dir, step: bundleStep });
   });
   return (
     <Screen

@@ -9,7 +9,7 @@ import { QueryResult, EmptyState } from '../../components/states.tsx';
 import { formatDay, formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
-import { routeToHash, type Route } from '../../router/route.ts';
+import { bundleStep, routeToHash, type Route } from '../../router/route.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** Returns the route at which the operator continues with a cluster. */
@@ -20,8 +20,7 @@ export function continueRoute({ dir, stage, stands: isDeployed, condition }: Clu
     case 'survey':
       return { page: 'cluster', dir, step: 'survey' };
     case 'draft':
-      // 'package' is the step that selects the bundle
-      return { page: 'cluster', dir, step: 'package' };
+      return { page: 'cluster', dir, step: bundleStep };
     case 'finished':
       return { page: 'cluster', dir };
     case 'running':
@@ -148,13 +147,12 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
 /** The table cells with the results of the last health check. */
 function HealthCells({ health }: Pick<ClusterSummary, 'health'>) {
   const language = useLanguage();
-  // `backedUp` is the time of the last backup, and `expires` that of the next certificate expiry
-  const { version, nodes, backedUp, expires } = health ?? {};
+  const { version, nodes, backedUp: lastBackupAt, expires: nextExpiry } = health ?? {};
   const cells = [
     version,
     nodes && `${nodes.ready} / ${nodes.all}`,
-    backedUp && formatDay(backedUp, language),
-    expires && formatDay(expires, language),
+    lastBackupAt && formatDay(lastBackupAt, language),
+    nextExpiry && formatDay(nextExpiry, language),
   ];
   return cells.map((text, index) => (
     <td key={index} className="number">

@@ -4,7 +4,7 @@ import { useCall } from '../../api/use-call.ts';
 import { Screen } from '../../components/screen.tsx';
 import { useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
-import { routeToHash, type PageName } from '../../router/route.ts';
+import { buildBundlePage, bundleStep, routeToHash, type PageName } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
 import { NewCluster } from './new-cluster.tsx';
 import { isUnfinished, RecentClusters, UnfinishedClusters } from './recent-clusters.tsx';
@@ -16,7 +16,7 @@ const refreshMs = 5000;
 /** The first screen: unfinished work, starting a deployment or practice, and the existing clusters. */
 export function Welcome() {
   const route = useRoute();
-  // a bundle that was opened with the application; a new cluster starts at the step that selects one ('package')
+  // a bundle that was opened with the application
   const bundle = route.page === 'welcome' ? route.bundle : undefined;
   const messages = useMessages(welcomeMessages);
   const [listing, refetch] = useCall('clusters', (engine, signal) => engine['clusters.list']({}, signal));
@@ -32,7 +32,7 @@ export function Welcome() {
   const otherPages: readonly (readonly [PageName, string, string])[] = [
     ['open', messages.open, messages.openLead],
     ['survey', messages.survey, messages.surveyLead],
-    ['make-package', messages.buildBundle, messages.buildBundleLead],
+    [buildBundlePage, messages.buildBundle, messages.buildBundleLead],
     ['handbook', messages.handbook, messages.handbookLead],
     ['troubleshooting', messages.troubleshooting, messages.troubleshootingLead],
   ];
@@ -45,7 +45,7 @@ export function Welcome() {
           lead={bundle === undefined ? messages.deployLead : messages.deployWith(bundle.replace(/^.*[/\\]/, ''))}
           label={messages.deployName}
           submitLabel={messages.deployDo}
-          firstStep="package"
+          firstStep={bundleStep}
           bundle={bundle}
           existingNames={clusters.state === 'answered' ? clusters.answer.map(({ name }) => name) : []}
           isPrimary={unfinished.length === 0}

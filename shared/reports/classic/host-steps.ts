@@ -14,7 +14,7 @@ const openFirewall = (...rules: readonly string[]): string[] => [
   'fi',
 ];
 
-/** Steps 1 to 10: the hosts, their certificates and etcd. */
+/** Steps 1 to 10: the hosts, their certificates and etcd. The texts call a step a "point". */
 export function buildHostSteps({ spec, nodes, masters, first }: ClassicSite): readonly ProcedureStep[] {
   const { arch, network, certificates } = spec;
   const { directory, ca, server, peer, client } = etcdFiles(spec);

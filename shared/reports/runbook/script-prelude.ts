@@ -40,7 +40,12 @@ const messages = {
   },
 } as const;
 
-/** The head of the script: usage notes, and a shell function for each kind of resource. */
+/**
+ * The head of the script: usage notes, and a shell function for each kind of resource. The less obvious ones:
+ * - `say` prints a line; `already` reports that a command is skipped because its work is done.
+ * - `need` fails unless the named files exist in $VALUES; `late` prints one of them (a secret, or another deferred value).
+ * - `put` writes a file atomically, and saves the original once as PATH.before; `put_block` replaces a marked block in a file.
+ */
 export function prelude(cluster: NamedCluster, values: readonly string[], language: Language): string {
   const msg = messages[language];
   const practice = cluster.practice === true ? [practiceLabels[language].note, ''] : [];

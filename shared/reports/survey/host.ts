@@ -39,8 +39,8 @@ export const listDataDisks = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts[
     .sort((a, b) => b.sizeBytes - a.sizeBytes);
 
 /** The NICs that connect a host to others. */
-export const listExternalNics = ({ cards }: Pick<HostFacts, 'cards'>): readonly Nic[] =>
-  cards.filter(({ name }) => name !== 'lo');
+export const listExternalNics = ({ cards: nics }: Pick<HostFacts, 'cards'>): readonly Nic[] =>
+  nics.filter(({ name }) => name !== 'lo');
 
 /** When a host was probed, by the operator's clock, in ms since the epoch. */
 export const probedAt = ({ clockMs, skewMs }: Pick<HostFacts, 'clockMs' | 'skewMs'>): number => clockMs - skewMs;

@@ -22,7 +22,7 @@ interface SurveyMessages {
   readonly columns: readonly string[];
   readonly roles: Readonly<Record<NodeDraft['roles'], string>>;
   readonly disk: (path: string, type: string, freeGb: number, sizeGb: number) => string;
-  readonly describeConflict: (occupant: PotentialConflict) => string;
+  readonly describeConflict: (conflict: PotentialConflict) => string;
   readonly notChecked: string;
   readonly findings: string;
   readonly severity: string;

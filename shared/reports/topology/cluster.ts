@@ -61,13 +61,14 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
     })),
     nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
       const member = members.get(name);
-      // `here` means a member of this cluster, and `answers` a healthy API server
+      const isInThisCluster = belongs === 'here';
+      const isApiHealthy = (apis.get(name) ?? 'answers') === 'answers';
       const isGood =
-        belongs === 'here' &&
+        isInThisCluster &&
         !faults.has(name) &&
         ready.get(name) !== false &&
         (member === undefined || member.state === 'healthy') &&
-        (apis.get(name) ?? 'answers') === 'answers';
+        isApiHealthy;
       return {
         name,
         address: nodeAddress,

@@ -58,12 +58,12 @@ export function deliveryDocument(report: Report, language: Language, customTempl
       reason: skipCost(title, language) ?? '',
     })),
   ];
-  // health findings as rows of the open issues table; `cure` is the remedy
-  const findingsAsPoints = findings.map(({ host, cause, consequence, cure }) => ({
+  // health findings as rows of the open issues table
+  const findingsAsPoints = findings.map(({ host, cause, consequence, cure: remedy }) => ({
     finding: `${cause}\n${consequence}`,
     host,
     by: recordMessages[language].health.notAccepted,
-    reason: cure,
+    reason: remedy,
   }));
   // the keys are template tags, and custom templates depend on them: `made` is the creation date, `begun` a run's start time
   const values: WordData = {

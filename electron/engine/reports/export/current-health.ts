@@ -7,6 +7,7 @@ import { type Mask, maskProblem } from '../../workspace/journal/mask.ts';
 import { checkSummary, saveLastCheck } from '../../workspace/last-check.ts';
 import { isLegacyWorkspace, readRecord } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
+import { isDeployed } from '../../../../shared/cluster/record.ts';
 
 /** How long a document waits for the health check. Unreachable hosts time out in batches of 32. */
 export const healthCheckTimeoutSeconds = ({ nodes }: Pick<ClusterSpec, 'nodes'>, timeoutFactor = 1): number =>
@@ -30,9 +31,8 @@ export async function checkCurrentHealth(
   const notDeployed = { at, obstacles: [problem('document.not-deployed', {})] };
   try {
     const record = await readRecord(workspace.dir);
-    // `standing` is the stage of a fully deployed cluster
-    const isDeployed = record ? record.stage === 'standing' : await isLegacyWorkspace(workspace.dir);
-    if (!isDeployed) return notDeployed;
+    const hasCluster = record ? isDeployed(record) : await isLegacyWorkspace(workspace.dir);
+    if (!hasCluster) return notDeployed;
     const status = await raceAbort(readStatus(abort), abort);
     await saveLastCheck(workspace, status);
     const { health, hosts, problems } = status;
