@@ -9,7 +9,7 @@ import { detectLanguage } from '../cli/language.ts';
 
 const messages = {
   en: {
-    noScreen: 'There is no screen here.',
+    noScreen: 'No display is available.',
     root: 'Electron has no sandbox as root. To open the window without one, add --no-sandbox.',
     noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing it (npm install -g electron@45) needs Node.js 22.12 or later; this is ${process.versions.node}.`,
     web: 'Barque is served to a browser on this machine.',

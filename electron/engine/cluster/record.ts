@@ -45,10 +45,17 @@ export async function loadOrDeriveRecord(
     else nodes.push(buildNodeIdentity(spec, row, name, isDeployed, observed));
   }
   throwAll(problems);
-  // `standing`: fully deployed; `founding`: kubeadm init has started; `left`: steps that are still to do
   const firstMaster = nodes.find((node) => node.master)?.name ?? '';
-  const left = [...(await listSkippedSteps(workspace))];
-  return { schema: recordSchema, stage: isDeployed ? 'standing' : 'founding', founder: firstMaster, nodes, spec, left };
+  const skippedSteps = [...(await listSkippedSteps(workspace))];
+  // `standing`: fully deployed; `founding`: kubeadm init has started
+  return {
+    schema: recordSchema,
+    stage: isDeployed ? 'standing' : 'founding',
+    founder: firstMaster,
+    nodes,
+    spec,
+    left: skippedSteps,
+  };
 }
 
 /** Whether any run of the workspace has succeeded. */
@@ -157,17 +164,17 @@ export const recordAtEnd = (
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
   const lost = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
   // the addresses of masters and load balancer hosts that were removed while powered off
-  const gone = [...new Set([...(started.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
+  const removedAddresses = [...new Set([...(started.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
   return {
     ...started,
     attempted: undefined,
-    stage: 'standing',
+    stage: 'standing', // fully deployed
     spec: site.spec,
     nodes: started.nodes.map((node) =>
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
     left: [...new Set([...(omittedSteps ?? []), ...pendingSteps])],
-    ...((started.gone !== undefined || gone.length > 0) && { gone }),
+    ...((started.gone !== undefined || removedAddresses.length > 0) && { gone: removedAddresses }),
     ...(uidAndRevision && { seen: uidAndRevision }),
   };
 };

@@ -12,7 +12,7 @@ import { type Observation, observeCluster } from './observe.ts';
 import { listSkippedSteps } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { readClusterCondition, recordClusterRestarted } from '../workspace/condition.ts';
-import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
 import { collectStatusDetails } from './status-details.ts';
 import { examineCluster } from './examine/examine.ts';
@@ -64,9 +64,7 @@ export async function checkCluster(
       const record = known?.record ?? (await loadOrDeriveRecord(workspace, observation));
       // sequentially: concurrent requests would open a second session, with its own sudo, on every host
       const collected = await collectStatusDetails(spec, hosts, observation, signal);
-      const examined =
-        // the stage `standing` means that the cluster is fully deployed
-        record?.stage === 'standing' ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
+      const examined = isDeployed(record) ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
       return { ...collected, observation, record, examined };
     },
   );

@@ -4,7 +4,7 @@ import {
   unknownGenerations,
   checkSafeToChange,
 } from '../../../shared/cluster/generation.ts';
-import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
 import { recordedMasterNames, readReplicas } from '../cluster/replicas.ts';
@@ -48,8 +48,7 @@ export async function refuseStaleRecord(
  * @throws {ProblemError} `cluster.added-elsewhere`, `cluster.masters-unreached`
  */
 export function refuseUnsafeRecordChange(recording: RecordTransition, omittedSteps: string[], observed: Observed): void {
-  // the stage `standing` means that the cluster is fully deployed
-  if (recording.found?.stage === 'standing' && changesRecord(recording, omittedSteps))
+  if (isDeployed(recording.found) && changesRecord(recording, omittedSteps))
     throwAll(checkSafeToChange(recording.found, observed));
 }
 

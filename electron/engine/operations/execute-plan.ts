@@ -156,8 +156,8 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
             await deployment.finish(runSignal);
             // the record's `seen` is the cluster's uid and etcd revision; `left` lists the steps that are still to do
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-            const seen = needsLease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
-            const record = recording.atEnd({ seen, left: omittedSteps });
+            const uidAndRevision = needsLease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
+            const record = recording.atEnd({ seen: uidAndRevision, left: omittedSteps });
             await (record === undefined ? retireRecord(workspace, options.run) : store.save(record));
             // the work is done, so this cannot be cancelled; the next run updates masters that miss it
             return { problems: needsLease && record ? await store.replicate(new AbortController().signal) : [] };

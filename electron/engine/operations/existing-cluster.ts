@@ -1,4 +1,4 @@
-import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { answeringMasters, type ClusterState, deriveClusterState } from '../../../shared/cluster/state.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
@@ -35,8 +35,7 @@ export async function loadSpecWithAccess(
   extraHosts: readonly string[] = [],
 ): Promise<ClusterSpec> {
   const record = (await readRecord(workspace.dir)) ?? (await readResetRecord(workspace));
-  // the stage `standing` means that the cluster is fully deployed
-  return record?.stage === 'standing' ? withCurrentAccess(record.spec, current, extraHosts) : current;
+  return isDeployed(record) ? withCurrentAccess(record.spec, current, extraHosts) : current;
 }
 
 /**

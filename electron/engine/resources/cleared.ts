@@ -6,17 +6,16 @@ import { leftoverKey } from './probes.ts';
 /** Removes a cluster's leftovers from a host, in plan order, because something that is still in use cannot be removed. */
 export const cleared: SlowKind<ClearedResource> = {
   // a directory can be removed only after its contents
-  dependsOnEarlier: ({ what }) => what === 'tree',
+  dependsOnEarlier: ({ what: leftoverKind }) => leftoverKind === 'tree',
   probes: (resource) => ({ leftovers: [resource] }),
   differences: (resource, { observed }) => {
     const found = observed.leftovers.get(leftoverKey(resource)) ?? [];
     const [first = 'nothing'] = found;
     return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing'); // what is left over
   },
-  // `what` is the kind of leftover, and `of` its arguments, such as a directory
-  reconcile: async ({ what, of }, { node, signal, emit }) => {
-    await node.request([removeLeftovers(what, of)], signal);
-    if (what !== 'files') return undefined;
+  reconcile: async ({ what: leftoverKind, of: targets }, { node, signal, emit }) => {
+    await node.request([removeLeftovers(leftoverKind, targets)], signal);
+    if (leftoverKind !== 'files') return undefined;
     const [foreignPaths] = await node.request([queryLeftovers('others', [])], signal);
     for (const path of foreignPaths)
       emit({ type: 'step-output', line: `not removed, because it was changed outside Barque: ${path.slice(0, 300)}` });

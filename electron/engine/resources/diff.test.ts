@@ -167,7 +167,7 @@ describe('a service', () => {
 
   it('that was started outside Barque must have started after its files changed', () => {
     expect(differences(resource, stateWith({}, 2000))).toEqual([]);
-    expect(differences(resource, stateWith({}, 2001))).toEqual(['runs with: an older /etc/x -> this one']);
+    expect(differences(resource, stateWith({}, 2001))).toEqual(['runs with: an older /etc/x -> the current file']);
     expect(differences(resource, stateWith({ since: undefined }))).toHaveLength(1);
   });
 

@@ -27,7 +27,7 @@ export function diffResources(resources: readonly Resource[], current: DiffInput
     const watched = kindOf(resource).watches?.(resource) ?? [];
     const differences = watched
       .filter((path) => changing.has(path))
-      .map((path) => ({ aspect: 'runs with', found: `the present ${path}`, wanted: 'the new one' }));
+      .map((path) => ({ aspect: 'runs with', found: `the current ${path}`, wanted: 'the updated file' }));
     return differences.length === 0 ? resourceDiff : { resource, state: 'unsatisfied', detail: differences };
   });
 }

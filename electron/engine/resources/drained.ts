@@ -91,8 +91,8 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   };
   const observeAgain = () => observeBatch([probesFor(resource, layout)], state.current.contents, context);
 
-  // `isOff`: the host is permanently down
-  if (resource.isOff) await runAndLog(KUBECTL_TIMEOUT_SECONDS, outOfServiceCommand(layout, resource));
+  const { isOff: isHostLost } = resource;
+  if (isHostLost) await runAndLog(KUBECTL_TIMEOUT_SECONDS, outOfServiceCommand(layout, resource));
   let { current } = state;
   /** The uids of the pods to wait for. */
   let evicting: ReadonlySet<string> | undefined;
@@ -110,7 +110,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
       (await annotateWorkloads(resource, all, context, lines))
     ) {
       evicting = new Set(all.evictablePods.map(({ uid }) => uid));
-      if (!resource.isOff) await keepDnsUp(all, context);
+      if (!isHostLost) await keepDnsUp(all, context);
     }
     const remaining = parseEvictionState(resource, current, evicting);
     if (evicting && remaining?.evictablePods.length === 0) break;

@@ -4,6 +4,6 @@ import type { HealthCheckKind } from './kind.ts';
 /** Runs a health check (`proof` in plans). It always counts as unsatisfied, so it runs every time. */
 export const healthCheck: HealthCheckKind<HealthCheckResource> = {
   probes: () => ({}),
-  differences: () => [{ aspect: 'proof', found: 'not proven in this run', wanted: 'proven' }],
+  differences: () => [{ aspect: 'check', found: 'not run yet', wanted: 'passed' }],
   runCheck: (resource, context) => context.runHealthCheck(resource, context),
 };

@@ -15,7 +15,7 @@ export const selinux: QuickKind<SelinuxResource> = {
   probes: () => ({ files: [enforce, config] }),
   differences: (_, current) => {
     const { now, atBoot } = parseMode(current);
-    const aspects = [...(now ? ['present mode'] : []), ...(atBoot ? ['mode after a reboot'] : [])];
+    const aspects = [...(now ? ['current mode'] : []), ...(atBoot ? ['mode after a reboot'] : [])];
     return aspects.map((aspect) => ({ aspect, found: 'enforcing', wanted: 'permissive' }));
   },
   changes: (_, current) => {

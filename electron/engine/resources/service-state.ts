@@ -91,5 +91,5 @@ function diffWatchedFiles(resource: ServiceResource, unit: UnitState, current: D
     const state = observedPath(current, path);
     return state.type === 'missing' || unit.since === undefined || state.changed > unit.since;
   });
-  return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'this one' }));
+  return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'the current file' }));
 }

@@ -81,7 +81,7 @@ const findMismatches = (pods: readonly PodState[], current: DiffInput): Mismatch
       .filter((flag) => flags?.includes(flag) === false)
       .map((flag): Mismatch => ({ component, reason: 'other-flags', found: findCurrentFlag(flag, flags), wanted: flag }));
     return changedAt(pod, current) > container.started
-      ? [...flagMismatches, { component, reason: 'older-files', found: 'runs with older files', wanted: 'with these' }]
+      ? [...flagMismatches, { component, reason: 'older-files', found: 'runs with older files', wanted: 'current files' }]
       : flagMismatches;
   });
 

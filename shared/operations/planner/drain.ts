@@ -78,7 +78,7 @@ export function checkDrain(
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
   const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
   const nodeImages = parseNodeImages(answer(nodeImagesQuery(layout)).output);
-  // the problem codes of a drain begin with `leave`
+  // `leave.` is the prefix of the problem codes of a drain or a node removal
   const problems = nodes.flatMap(({ name: host, hostname }): Problem[] => {
     const pods = answer(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);

@@ -1,7 +1,7 @@
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import { type WorkloadPod, parseWorkloadPods, workloadPodsQuery } from '../../cluster/health/workloads.ts';
 import { resolveNetwork } from '../../components/chosen.ts';
-import type { UnreadyPod } from '../../plan/resources/health-check.ts';
+import { isHealthCheck, type UnreadyPod } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster } from '../operation.ts';
@@ -44,8 +44,7 @@ export function findUnreadyPods(
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
   const ignoreUnreadyPods = (resource: Resource): Resource | [] => {
-    // `proof` is the resource kind of a health check
-    if (resource.kind !== 'proof') return resource;
+    if (!isHealthCheck(resource)) return resource;
     const { proof: check } = resource;
     if (check.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
     // an application's own check (`of` names its workloads) covers what this run installs, so it stays strict

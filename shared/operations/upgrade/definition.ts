@@ -1,7 +1,7 @@
 import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { Dialog, OperationSwitch } from '../dialog.ts';
 import { losePodsField } from '../drain-fields.ts';
-import { clusterOperation } from '../operation.ts';
+import { clusterOperation, states } from '../operation.ts';
 import { stageRequest, unstageRequest, type UpgradeRequest, upgradeRequest } from './request.ts';
 import * as steps from './steps.ts';
 
@@ -27,9 +27,8 @@ const stageSwitch: OperationSwitch = {
 
 export const upgradeOperation = clusterOperation(upgradeRequest, {
   planner: async () => (await import('./upgrade.ts')).upgrade,
-  // an interrupted upgrade may leave the only API server unresponsive (`silent`)
-  // `standing`: running
-  allowedIn: ['standing', 'degraded', 'silent'],
+  // an interrupted upgrade may leave the only API server unresponsive
+  allowedIn: [states.running, states.degraded, states.unresponsive],
   steps: Object.values(steps),
   resumable: 'until-done',
   supersedesEarlierRuns: true,
@@ -70,7 +69,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
 
 export const stageUpgradeOperation = clusterOperation(stageRequest, {
   planner: async () => (await import('./staging.ts')).stageUpgrade,
-  allowedIn: ['standing', 'degraded'],
+  allowedIn: [states.running, states.degraded],
   readOnly: true,
   resumable: 'until-used',
   // for the upgrade's preflight; staging itself restarts nothing
@@ -83,7 +82,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
   display: {
     result: {
       note: {
-        en: 'The cluster still runs its present version. In the maintenance window, upgrade with the same bundle on the page Upgrade.',
+        en: 'The cluster still runs its current version. In the maintenance window, upgrade with the same bundle on the Upgrade page.',
         zh: '集群仍在运行当前版本。请在维护窗口内，到“升级”页面用同一个离线包执行升级。',
       },
     },
@@ -113,7 +112,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
 
 export const unstageUpgradeOperation = clusterOperation(unstageRequest, {
   planner: async () => (await import('./staging.ts')).unstageUpgrade,
-  allowedIn: ['standing', 'degraded'],
+  allowedIn: [states.running, states.degraded],
   readOnly: true,
   resumable: 'until-used',
   titles: {

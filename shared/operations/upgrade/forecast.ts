@@ -27,7 +27,7 @@ export function buildUpgradeNotes(
     ...(kubernetes.length + etcd.length + drainCount > 0
       ? [
           {
-            en: `Expected time: about ${minutes} min, and as long as your pods take to move`,
+            en: `Expected time: about ${minutes} min, plus the time to evict your pods`,
             zh: `预计用时：约 ${minutes} 分钟，另加业务 Pod 迁移的时间`,
           },
         ]
@@ -35,7 +35,7 @@ export function buildUpgradeNotes(
     ...(isIrreversible && pointOfNoReturn !== undefined
       ? [
           {
-            en: `After the step ${pointOfNoReturn}, only a backup leads back to the present version.`,
+            en: `After the step ${pointOfNoReturn}, a rollback requires restoring a backup.`,
             zh: `步骤 ${pointOfNoReturn} 完成之后，只能通过备份回到当前版本。`,
           },
         ]

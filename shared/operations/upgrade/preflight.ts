@@ -5,6 +5,7 @@ import { minorOf } from '../../catalog/upgrade-path.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
 import type { Site } from '../../cluster/site.ts';
 import { diffSpecs } from '../../cluster/spec-differences.ts';
+import { isUnresponsive, unavailableNodes as listUnavailableNodes } from '../../cluster/state.ts';
 import type { ImagePart } from '../../model/bundle.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import { layout } from '../../model/layout.ts';
@@ -49,13 +50,9 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  */
 export function unavailableNodes({ unreachable, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
   const isResumed = installed.some((one) => one.isUpgradeInProgress);
-  // `away` lists the unhealthy hosts; in a `silent` cluster no API server responds
-  const unhealthy =
-    state.kind === 'degraded'
-      ? state.away.map(({ host }) => host)
-      : state.kind === 'silent'
-        ? nodes.filter(({ master }) => master).map(({ name }) => name)
-        : [];
+  const unhealthy = isUnresponsive(state)
+    ? nodes.filter(({ master }) => master).map(({ name }) => name)
+    : listUnavailableNodes(state).map(({ host }) => host);
   const unreadable = installed.filter(
     ({ node, controlPlane, kubeletFlags, etcd }) =>
       kubeletFlags === undefined || (node.master && (controlPlane.length === 0 || etcd === undefined)),

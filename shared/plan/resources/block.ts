@@ -17,10 +17,10 @@ export const block: ResourceKind<BlockResource> = {
   label: { en: 'lines in', zh: '文件内容' },
   format: (resource) => `block ${resource.block} of ${resource.path}`,
   action: {
-    en: 'keeps a block of lines in files, and leaves the rest of them alone',
+    en: 'manages a block of lines in files; other lines are unchanged',
     zh: '在文件中维护一段内容，不改动其余部分',
   },
-  undoHint: { en: 'Take the lines between the marks out again.', zh: '删除标记之间的内容。' },
+  undoHint: { en: 'Delete the lines between the markers.', zh: '删除标记之间的内容。' },
   chineseTerms: { block: '内容' },
   shell: (resource) =>
     `printf '%s\\n' ${commandLine(resource.lines)} | put_block ${quoted(resource.block)} ${quoted(resource.path)}`,

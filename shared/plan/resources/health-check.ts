@@ -221,6 +221,6 @@ export const healthCheck: ResourceKind<HealthCheckResource> = {
   // the step's title says what is verified
   action: { en: () => 'verifies that it works', zh: () => '验证可用' },
   isTest: true,
-  chineseTerms: { proof: '验证', 'not proven in this run': '本次运行尚未验证', proven: '通过' },
+  chineseTerms: { check: '验证', 'not run yet': '本次运行尚未验证', passed: '通过' },
   shell: (resource) => manualCommand(resource.proof),
 };

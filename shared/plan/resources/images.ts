@@ -22,7 +22,7 @@ export const images: ResourceKind<ImagesResource> = {
     en: (names) => `imports ${countImages(names)} image${countImages(names) === 1 ? '' : 's'} into containerd`,
     zh: (names) => `将 ${countImages(names)} 个镜像导入 containerd`,
   },
-  undoHint: { en: "The images go with containerd's directory.", zh: '镜像随 containerd 的目录一并删除。' },
+  undoHint: { en: "Deleting containerd's directory removes the images.", zh: '镜像随 containerd 的目录一并删除。' },
   chineseTerms: { pinned: '已固定', unpinned: '未固定' },
   shell: (resource) =>
     resource.images

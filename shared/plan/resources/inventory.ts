@@ -19,5 +19,5 @@ export const inventory: ResourceKind<InventoryResource> = {
   format: () => 'inventory of existing files',
   action: { en: 'records existing files, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
   chineseTerms: { inventoried: '已记录' },
-  shell: () => comment('Barque notes here which files exist already, and never deletes them'),
+  shell: () => comment('Barque records the existing files here, and never deletes them'),
 };

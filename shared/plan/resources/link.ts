@@ -13,7 +13,7 @@ export const link: ResourceKind<LinkResource> = {
   subject: ({ path }) => path,
   label: { en: 'link', zh: '符号链接' },
   format: ({ path, to }) => `link ${path} -> ${to}`,
-  action: { en: 'makes links', zh: '创建链接' },
+  action: { en: 'creates links', zh: '创建链接' },
   undoHint: { en: 'Remove the links.', zh: '删除链接。' },
   chineseTerms: { target: '指向' },
   shell: ({ path, to, unlessPresent }) =>

@@ -12,7 +12,7 @@ export const module: ResourceKind<ModuleResource> = {
   label: { en: 'kernel module', zh: '内核模块' },
   action: { en: 'loads kernel modules', zh: '加载内核模块' },
   undoHint: {
-    en: 'Remove the file that names the modules and restart the host.',
+    en: 'Remove the modules-load.d file and reboot the host.',
     zh: '删除列出模块的文件并重启主机。',
   },
   shell: ({ name }) => `modprobe ${quoted(name)}`,

@@ -21,5 +21,5 @@ export const noContainers: ResourceKind<NoContainersResource> = {
   action: { en: 'stops containers', zh: '停止容器' },
   undoHint: { en: 'systemctl start kubelet starts them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
   chineseTerms: { containers: '容器', 'not known': '未知', none: '无' },
-  shell: (resource) => comment(`end all containers${exceptions(resource)}`),
+  shell: (resource) => comment(`stop all containers${exceptions(resource)}`),
 };

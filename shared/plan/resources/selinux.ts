@@ -13,6 +13,6 @@ export const selinux: ResourceKind<SelinuxResource> = {
     en: 'Set SELINUX=enforcing in /etc/selinux/config, and run setenforce 1.',
     zh: '在 /etc/selinux/config 中设置 SELINUX=enforcing，并执行 setenforce 1。',
   },
-  chineseTerms: { 'present mode': '当前模式', 'mode after a reboot': '重启后的模式' },
+  chineseTerms: { 'current mode': '当前模式', 'mode after a reboot': '重启后的模式' },
   shell: () => "setenforce 0\nsed -i 's/^SELINUX=enforcing/SELINUX=permissive/' /etc/selinux/config",
 };

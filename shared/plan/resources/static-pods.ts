@@ -26,11 +26,10 @@ export const staticPods: ResourceKind<StaticPodsResource> = {
   label: { en: 'static pods', zh: '静态 Pod' },
   format: (resource) => `static pods ${components(resource).join(' ')}`,
   action: { en: "restarts the control plane's pods", zh: '重启控制平面的 Pod' },
-  // the terms of its diff: a pod `runs with older files`, and should run `with these`
   chineseTerms: {
     'not seen running': '未见运行',
     'runs with older files': '使用旧文件运行',
-    'with these': '使用这些文件',
+    'current files': '使用当前文件',
     'not ready': '未就绪',
     ready: '就绪',
   },

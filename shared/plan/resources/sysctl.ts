@@ -18,7 +18,7 @@ export const sysctl: ResourceKind<SysctlResource> = {
   format: ({ key, value, atLeast }) => `sysctl ${key} ${atLeast === true ? '>=' : '='} ${value}`,
   action: { en: 'sets kernel settings', zh: '设置内核参数' },
   undoHint: {
-    en: 'Remove the file that keeps the settings and restart the host.',
+    en: 'Remove the sysctl.d file and reboot the host.',
     zh: '删除保存参数的文件并重启主机。',
   },
   chineseTerms: { value: '值', 'no such setting': '无此参数' },

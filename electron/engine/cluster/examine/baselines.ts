@@ -1,4 +1,4 @@
-import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed } from '../../../../shared/cluster/record.ts';
 import type { Site, SiteNode } from '../../../../shared/cluster/site.ts';
 import { type Baseline, maxCopyBytes, updateBaseline, snapshotFiles } from '../../../../shared/health/baseline.ts';
 import { listTrackedResources } from '../../../../shared/health/tracked.ts';
@@ -34,8 +34,7 @@ export class Baselines {
    * @param changing the hosts that have steps; the others only get a baseline if theirs is missing
    */
   async begin(record: ClusterRecord, changing: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
-    // the stage `standing` means that the cluster is fully deployed
-    const members = this.#site.nodes.filter(({ identity }) => identity !== undefined && record.stage === 'standing');
+    const members = this.#site.nodes.filter(({ identity }) => identity !== undefined && isDeployed(record));
     await this.#forEachNode(members, (node) => this.#store(node, record, { isStart: changing.has(node.name) }, signal));
   }
 
@@ -44,7 +43,7 @@ export class Baselines {
    * @param record the record at the end of the run
    */
   async end(record: ClusterRecord | undefined): Promise<void> {
-    if (record?.stage !== 'standing') return;
+    if (!isDeployed(record)) return;
     const joined = new Set(record.nodes.flatMap((node) => (node.joined ? [node.name] : [])));
     const nodes = this.#site.nodes.filter(
       ({ name, identity }) => joined.has(name) && (this.#atStart.has(name) || identity === undefined),

@@ -2,8 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { findBinary } from '../../../../shared/bundle/find.ts';
 import { changesBetween, type Scope } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
-import { type ClusterRecord, listRecordedSpecs } from '../../../../shared/cluster/record.ts';
-import { type ClusterState, observedUidAndRevision, deriveClusterState } from '../../../../shared/cluster/state.ts';
+import { type ClusterRecord, isDeployed, listRecordedSpecs } from '../../../../shared/cluster/record.ts';
+import {
+  type ClusterState,
+  observedUidAndRevision,
+  deriveClusterState,
+  isUnresponsive,
+} from '../../../../shared/cluster/state.ts';
+import { states } from '../../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import { runChecks } from '../../../../shared/preflight/run.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
@@ -97,9 +103,7 @@ export async function prepareDeployment(
   await refuseIfKeysErased(workspace.dir);
   enterStage('survey');
   const registry = await readRegistryLogin(requestedSpec, options);
-  // the stage `standing` means that the cluster is fully deployed
-  const observeHosts =
-    (await readRecord(workspace.dir))?.stage === 'standing' ? observeDeployedForPreflight : observeForPreflight;
+  const observeHosts = isDeployed(await readRecord(workspace.dir)) ? observeDeployedForPreflight : observeForPreflight;
   const [{ observation, fleet }, keys] = await whileGeneratingKeys(workspace, requestedSpec, async () => {
     const observe = (hosts: Fleet) => observeHosts(requestedSpec, hosts, signal);
     const [observation, fleet] = await retryWithoutFaultyHosts(
@@ -117,7 +121,7 @@ export async function prepareDeployment(
   if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
   await refuseStaleRecord(workspace, storedRecord, fleet, observation.observed, signal);
   const spec = withFrozenDefaults(requestedSpec, storedRecord);
-  if (storedRecord?.stage !== 'standing') throwAll(fleet.unreachable);
+  if (!isDeployed(storedRecord)) throwAll(fleet.unreachable);
   const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
     const state = deriveClusterState(uid, record, observed);
     return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: findEtcdVersion(bundle.manifest, spec) }) };
@@ -134,12 +138,11 @@ export async function prepareDeployment(
   // a repair with nothing else to apply needs neither preflight nor a working cluster
   if (hasRepair && isApplied(spec, bundle.manifest, repair.health.record))
     return buildRepairDeployment({ ...options, fleet }, repair, signal);
-  // the state `silent` means that the cluster does not answer
   const hint = hasRepair ? [problem('repair.first', {})] : [];
   // for hosts of another cluster, preflight reports each host
   if (state.kind !== 'foreign' && refused.length > 0)
     // the cluster may only look unresponsive because these hosts are unreachable
-    throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
+    throwAll(isUnresponsive(state) ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
   throwAll(blockingUnreachable(fleet, scope));
   const trust = await ensureNodeTrust(workspace, spec);
   // `create` is a new cluster (`initStarted` once kubeadm init has started); `reconcile` changes an existing one
@@ -275,8 +278,9 @@ async function checkDeployedHealth(
   { kind }: ClusterState,
   signal: AbortSignal,
 ): Promise<ClusterCheckResult | undefined> {
-  const isDeployed = ['standing', 'degraded', 'silent'].includes(kind) && record?.stage === 'standing';
-  if (!isDeployed || !record.nodes.some(({ name, master }) => master && observation.facts.has(name))) return undefined;
+  const isCheckable = kind === states.running || kind === states.degraded || kind === states.unresponsive;
+  if (!isCheckable || !isDeployed(record)) return undefined;
+  if (!record.nodes.some(({ name, master }) => master && observation.facts.has(name))) return undefined;
   // use the recorded spec, so that hosts about to join are not reported as faults
   return checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record });
 }
@@ -286,10 +290,14 @@ const hasBaselines = (site: Site, { nodes }: Evidence): boolean =>
   nodes.length === site.nodes.length &&
   nodes.every(({ inspection: { baseline } }) => baseline !== undefined && baseline.pending === undefined);
 
-/** Whether the spec is fully applied: no pending change, no unfinished apply (`attempted`) and no omitted step (`left`). */
-const isApplied = (spec: ClusterSpec, { kubernetes }: BundleManifest, record: ClusterRecord): boolean =>
-  kubernetes === spec.kubernetes.version &&
-  pendingChanges(spec, record).length + (record.attempted?.length ?? 0) + (record.left?.length ?? 0) === 0;
+/** Whether the spec is fully applied. */
+function isApplied(spec: ClusterSpec, { kubernetes }: BundleManifest, record: ClusterRecord): boolean {
+  const { attempted: unfinishedSpecs = [], left: omittedSteps = [] } = record;
+  return (
+    kubernetes === spec.kubernetes.version &&
+    pendingChanges(spec, record).length + unfinishedSpecs.length + omittedSteps.length === 0
+  );
+}
 
 /** Makes the plan's steps wait for the repair steps. */
 function prependRepair(site: Site, repair: Repair, plan: Plan): Plan {
@@ -341,6 +349,7 @@ const unreachableWarning = (cause: Problem): Finding => ({ check: 'unreached', .
 
 /** The cluster's uid and etcd revision as last observed; falls back to the recorded ones. */
 function latestUidAndRevision({ observed }: Observation, previous: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
-  const seen = previous?.stage === 'standing' ? (observedUidAndRevision(observed) ?? previous.seen) : previous?.seen;
-  return seen === undefined ? {} : { seen };
+  const recorded = previous?.seen;
+  const latest = isDeployed(previous) ? (observedUidAndRevision(observed) ?? recorded) : recorded;
+  return latest === undefined ? {} : { seen: latest };
 }
