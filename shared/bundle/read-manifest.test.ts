@@ -90,9 +90,9 @@ describe('an invalid manifest', () => {
     [`${pod}      imag: a\n`, 6, 'it lacks spec.containers[0].image'],
     [`${configMapYaml}x: "open\ny: 1\nz: 2\n`, 5, 'a quote or a bracket is not closed'],
     [`${configMapYaml}x: &x [*x]\n`, 1, 'its aliases expand to too much data'],
-    [`\`\`\`yaml\n${configMapYaml}\`\`\`\n`, 1, 'a code fence of Markdown'],
+    [`\`\`\`yaml\n${configMapYaml}\`\`\`\n`, 1, 'unexpected Markdown code fence'],
     [`${head}metadata:\n\u00A0\u00A0name: a\n`, 4, 'a no-break or full-width space'],
-    [`${pod}      image: {{ .Values.image }}\n`, 7, 'a template that was not rendered'],
+    [`${pod}      image: {{ .Values.image }}\n`, 7, 'unrendered template'],
   ])('is reported with line and reason: %j', (text, line, reason) => {
     expect(catchManifestError(text)).toMatchObject({ line, reason });
     expect(describeReason(reason, 'zh')).toMatch(/\p{Script=Han}/u);

@@ -27,10 +27,10 @@ function parseObject(entry: Entry): KubernetesObject {
 
 /** Artifacts of pasting from web pages and chats. The YAML parser reports them at another line, or with another reason. */
 const pasteArtifacts: readonly (readonly [RegExp, string])[] = [
-  [/^```/, 'a code fence of Markdown'],
+  [/^```/, 'unexpected Markdown code fence'],
   [/^[ -]*([\w./-]+:)?[\u00A0\u2007\u202F\u3000]/, 'a no-break or full-width space'],
   [/^[ -]*[\w./-]+：/, 'a full-width colon'],
-  [/^[ -]*([\w./-]+: +)?\{\{/, 'a template that was not rendered'],
+  [/^[ -]*([\w./-]+: +)?\{\{/, 'unrendered template'],
 ];
 
 function explainPasteError(error: ManifestError, text: string): ManifestError {

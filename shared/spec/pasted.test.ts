@@ -107,7 +107,7 @@ describe('pasted secrets', () => {
   test.each([
     ['ssh:hunter2\nsudo: x', 'line 1 has no space after its colon'],
     ['ssh: @hunter2', 'the value in line 1 begins with a character that YAML reserves'],
-    ['Hunter2!: [x]', 'a name may have a-z, 0-9, "." and "-" only, up to 63 of them'],
+    ['Hunter2!: [x]', 'a name must be at most 63 characters of a-z, 0-9, "." and "-"'],
     ['', 'it is empty'],
   ])('an invalid file is reported with the cause: %j', (text, reason) => {
     expect(read(text)).toMatchObject({ code: 'secrets.invalid', params: { reason } });

@@ -33,12 +33,12 @@ export function parseSecrets(source: string, text: string): ReadonlyMap<string, 
     throw invalid(syntaxError(lines, error instanceof YAMLException ? error.mark?.line : undefined));
   }
   const parsed = secretsMap.safeParse(document);
-  if (!parsed.success) throw invalid(findMissingSpace(lines) ?? 'not a map from names to texts');
+  if (!parsed.success) throw invalid(findMissingSpace(lines) ?? 'not a mapping of names to strings');
   const secrets = new Map<string, string>();
   for (const [name, secret] of Object.entries(parsed.data)) {
     // an invalid name may be a secret that was written in the wrong place
-    if (!secretName.safeParse(name).success) throw invalid('a name may have a-z, 0-9, "." and "-" only, up to 63 of them');
-    if (typeof secret !== 'string') throw invalid(`the value of ${name} is not a text`);
+    if (!secretName.safeParse(name).success) throw invalid('a name must be at most 63 characters of a-z, 0-9, "." and "-"');
+    if (typeof secret !== 'string') throw invalid(`the value of ${name} is not a string`);
     if (secret === '') throw invalid(`the value of ${name} is empty`);
     secrets.set(name, secret);
   }

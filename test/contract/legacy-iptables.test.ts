@@ -9,6 +9,6 @@ test.runIf(process.platform === 'linux').each([
   ['/proc/version', true],
   ['/dev/null', false],
 ])('cleans legacy iptables only if the kernel lists tables (list: %s, cleaned: %s)', (list, isCleaned) => {
-  const input = `${cleanScript.replace('/proc/net/${version}_tables_names', list)}\ncommand() { echo "$2"; }\nfirewalls`;
+  const input = `${cleanScript.replace('/proc/net/${version}_tables_names', list)}\ncommand() { echo "$2"; }\nlist_iptables_save`;
   expect(spawnSync('sh', { input, encoding: 'utf8' }).stdout.includes('iptables-legacy-save')).toBe(isCleaned);
 });

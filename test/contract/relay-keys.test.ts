@@ -34,7 +34,8 @@ function defineTests(shell: string): void {
   /** Runs a script with the helper's functions, on a host whose user `ops` has this home. */
   const runHelper = async (script: string) => {
     const text = (await Promise.all(parts.map((part) => readFile(part, 'utf8')))).join('');
-    const host = 'getent() { echo "ops:x:$user:$user::$home:/bin/sh"; }\nsshd() { :; }\nkeys_of ops\ntoken=ab feed=/run/feed\n';
+    const host =
+      'getent() { echo "ops:x:$user:$user::$home:/bin/sh"; }\nsshd() { :; }\nfind_authorized_keys ops\ntoken=ab feed=/run/feed\n';
     const env = { PATH: process.env['PATH'] ?? '', home, user: String(nobody), roots };
     const { stderr } = spawnSync(shell, ['-c', `set -f\n${text}${host}${script}`], { argv0: 'sh', env, encoding: 'utf8' });
     return stderr;

@@ -46,7 +46,7 @@ export async function readDocuments(store: DocumentSource, signal: AbortSignal):
     const document = name === 'index.json' ? index : await requireDocument(store, name, signal);
     const found = digestOf(document);
     if (document.length !== size || found !== expected)
-      throw invalid(store, name, `it has the digest ${found}, the manifest says ${expected}`);
+      throw invalid(store, name, `the digest is ${found}, but the manifest lists ${expected}`);
   }
   const listed = indexBlobs(manifest);
   // `fault` describes an inconsistency in the manifest

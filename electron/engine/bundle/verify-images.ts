@@ -33,13 +33,13 @@ export async function verifyImages(bundle: Bundle, digests: ReadonlySet<string>,
 }
 
 async function findDefect({ digest: manifestDigest, size, blobs }: ImagePart, bundle: Bundle): Promise<string | undefined> {
-  if (size > maxManifestBytes) return `a manifest of ${size} bytes`;
+  if (size > maxManifestBytes) return `the manifest is too large (${size} bytes)`;
   const value = tryParseJson((await buffer(bundle.open(manifestDigest))).toString('utf8'));
   if (value === undefined) return 'its manifest is not JSON';
   const { data } = imageManifest.safeParse(value);
-  if (!data) return "its manifest is not an image's";
+  if (!data) return 'its manifest is not an image manifest';
   const listed = new Map(blobs.map((blob) => [blob.digest, blob.size]));
   const missing = [data.config, ...data.layers].find((one) => listed.get(one.digest) !== one.size);
-  if (missing) return `it needs ${missing.digest} of ${missing.size} bytes, which the bundle does not list for it`;
+  if (missing) return `blob ${missing.digest} (${missing.size} bytes) is missing from the blob list of the image`;
   return undefined;
 }

@@ -63,10 +63,10 @@ export type SecretsMap = z.infer<typeof secretsMap>;
 export function parseSealed(path: string, value: unknown, text: string): SealedVault {
   const damaged = (reason: string) => new ProblemError(problem('vault.damaged', { path, reason }));
   const parsed = sealedVault.safeParse(value);
-  if (!parsed.success) throw damaged(`${parsed.error.issues[0]?.path.join('.') ?? ''}: not as it is written`);
+  if (!parsed.success) throw damaged(`${parsed.error.issues[0]?.path.join('.') ?? ''}: unexpected format`);
   const vault = parsed.data;
   if (vault.checksum !== computeChecksum(vault)) throw damaged('the checksum does not match');
-  if (serializeVault(vault) !== text) throw damaged('not as it is written');
+  if (serializeVault(vault) !== text) throw damaged('unexpected format');
   return vault;
 }
 

@@ -62,10 +62,10 @@ describe('readSecrets', () => {
   });
 
   it.each([
-    ['a value that is not a string', 'a: [hunter22]', 'the value of a is not a text'],
+    ['a value that is not a string', 'a: [hunter22]', 'the value of a is not a string'],
     ['an empty value', 'a:', 'the value of a is empty'],
-    ['a list', '- hunter22', 'not a map from names to texts'],
-    ['an invalid name', 'hunter22!: x', 'a name may have a-z, 0-9, "." and "-" only, up to 63 of them'],
+    ['a list', '- hunter22', 'not a mapping of names to strings'],
+    ['an invalid name', 'hunter22!: x', 'a name must be at most 63 characters of a-z, 0-9, "." and "-"'],
     ['invalid YAML', 'b: x\na: *hunter22', 'line 2 is not YAML or JSON'],
     ['a duplicate name', 'a: hunter22\na: hunter23', 'line 2 is not YAML or JSON'],
     ['two documents', 'a: hunter22\n---\nb: x', 'not YAML or JSON'],

@@ -41,7 +41,7 @@ export async function readVault(path: string): Promise<StoredVault> {
     throw unusablePathError(path, error);
   }
   // Each format ends with a line feed, so a file without one is truncated.
-  if (!text.endsWith('}\n')) throw new ProblemError(problem('vault.damaged', { path, reason: 'it ends too early' }));
+  if (!text.endsWith('}\n')) throw new ProblemError(problem('vault.damaged', { path, reason: 'the file is truncated' }));
   const value = parseJson(path, text, anyVault);
   if (value.schema === sealedSchema) return { kind: 'sealed', sealed: parseSealed(path, value, text) };
   return { kind: 'plain', secrets: parseJson(path, text, plainContent).secrets };

@@ -51,7 +51,7 @@ function addCommands(generic: Programs, commands: readonly SimulatedCommand[]): 
 }
 
 function unsupported({ argv, printError }: Call): number {
-  printError(`practice knows no ${argv.join(' ')}\n`);
+  printError(`the simulator does not support ${argv.join(' ')}\n`);
   return 1;
 }
 

@@ -121,6 +121,7 @@ export const secretNames = async ({ vault }: Workspace): Promise<string[]> =>
 /** Stores a secret of the operator; an empty value removes it. @throws {ProblemError} `secrets.invalid` */
 export async function setSecret({ vault }: Workspace, name: string, value: string): Promise<void> {
   // only the engine creates the cluster's own keys
-  if (isClusterSecret(name)) throw new ProblemError(problem('secrets.invalid', { source: name, reason: 'a key of the cluster' }));
+  if (isClusterSecret(name))
+    throw new ProblemError(problem('secrets.invalid', { source: name, reason: 'the name is reserved for cluster keys' }));
   await (value === '' ? vault.remove([name]) : vault.set(name, value));
 }

@@ -90,7 +90,9 @@ async function expectedDigest(
   const fileName = source.slice(source.lastIndexOf('/') + 1);
   const published = findChecksum((await client.document(checksums, {}, 1024 * 1024)).bytes.toString('utf8'), fileName);
   if (published === undefined)
-    throw new ProblemError(problem('build.malformed', { url: redactUrl(checksums), reason: `no SHA-256 of ${fileName}` }));
+    throw new ProblemError(
+      problem('build.malformed', { url: redactUrl(checksums), reason: `no SHA-256 checksum for ${fileName}` }),
+    );
   if (isPlainHttp && !trustedChecksums?.has(published)) throw unverifiedError;
   return published;
 }

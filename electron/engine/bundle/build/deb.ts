@@ -20,7 +20,7 @@ export async function* debFiles(
   sourceName: string,
 ): AsyncGenerator<{ readonly path: string; readonly content: Buffer }> {
   const data = findArMember(deb, 'data.tar.xz');
-  if (!data) throw malformed(sourceName, 'no Debian package with data.tar.xz');
+  if (!data) throw malformed(sourceName, 'not a Debian package with data.tar.xz');
   for await (const { name, content } of untar(decompressed(data, sourceName), sourceName)) {
     yield { path: name.replace(/^\.?\//, ''), content: await buffer(content) };
   }

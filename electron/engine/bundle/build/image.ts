@@ -48,7 +48,7 @@ export async function resolveImage(
   const foreign = image.layers.find(({ mediaType }) => /foreign|nondistributable/.test(mediaType));
   if (foreign)
     throw new ProblemError(
-      problem('build.malformed', { url: redactUrl(found.url), reason: `a layer of the type ${foreign.mediaType}` }),
+      problem('build.malformed', { url: redactUrl(found.url), reason: `unsupported layer type ${foreign.mediaType}` }),
     );
 
   const { bytes } = await client.document(blobUrl(location, image.config.digest), {}, largestConfig);

@@ -60,7 +60,7 @@ export async function loadLocalFile(path: string, cache: Cache): Promise<Source>
     arch: 'any',
     ...(await cacheLocalFile(path, cache)),
   });
-  if (!part) throw unreadable(path, 'its name has characters that a part cannot have');
+  if (!part) throw unreadable(path, 'the file name has invalid characters');
   if (isManifestName(part.name)) return await withText(part, path, cache);
   const head = part.size > maxManifestLength ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
   const isMisnamed = !head.includes('\0') && /^apiVersion: /m.test(head) && /^metadata:/m.test(head);

@@ -82,7 +82,7 @@ export async function fetchManifest(
   const malformed = (reason: string) => new ProblemError(problem('build.malformed', { url: redactUrl(url), reason }));
   const isIndex = mediaType === mediaTypes.ociIndex || mediaType === mediaTypes.dockerList;
   if (!isIndex && mediaType !== mediaTypes.ociManifest && mediaType !== mediaTypes.dockerManifest)
-    throw malformed(`a manifest of the type ${JSON.stringify(mediaType).slice(0, 100)}`);
+    throw malformed(`unsupported manifest type ${JSON.stringify(mediaType).slice(0, 100)}`);
   const parsed = isIndex ? index.safeParse(value) : manifest.safeParse(value);
   if (!parsed.success) throw malformed('not a manifest');
   const content = 'manifests' in parsed.data ? { index: parsed.data } : { image: parsed.data };

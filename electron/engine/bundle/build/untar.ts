@@ -26,7 +26,7 @@ export async function* untar(source: AsyncIterable<Buffer>, sourceName: string):
   async function readSome(length: number): Promise<Buffer> {
     while (rest.length === 0) {
       const next = await chunks.next();
-      if (next.done) throw malformed('it is cut short');
+      if (next.done) throw malformed('the archive is truncated');
       rest = next.value;
       total += rest.length;
       if (total > maxUnpackedBytes) throw malformed(`more than ${maxUnpackedBytes} bytes, decompressed`);
@@ -52,10 +52,10 @@ export async function* untar(source: AsyncIterable<Buffer>, sourceName: string):
       if (header.every((byte) => byte === 0)) return;
       const text = (from: number, length: number) => header.toString('utf8', from, from + length).replace(/\0.*$/s, '');
       const size = parseInt(text(124, 12).trim() || '0', 8);
-      if (!(size >= 0 && size <= maxUnpackedBytes)) throw malformed('a member of an impossible size');
+      if (!(size >= 0 && size <= maxUnpackedBytes)) throw malformed('an archive entry has an invalid size');
       const type = text(156, 1) || '0';
       if (type === 'L' || type === 'x') {
-        if (size > 65_536) throw malformed('a name that is too long');
+        if (size > 65_536) throw malformed('an archive entry name is too long');
         const content = (await readExactly(size)).toString('utf8');
         await readExactly(padding(size));
         longName = type === 'L' ? content.replace(/\0.*$/s, '') : (/^\d+ path=(.*)$/m.exec(content)?.[1] ?? longName);

@@ -157,7 +157,8 @@ export function openCache(directory: string): Cache {
             client.signal.throwIfAborted();
             throw unreachable(url, error);
           }
-          if (size < (request.size ?? 0)) throw unreachable(url, new Error(`it ended after ${size} of ${request.size} bytes`));
+          if (size < (request.size ?? 0))
+            throw unreachable(url, new Error(`the download ended after ${size} of ${request.size} bytes`));
         }
       }
       await file.sync();

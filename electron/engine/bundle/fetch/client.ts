@@ -125,7 +125,7 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
     const { data } = token.safeParse(tryParseJson(bytes.toString()));
     const found = data?.token ?? data?.access_token;
     if (found === undefined)
-      throw new ProblemError(problem('build.malformed', { url: redactUrl(realm), reason: 'no token in it' }));
+      throw new ProblemError(problem('build.malformed', { url: redactUrl(realm), reason: 'the response has no token' }));
     return found;
   }
 

@@ -25,7 +25,7 @@ export async function readCredentials(path: string): Promise<ReadonlyMap<string,
   });
   try {
     const stats = await file.stat();
-    if (!stats.isFile() || stats.size > maxFileBytes) throw invalid('not a file of logins');
+    if (!stats.isFile() || stats.size > maxFileBytes) throw invalid('not a credentials file');
     requireOwnerOnly(path, stats);
     let value: unknown;
     try {
@@ -36,7 +36,7 @@ export async function readCredentials(path: string): Promise<ReadonlyMap<string,
     }
     const { data } = z.record(z.string().min(1), login).safeParse(value);
     // the parser's message could contain a password
-    if (!data) throw invalid('not a map from hosts to {user, password} or {token}');
+    if (!data) throw invalid('not a mapping of hosts to {user, password} or {token}');
     return new Map(Object.entries(data));
   } finally {
     await file.close();

@@ -207,7 +207,7 @@ describe('downloading', () => {
     server.handler = answering((response) =>
       response.socket?.write('HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: none\r\n\r\n'),
     );
-    await expect(get(url('/a'), {}, signal, {})).rejects.toThrow('it answers 101');
+    await expect(get(url('/a'), {}, signal, {})).rejects.toThrow('unexpected HTTP status 101');
   });
 
   it.each([

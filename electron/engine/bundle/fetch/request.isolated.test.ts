@@ -81,7 +81,7 @@ describe.each([
   it('names the proxy in the error if it refuses the tunnel', async () => {
     trustAnyCertificate();
     const { host } = await start();
-    await expect(getVia(`${scheme}://${host}`, 'https://files.invalid/')).rejects.toThrow(`the proxy ${host} answers 407`);
+    await expect(getVia(`${scheme}://${host}`, 'https://files.invalid/')).rejects.toThrow(`the proxy ${host} returned 407`);
   });
 
   it("still verifies the server's certificate", async () => {
@@ -117,9 +117,9 @@ describe('a SOCKS5 proxy', () => {
   });
 
   it.each([
-    ['does not speak SOCKS5', [[...Buffer.from('HTTP/1.1 400')]]],
-    ['refuses the login', [[5, 255]]],
-    ['cannot connect to it (SOCKS5 reply 4)', [[5, 0], connected.with(1, 4)]],
+    ['does not support SOCKS5', [[...Buffer.from('HTTP/1.1 400')]]],
+    ['rejected the credentials', [[5, 255]]],
+    ['cannot reach the target (SOCKS5 reply 4)', [[5, 0], connected.with(1, 4)]],
   ])('is named in the error when it %s', async (what, answers) => {
     const { host } = await start(answers);
     await expect(getVia(`socks5://${host}`, 'http://files.invalid/')).rejects.toThrow(`the proxy ${host} ${what}`);
@@ -139,7 +139,7 @@ describe('timeouts', () => {
     await expect(
       httpClient(new Map(), signal, `${scheme}://${host}`).fetch(new URL('https://files.invalid/')),
     ).rejects.toMatchObject({
-      problems: [{ code: 'build.unreachable', params: { reason: `the proxy ${host} does not answer` } }],
+      problems: [{ code: 'build.unreachable', params: { reason: `the proxy ${host} did not respond` } }],
     });
     expect(onData).toHaveBeenCalledTimes(2);
   });

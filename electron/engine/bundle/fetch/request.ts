@@ -66,9 +66,9 @@ async function send(
     // without a listener Node would close the connection and report no error
     request.once('upgrade', (response, socket) => {
       socket.destroy();
-      reject(new Error(`it answers ${response.statusCode ?? 0}`));
+      reject(new Error(`unexpected HTTP status ${response.statusCode ?? 0}`));
     });
-    request.once('close', () => reject(new Error('closed without an answer')));
+    request.once('close', () => reject(new Error('connection closed without a response')));
     request.once('response', (body) => resolve({ status: body.statusCode ?? 0, headers: body.headers, body }));
     request.end(json);
   });

@@ -42,12 +42,12 @@ export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal):
   let stop: (() => void) | undefined;
   try {
     await new Promise<void>((resolve, reject) => {
-      timer = setTimeout(() => reject(new ProxyError(proxy, 'does not answer', 'ETIMEDOUT')), connectTimeoutMs);
+      timer = setTimeout(() => reject(new ProxyError(proxy, 'did not respond', 'ETIMEDOUT')), connectTimeoutMs);
       stop = onAbort(signal, reject);
       socket.on('error', (error) =>
         reject(new ProxyError(proxy, `cannot be reached (${errnoCode(error) ?? 'EPROTO'})`, errnoCode(error))),
       );
-      socket.once('close', () => reject(new ProxyError(proxy, 'closes the connection')));
+      socket.once('close', () => reject(new ProxyError(proxy, 'closed the connection')));
       socket.once(isSecure ? 'secureConnect' : 'connect', () => {
         if (isSocks(proxy)) socks5(socket, proxy, url).then(resolve, reject);
         else if (url.protocol === 'https:') httpConnect(socket, proxy, url).then(resolve, reject);
@@ -70,9 +70,9 @@ function httpConnect(socket: Socket, proxy: URL, url: URL): Promise<void> {
   return new Promise((resolve, reject) => {
     request({ createConnection: () => socket, method: 'CONNECT', path: to, headers: { host: to, ...proxyLogin(proxy) } })
       .once('connect', ({ statusCode = 0 }) =>
-        statusCode >= 200 && statusCode < 300 ? resolve() : reject(new ProxyError(proxy, `answers ${statusCode}`)),
+        statusCode >= 200 && statusCode < 300 ? resolve() : reject(new ProxyError(proxy, `returned ${statusCode}`)),
       )
-      .on('error', () => reject(new ProxyError(proxy, 'closes the connection')))
+      .on('error', () => reject(new ProxyError(proxy, 'closed the connection')))
       .end();
   });
 }
@@ -84,10 +84,11 @@ async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
     return [bytes.length, ...bytes];
   };
   const [version, method] = await exchange(socket, proxy.username === '' ? [5, 1, 0] : [5, 2, 0, 2], () => 2);
-  if (version !== 5) throw new ProxyError(proxy, 'does not speak SOCKS5');
+  if (version !== 5) throw new ProxyError(proxy, 'does not support SOCKS5');
   if (method !== 0) {
     const login = [1, ...lengthPrefixed(unescape(proxy.username)), ...lengthPrefixed(unescape(proxy.password))];
-    if (method !== 2 || (await exchange(socket, login, () => 2))[1] !== 0) throw new ProxyError(proxy, 'refuses the login');
+    if (method !== 2 || (await exchange(socket, login, () => 2))[1] !== 0)
+      throw new ProxyError(proxy, 'rejected the credentials');
   }
   const [host, port] = [hostOf(url), portOf(url)];
   const address = isIP(host) === 4 ? [1, ...host.split('.').map(Number)] : [3, ...lengthPrefixed(host)];
@@ -95,7 +96,7 @@ async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
   const [, reply = 0] = await exchange(socket, [5, 1, 0, ...address, port >> 8, port & 255], ([, failure, , type, length = 0]) =>
     failure ? 2 : 6 + (type === 1 ? 4 : type === 4 ? 16 : 1 + length),
   );
-  if (reply !== 0) throw new ProxyError(proxy, `cannot connect to it (SOCKS5 reply ${reply})`);
+  if (reply !== 0) throw new ProxyError(proxy, `cannot reach the target (SOCKS5 reply ${reply})`);
 }
 
 /**

@@ -52,7 +52,7 @@ export async function readDebianRepository(
   const sourceUrl = redactUrl(origin.url(suitePath('Release')));
   // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
-    if (!isReleaseOfSuite(release, suite)) throw untrusted(sourceUrl, 'it is of another suite');
+    if (!isReleaseOfSuite(release, suite)) throw untrusted(sourceUrl, 'the Release file is for a different suite');
     const { createdAt: publishedAt, validUntil } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
     const isLast = validUntil !== undefined && validUntil >= (endOfSupport(suite) ?? Infinity);
@@ -71,7 +71,7 @@ export async function readDebianRepository(
     const path = [`${plain}.gz`, `${plain}.xz`].find((name) => files.has(name)) ?? plain;
     const file = files.get(path);
     if (!file && !components) continue;
-    if (!file) throw untrusted(sourceUrl, `it does not name ${plain}.gz`);
+    if (!file) throw untrusted(sourceUrl, `the Release file does not list ${plain}.gz`);
     const url = origin.url(suitePath(path));
     await cache.provide({ url, ...file }, origin.client, onBytes);
     const list = await buffer(decompressed(path, cache.read(file.digest), redactUrl(url), maxMetadataBytes));
@@ -120,7 +120,7 @@ export async function readRpmRepository(origin: Origin, { cache, keys, onBytes }
       throw untrusted(indexUrl, 'it has no signature, but had one in an earlier build');
   }
   const primary = parseXml(() => parseRepomd(bytes.toString('utf8')), indexUrl);
-  if (!primary) throw untrusted(indexUrl, 'it names no primary.xml with a SHA-256');
+  if (!primary) throw untrusted(indexUrl, 'no primary.xml with a SHA-256 checksum is listed');
   if (isSigned && !origin.isLocal)
     await refuseOutdated(cache.directory, origin.base, { createdAt: primary.createdAt, validUntil: undefined }, indexUrl);
   const url = origin.url(primary.path);

@@ -33,12 +33,13 @@ export async function refuseOutdated(
   sourceUrl: string,
 ): Promise<void> {
   const day = (time: number) => new Date(time).toISOString().slice(0, 10);
-  if (validUntil !== undefined && validUntil < Date.now()) throw untrusted(sourceUrl, `it was valid until ${day(validUntil)}`);
+  if (validUntil !== undefined && validUntil < Date.now())
+    throw untrusted(sourceUrl, `the metadata expired on ${day(validUntil)}`);
   if (publishedAt === undefined) return;
   const known = await readReleaseDates(directory);
   const newest = Object.hasOwn(known, repository) ? (known[repository] ?? 0) : 0;
   if (publishedAt < newest - MAX_MIRROR_LAG_MS)
-    throw untrusted(sourceUrl, `it is of ${day(publishedAt)}; there was one of ${day(newest)} before`);
+    throw untrusted(sourceUrl, `the metadata is dated ${day(publishedAt)}, but an earlier build saw ${day(newest)}`);
   if (publishedAt <= newest) return;
   await makeDirectory(directory);
   await writeDurably(datesPath(directory), JSON.stringify({ ...known, [repository]: publishedAt }), 0o600);

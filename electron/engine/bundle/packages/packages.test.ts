@@ -229,7 +229,7 @@ const reasonOf = (work: Promise<unknown>) =>
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].params['reason'] : error),
   );
 const flipped = (bytes: Buffer, at: number) => Buffer.from(bytes).fill((bytes.at(at) ?? 0) ^ 1, at, at + 1);
-const invalid = 'no valid signature of a key that is given';
+const invalid = 'no valid signature from the supplied keys';
 
 describe('repository metadata with an OpenPGP v3 signature, as in CentOS 7', () => {
   async function publish(signatureOf: (index: Buffer) => Buffer, app?: Buffer): Promise<void> {

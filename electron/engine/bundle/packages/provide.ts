@@ -89,7 +89,7 @@ export async function providePackages(request: OsPackageRequest, deps: Dependenc
       licence,
       source,
     });
-    if (!part.success) throw untrusted(source, 'a package of an impossible name');
+    if (!part.success) throw untrusted(source, 'invalid package name');
     parts.push(part.data);
   }
   return parts;

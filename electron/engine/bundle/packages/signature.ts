@@ -19,7 +19,7 @@ export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
       : [await readKeys({ binaryKeys: bytes })];
     return keys.flat().map((key) => key.toPublic());
   } catch (error) {
-    throw untrusted(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'no OpenPGP keys in it');
+    throw untrusted(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'no OpenPGP keys found');
   }
 }
 
@@ -33,14 +33,14 @@ export async function verifyClearSigned(document: Buffer, keys: PublicKey[], sou
     const { data } = await verify({ message, verificationKeys: keys, expectSigned: true });
     return data;
   } catch {
-    throw untrusted(sourceUrl, 'no valid signature of a key that is given');
+    throw untrusted(sourceUrl, 'no valid signature from the supplied keys');
   }
 }
 
 /** Verifies the separate signature of a document. @throws {ProblemError} `build.repository-untrusted` */
 export async function verifyDetached(document: Buffer, signature: Buffer, keys: PublicKey[], sourceUrl: string): Promise<void> {
   if (await verifies(document, unarmored(signature), keys).catch(() => false)) return;
-  throw untrusted(sourceUrl, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature of a key that is given');
+  throw untrusted(sourceUrl, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature from the supplied keys');
 }
 
 async function verifies(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {

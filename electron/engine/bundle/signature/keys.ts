@@ -56,7 +56,8 @@ export async function readPrivateKey(path: string): Promise<KeyObject> {
       if (!stats.isFile() || stats.size > maxFileBytes) throw unusable(path, 'not a key');
       requireOwnerOnly(path, stats);
       const key = createPrivateKey(await file.readFile('utf8'));
-      if (key.asymmetricKeyType !== 'ed25519') throw unusable(path, `a key of ${key.asymmetricKeyType ?? 'an unknown kind'}`);
+      if (key.asymmetricKeyType !== 'ed25519')
+        throw unusable(path, `unsupported key type: ${key.asymmetricKeyType ?? 'unknown'}`);
       return key;
     } finally {
       await file.close();

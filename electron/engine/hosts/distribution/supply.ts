@@ -147,17 +147,17 @@ export class ChainDistributor implements BlobDistributor {
     await Promise.all(
       hosts.map(async ([host, { node }]) => {
         try {
-          const [{ held, ready }] = await node.request(
+          const [{ held: storedBlobs, ready }] = await node.request(
             [queryBlobStore(token)],
             AbortSignal.any([signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]),
           );
-          this.#storedBlobs.set(host, held);
+          this.#storedBlobs.set(host, storedBlobs);
           if (ready && token !== undefined) this.#ready.add(`${token} ${host}`);
         } catch (error) {
           signal.throwIfAborted();
           if (token !== undefined) return;
           this.#unreachable.add(host);
-          this.#uploadDirectly(host, error instanceof Error ? error.message : 'the host does not answer');
+          this.#uploadDirectly(host, error instanceof Error ? error.message : 'the host is unreachable');
         }
       }),
     );
@@ -229,14 +229,14 @@ export class ChainDistributor implements BlobDistributor {
   }
 
   #receivedBytes(host: string, digests: readonly string[]): number {
-    const held = this.#storedBlobs.get(host);
-    return digests.reduce((sum, digest) => sum + Math.min(held?.get(digest)?.bytes ?? 0, this.#options.blobs.size(digest)), 0);
+    const stored = this.#storedBlobs.get(host);
+    return digests.reduce((sum, digest) => sum + Math.min(stored?.get(digest)?.bytes ?? 0, this.#options.blobs.size(digest)), 0);
   }
 
   #notify({ host, digests, notify, progress }: Waiter): void {
-    const held = this.#storedBlobs.get(host);
+    const stored = this.#storedBlobs.get(host);
     progress?.(this.#receivedBytes(host, digests));
-    if (digests.every((digest) => held?.get(digest)?.complete)) notify({ from: 'store' });
+    if (digests.every((digest) => stored?.get(digest)?.complete)) notify({ from: 'store' });
     else if (!this.#running || this.#direct.has(host)) notify({ from: 'operator', why: this.#direct.get(host) });
   }
 }

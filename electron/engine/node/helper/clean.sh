@@ -3,9 +3,9 @@
 #   left WHAT ARGUMENT...    prints one line for each leftover; nothing if all are gone
 #   clear WHAT ARGUMENT...   removes the leftovers
 #
-# WHAT selects the functions below: pods, mounts, tree, cards, routes, rules, firewall, files, settings, swap, lines. Customer data may be
-# mounted below a directory that is removed, and a local volume is on the same file system. So a path is never removed if anything is
-# mounted on or below it.
+# WHAT selects the functions below: pods, mounts, tree, cards (NICs), routes, rules, firewall, files, settings (sysctls), swap, lines.
+# Customer data may be mounted below a directory that is removed, and a local volume is on the same file system. So a path is never
+# removed if anything is mounted on or below it.
 
 verb_left() {
   what=$1
@@ -22,15 +22,15 @@ verb_clear() {
 # DIRECTORY...: records each existing directory and its entries, as directories of the same path below before/found. Its owner and mode are
 # saved in before/modes, because Barque, etcd and the kubelet make their directories private, which locks out earlier users.
 verb_inventory() {
-  noted=$state/before/inventoried found=$state/before/found
-  (umask 022 && mkdir -p "$state") && mkdir -p "$state/before" && true >>"$noted" || return
+  inventory_list=$state/before/inventoried inventory_dir=$state/before/found
+  (umask 022 && mkdir -p "$state") && mkdir -p "$state/before" && true >>"$inventory_list" || return
   for directory; do
-    ! grep -qxF "$directory" "$noted" || continue
+    ! grep -qxF "$directory" "$inventory_list" || continue
     if [ -d "$directory" ]; then
-      mkdir -p "$found$directory" && (cd "$directory" && find . -mindepth 1 -maxdepth 1 -print0) | (cd "$found$directory" && xargs -0 -r mkdir -p) || return
+      mkdir -p "$inventory_dir$directory" && (cd "$directory" && find . -mindepth 1 -maxdepth 1 -print0) | (cd "$inventory_dir$directory" && xargs -0 -r mkdir -p) || return
       stat -L -c '%u:%g %a %n' "$directory" >>"$state/before/modes" || return
     fi
-    printf '%s\n' "$directory" >>"$noted" || return
+    printf '%s\n' "$directory" >>"$inventory_list" || return
   done
 }
 
@@ -47,7 +47,7 @@ clear_pods() {
   [ -z "$(left_pods "$1")" ] || systemctl start barque-containerd.service 2>/dev/null
   tasks=${1%/*}/io.containerd.runtime.v2.task/k8s.io
   find "$tasks" -mindepth 2 -maxdepth 2 -name config.json -exec cat {} + 2>/dev/null | grep -oE '"/[^"]*/netns/cni-[^"/]*"' | tr -d '"' | sort -u |
-    while IFS= read -r network; do umount "$network" && rm -f "$network"; done
+    while IFS= read -r netns; do umount "$netns" && rm -f "$netns"; done
   ctr="ctr -a $1 -n k8s.io"
   left_pods "$1" | xargs -r -n 1 -P 8 $ctr tasks kill --signal TERM >/dev/null 2>&1
   tries=20
@@ -55,7 +55,7 @@ clear_pods() {
     sleep 1
     tries=$((tries - 1))
   done
-  said=$(
+  kill_output=$(
     for task in $(left_pods "$1"); do
       $ctr tasks kill --all --signal KILL "$task"
       $ctr tasks delete --force "$task"
@@ -63,11 +63,11 @@ clear_pods() {
   )
   # kills any process that remains in the pods' cgroup
   systemctl stop kubepods.slice 2>/dev/null
-  [ -z "$(left_pods "$1")" ] || { printf '%s\n' "$said" >&2 && return 1; }
+  [ -z "$(left_pods "$1")" ] || { printf '%s\n' "$kill_output" >&2 && return 1; }
 }
 
 # Sets $token to a path from /proc/self/mounts, which escapes a space as \040.
-mount_point() {
+decode_mount_point() {
   case $1 in
     *\\*) decode "$(printf '%s' "$1" | sed 's/\\/\\0/g')" ;;
     *) token=$1 ;;
@@ -76,71 +76,71 @@ mount_point() {
 
 # DIRECTORY: lists the mount points below it, the latest first, escaped as in /proc/self/mounts.
 left_mounts() {
-  below=$(cd -P "$1" 2>/dev/null && pwd -P) || return 0
-  latest=
-  while read -r _ at _; do
-    mount_point "$at"
-    case $token in "$below"/?*) latest=$at$nl$latest ;; esac
+  base_dir=$(cd -P "$1" 2>/dev/null && pwd -P) || return 0
+  mount_points=
+  while read -r _ escaped_path _; do
+    decode_mount_point "$escaped_path"
+    case $token in "$base_dir"/?*) mount_points=$escaped_path$nl$mount_points ;; esac
   done </proc/self/mounts
-  printf %s "$latest"
+  printf %s "$mount_points"
 }
 
 # Falls back to a lazy unmount if the mount's server is unresponsive.
 clear_mounts() {
-  for at in $(left_mounts "$1"); do
-    mount_point "$at"
+  for escaped_path in $(left_mounts "$1"); do
+    decode_mount_point "$escaped_path"
     timeout -k 5 10 umount "$token" 2>/dev/null || umount -f -l "$token" || return
   done
 }
 
 # PATH PATTERN...: a file, or a directory with its content. With patterns, only the matching entries, and the directory once it is empty. A
 # directory that is a symlink or a mount point predates Barque, so it is only emptied. Entries recorded by verb_inventory are preserved.
-left_tree() { tree tell "$@"; }
-clear_tree() { tree erase "$@"; }
-tell() { printf '%s\n' "$1"; }
-erase() { rm -rf "$1"; }
+left_tree() { walk_tree print_path "$@"; }
+clear_tree() { walk_tree remove_path "$@"; }
+print_path() { printf '%s\n' "$1"; }
+remove_path() { rm -rf "$1"; }
 
-# tell|erase PATH PATTERN...
-tree() {
-  act=$1 path=$2
+# print_path|remove_path PATH PATTERN...
+walk_tree() {
+  action=$1 path=$2
   shift 2
-  found=$state/before/found$path
+  inventory_dir=$state/before/found$path
   if [ ! -d "$path" ]; then
-    if [ $# = 0 ] && [ ! -d "$found" ] && { [ -e "$path" ] || [ -L "$path" ]; }; then $act "$path"; fi
+    if [ $# = 0 ] && [ ! -d "$inventory_dir" ] && { [ -e "$path" ] || [ -L "$path" ]; }; then $action "$path"; fi
     return
   fi
   real=$(cd -P "$path" && pwd -P) || return
   case $#$real in
     0/?*/?* | [1-9]*) ;;
-    *) echo "$real is no cluster's alone" >&2 && return 1 ;;
+    *) echo "refusing to remove the top-level directory $real" >&2 && return 1 ;;
   esac
   mounted=$nl
-  while read -r _ at _; do
-    mount_point "$at"
+  while read -r _ escaped_path _; do
+    decode_mount_point "$escaped_path"
     mounted=$mounted$token$nl
   done </proc/self/mounts
-  inside "$real" "$found" "$@" || return
-  if [ -L "$path" ] || [ -d "$found" ] || [ -n "$(ls -A "$real")" ]; then return 0; fi
-  case $mounted in *"$nl$real$nl"*) ;; *) $act "$real" ;; esac
+  walk_entries "$real" "$inventory_dir" "$@" || return
+  if [ -L "$path" ] || [ -d "$inventory_dir" ] || [ -n "$(ls -A "$real")" ]; then return 0; fi
+  case $mounted in *"$nl$real$nl"*) ;; *) $action "$real" ;; esac
 }
 
-# DIRECTORY INVENTORY PATTERN...: applies $act to its entries, except those with a mount on or below them.
-inside() (
-  directory=$1 found=$2
+# DIRECTORY INVENTORY PATTERN...: applies $action to its entries, except those with a mount on or below them.
+walk_entries() (
+  directory=$1 inventory_dir=$2
   shift 2
   set +f
   for entry in "$directory"/* "$directory"/.[!.]* "$directory"/..?*; do
-    if [ ! -e "$entry" ] && [ ! -L "$entry" ] || ! fits "${entry##*/}" "$@" || [ -d "$found/${entry##*/}" ]; then continue; fi
+    if [ ! -e "$entry" ] && [ ! -L "$entry" ] || ! matches_any "${entry##*/}" "$@" || [ -d "$inventory_dir/${entry##*/}" ]; then continue; fi
     case $mounted in
       *"$nl$entry$nl"*) ;;
-      *"$nl$entry/"*) inside "$entry" "$found/${entry##*/}" ;;
-      *) $act "$entry" ;;
+      *"$nl$entry/"*) walk_entries "$entry" "$inventory_dir/${entry##*/}" ;;
+      *) $action "$entry" ;;
     esac || exit
   done
 )
 
 # NAME PATTERN...: whether the name matches a pattern; true without patterns.
-fits() {
+matches_any() {
   name=$1
   shift
   [ $# -gt 0 ] || return 0
@@ -167,30 +167,30 @@ clear_routes() { ip -4 route flush root "$1"; }
 # PREFIX|PREFIX... SOCKET: iptables chains with these prefixes, and rules that jump to them or have such a comment. Other rules are not
 # touched.
 left_rules() {
-  borrow "$2"
-  for save in $(firewalls); do
-    $enter $save | sed -nE "s/^:(($1)[^ ]*) .*/\1/p"
+  mount_proxy_iptables "$2"
+  for save in $(list_iptables_save); do
+    $chroot_prefix $save | sed -nE "s/^:(($1)[^ ]*) .*/\1/p"
   done
-  give_back "$2"
+  unmount_proxy_iptables "$2"
 }
 
 # Declaring a chain flushes it (iptables-restore(8)). A referenced chain cannot be deleted, so all are flushed first and then deleted.
 clear_rules() {
   failed=0
-  borrow "$2"
-  for save in $(firewalls); do
-    restore="$enter ${save%save}restore --noflush"
-    rules=$($enter $save) &&
+  mount_proxy_iptables "$2"
+  for save in $(list_iptables_save); do
+    restore="$chroot_prefix ${save%save}restore --noflush"
+    rules=$($chroot_prefix $save) &&
       printf '%s\n' "$rules" | sed -nE -e '/^(\*|COMMIT)/p' -e "/^:($1)/p" -e "/^-A ($1)/d" -e "s/^-A (.* (-[jg] |--comment \"?)($1))/-D \1/p" | $restore &&
       printf '%s\n' "$rules" | sed -nE -e '/^(\*|COMMIT)/p' -e "s/^:(($1)[^ ]*) .*/-X \1/p" | $restore || failed=1
   done
-  give_back "$2"
+  unmount_proxy_iptables "$2"
   return $failed
 }
 
 # Lists this host's iptables-save binaries. The legacy backend is included only if it is in use, because querying it would load it.
-firewalls() {
-  [ -z "$enter" ] || { echo iptables-nft-save ip6tables-nft-save && return; }
+list_iptables_save() {
+  [ -z "$chroot_prefix" ] || { echo iptables-nft-save ip6tables-nft-save && return; }
   for version in ip ip6; do
     if command -v ${version}tables-nft-save; then
       ! grep -qs . "/proc/net/${version}_tables_names" || command -v ${version}tables-legacy-save
@@ -200,15 +200,15 @@ firewalls() {
   done
 }
 
-# SOCKET: since 1.33 Kubernetes needs no iptables on the host. If it is missing, $enter is set to run the one in kube-proxy's image.
-borrow() {
-  enter=
+# SOCKET: since 1.33 Kubernetes needs no iptables on the host. If it is missing, $chroot_prefix is set to run the one in kube-proxy's image.
+mount_proxy_iptables() {
+  chroot_prefix=
   if command -v iptables-save >/dev/null || [ ! -S "$1" ]; then return; fi
   image=$(ctr -a "$1" -n k8s.io images ls -q 2>/dev/null | grep -m 1 /kube-proxy:) && mkdir -p "$run/kube-proxy" &&
-    ctr -a "$1" -n k8s.io images mount "$image" "$run/kube-proxy" >/dev/null && enter="chroot $run/kube-proxy"
+    ctr -a "$1" -n k8s.io images mount "$image" "$run/kube-proxy" >/dev/null && chroot_prefix="chroot $run/kube-proxy"
 }
-give_back() {
-  [ -z "$enter" ] || { ctr -a "$1" -n k8s.io images unmount --rm "$run/kube-proxy" >/dev/null && rmdir "$run/kube-proxy"; }
+unmount_proxy_iptables() {
+  [ -z "$chroot_prefix" ] || { ctr -a "$1" -n k8s.io images unmount --rm "$run/kube-proxy" >/dev/null && rmdir "$run/kube-proxy"; }
 }
 
 # SCRIPT: the rules that Barque added to the host's firewalls. The script that added them also removes them.
@@ -219,28 +219,28 @@ clear_firewall() { true >"${1%/*}/rules" && /bin/sh "$1" && rm -rf "$state/firew
 # Files, links and directories that Barque created, changed or removed outside of its own directories. Those that somebody else has changed
 # since are excluded.
 left_files() {
-  before | while IFS= read -r image; do printf '%s\n' "${image#"$state"/before/????}"; done
-  [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r made; do
-    [ ! -d "$made" ] || [ -n "$(ls -A "$made")" ] || printf '%s\n' "$made"
+  list_backups | while IFS= read -r backup; do printf '%s\n' "${backup#"$state"/before/????}"; done
+  [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r created; do
+    [ ! -d "$created" ] || [ -n "$(ls -A "$created")" ] || printf '%s\n' "$created"
   done
   changed_modes | cut -d ' ' -f 3-
 }
 
 # The lines of before/modes whose owner or mode has changed.
 changed_modes() {
-  [ ! -f "$state/before/modes" ] || while IFS= read -r was; do
-    now=$(stat -L -c '%u:%g %a %n' "${was#* * }" 2>/dev/null) || continue
-    [ "$now" = "$was" ] || printf '%s\n' "$was"
+  [ ! -f "$state/before/modes" ] || while IFS= read -r saved; do
+    current=$(stat -L -c '%u:%g %a %n' "${saved#* * }" 2>/dev/null) || continue
+    [ "$current" = "$saved" ] || printf '%s\n' "$saved"
   done <"$state/before/modes"
 }
 
 clear_files() {
   IFS=$nl swaps=
-  for image in $(before); do
-    path=${image#"$state"/before/????}
-    case $image in
+  for backup in $(list_backups); do
+    path=${backup#"$state"/before/????}
+    case $backup in
       "$state"/before/none/*) rm -f "$path" ;;
-      *) parent "$path" && cp -pP "$image" "$path.barque" && mv -f "$path.barque" "$path" ;;
+      *) make_parent "$path" && cp -pP "$backup" "$path.barque" && mv -f "$path.barque" "$path" ;;
     esac || return
     case $path in
       /etc/hostname) cat "$path" >/proc/sys/kernel/hostname ;;
@@ -248,7 +248,7 @@ clear_files() {
       */timesyncd.conf.d/*) systemctl try-restart --no-block systemd-timesyncd.service ;;
     esac
   done
-  [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r made; do rmdir "$made" 2>/dev/null; done
+  [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r created; do rmdir "$created" 2>/dev/null; done
   # without two leading zeros, GNU chmod keeps a directory's setgid bit
   changed_modes | while IFS=' ' read -r owner mode path; do chown "$owner" "$path" && chmod "00$mode" "$path" || exit; done || return
   [ ! -d /run/systemd/system ] || systemctl daemon-reload || return
@@ -257,44 +257,44 @@ clear_files() {
 
 # Files that Barque wrote in full and somebody else has changed since. They are preserved.
 left_others() {
-  find "$state/before/own" -type f 2>/dev/null | while IFS= read -r put; do
-    path=${put#"$state"/before/own}
-    now=$(fingerprint "$path")
-    IFS= read -r ours <"$put"
-    [ -z "$now" ] || [ "$now" = "$ours" ] || [ "$now" = "$(fingerprint "$state/before/kept$path")" ] || printf '%s\n' "$path"
+  find "$state/before/own" -type f 2>/dev/null | while IFS= read -r record; do
+    path=${record#"$state"/before/own}
+    current=$(fingerprint "$path")
+    IFS= read -r written_digest <"$record"
+    [ -z "$current" ] || [ "$current" = "$written_digest" ] || [ "$current" = "$(fingerprint "$state/before/kept$path")" ] || printf '%s\n' "$path"
   done
 }
 
 # Lists the backup copies of all files that are unchanged since Barque wrote them.
-before() {
-  find "$state/before/kept" "$state/before/none" ! -type d 2>/dev/null | while IFS= read -r image; do
-    path=${image#"$state"/before/????} ours=
-    now=$(fingerprint "$path")
-    { IFS= read -r ours <"$state/before/own$path"; } 2>/dev/null
-    case $image:$now in
+list_backups() {
+  find "$state/before/kept" "$state/before/none" ! -type d 2>/dev/null | while IFS= read -r backup; do
+    path=${backup#"$state"/before/????} written_digest=
+    current=$(fingerprint "$path")
+    { IFS= read -r written_digest <"$state/before/own$path"; } 2>/dev/null
+    case $backup:$current in
       "$state"/before/none/*:) continue ;;
-      "$state"/before/none/*) [ "$now" = "$ours" ] || [ ! -s "$path" ] || continue ;;
+      "$state"/before/none/*) [ "$current" = "$written_digest" ] || [ ! -s "$path" ] || continue ;;
       *:) ;;
-      *) [ "$now" = "$ours" ] && [ "$now" != "$(fingerprint "$image")" ] || continue ;;
+      *) [ "$current" = "$written_digest" ] && [ "$current" != "$(fingerprint "$backup")" ] || continue ;;
     esac
-    printf '%s\n' "$image"
+    printf '%s\n' "$backup"
   done
 }
 
 # Whether other containers or virtual machines are behind a bridge, and so need IP forwarding.
-bridged() { ls /sys/class/net | grep -qE '^(docker0|br-[0-9a-f]{12}|virbr|podman|cni-podman|lxcbr|lxdbr|incusbr)'; }
+has_other_bridges() { ls /sys/class/net | grep -qE '^(docker0|br-[0-9a-f]{12}|virbr|podman|cni-podman|lxcbr|lxdbr|incusbr)'; }
 
 # Sysctls that differ from their saved values. A bridge sysctl that did not exist counts as 0.
 left_settings() {
   [ -f "$state/before/settings" ] || return 0
   while IFS=' ' read -r key value; do
-    now=$(cat "/proc/sys/$key" 2>/dev/null) || continue
+    current=$(cat "/proc/sys/$key" 2>/dev/null) || continue
     case $key:$value in
       net/bridge/*:) value=0 ;;
-      net/ipv4/ip_forward:0) ! bridged || continue ;;
+      net/ipv4/ip_forward:0) ! has_other_bridges || continue ;;
       *:) continue ;;
     esac
-    [ "$now" = "$value" ] || printf '%s\n' "$key"
+    [ "$current" = "$value" ] || printf '%s\n' "$key"
   done <"$state/before/settings"
 }
 
@@ -320,6 +320,6 @@ left_lines() {
 }
 clear_lines() {
   for file in $(left_lines "$@"); do
-    cp -p "$file" "$file.barque" && sed "s/^$1//" "$file" >"$file.barque" && mv -f "$file.barque" "$file" && label "$file" || return
+    cp -p "$file" "$file.barque" && sed "s/^$1//" "$file" >"$file.barque" && mv -f "$file.barque" "$file" && restore_label "$file" || return
   done
 }

@@ -4,7 +4,7 @@
 # exists, or if the guard command (COUNT arguments) prints anything or fails.
 verb_start() {
   command=$state/commands/$1 unit=$1 cluster=$2
-  if active "$1"; then echo running && return; fi
+  if is_unit_active "$1"; then echo running && return; fi
   if [ "$3" != - ] && [ -e "$3" ]; then echo "guarded $3" && return; fi
   rest=${line#* * * * * * } words=$4 guard=
   shift 4
@@ -12,8 +12,8 @@ verb_start() {
     guard="$guard ${rest%% *}" rest=${rest#* } words=$((words - 1))
   done
   if [ -n "$guard" ]; then
-    said=$(run_encoded $guard) || said="exit status $?"
-    if [ -n "$said" ]; then echo "guarded $said" && return; fi
+    guard_output=$(run_encoded $guard) || guard_output="exit status $?"
+    if [ -n "$guard_output" ]; then echo "guarded $guard_output" && return; fi
   fi
   set -- "$unit" "$cluster"
   mkdir -p "$command" && rm -f "$command"/status "$command"/output "$command"/ended && true >"$command/output" && mkfifo "$command/ended" &&
@@ -34,7 +34,7 @@ run_encoded() {
   timeout 15 "$@" </dev/null
 }
 
-active() {
+is_unit_active() {
   case $(systemctl is-active "barque-$1.service" 2>/dev/null) in
     active | activating | deactivating | reloading) ;;
     *) return 1 ;;
@@ -53,32 +53,32 @@ supervise() {
   done
   exec 9<>ended
   (umask 022 && exec "$@") </dev/null >output 2>&1 9>&-
-  echo $? >status.new && { written && sync output status.new 2>/dev/null || :; } && mv -f status.new status
-  rm -f ended # whoever comes to wait only now must not
+  echo $? >status.new && { sync_kubeadm_files && sync output status.new 2>/dev/null || :; } && mv -f status.new status
+  rm -f ended # so that a later `wait` does not block on the fifo
 }
 
 # Syncs kubeadm's files, which kubeadm does not do. After a power cut they would be empty although the command is recorded as finished.
-written() {
-  find /etc/kubernetes /var/lib/kubelet -xdev -maxdepth 3 -type f -newer argv 2>/dev/null | while IFS= read -r file; do on_disk "$file" || :; done
+sync_kubeadm_files() {
+  find /etc/kubernetes /var/lib/kubelet -xdev -maxdepth 3 -type f -newer argv 2>/dev/null | while IFS= read -r file; do fsync_file "$file" || :; done
 }
 
 # UNIT OFFSET SECONDS: waits for the command to exit. Prints `none`, `running|lost CLUSTER` or `finished CLUSTER STATUS`, and up to 64 KiB
 # of new output.
 verb_wait() {
-  command=$state/commands/$1 now=lost
+  command=$state/commands/$1 command_state=lost
   [ -f "$command/argv" ] || { echo none && return; }
-  if [ ! -f "$command/status" ] && active "$1"; then
-    now=running
+  if [ ! -f "$command/status" ] && is_unit_active "$1"; then
+    command_state=running
     # EOF on the fifo without a status file: the unit was stopped
-    if [ "$3" -gt 0 ] && timeout "$3" cat "$command/ended" >/dev/null 2>&1 && ! active "$1"; then now=lost; fi
+    if [ "$3" -gt 0 ] && timeout "$3" cat "$command/ended" >/dev/null 2>&1 && ! is_unit_active "$1"; then command_state=lost; fi
   fi
   read -r cluster <"$command/cluster"
   if [ -f "$command/status" ] && read -r code <"$command/status"; then
     printf 'finished %s %s\n' "$cluster" "$code"
   else
-    printf '%s %s\n' "$now" "$cluster"
+    printf '%s %s\n' "$command_state" "$cluster"
   fi
   tail -c "+$(($2 + 1))" "$command/output" | head -c 65536
 }
 
-verb_stop() { if active "$1"; then systemctl stop "barque-$1.service"; fi; }
+verb_stop() { if is_unit_active "$1"; then systemctl stop "barque-$1.service"; fi; }

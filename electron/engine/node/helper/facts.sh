@@ -9,7 +9,7 @@ verb_facts() {
   mark=$1
   shift
   for wanted; do
-    case $wanted in *[!0-9.]*) ;; *) call "$wanted" & ;; esac
+    case $wanted in *[!0-9.]*) ;; *) probe_address "$wanted" & ;; esac
   done
   section hostname /proc/sys/kernel/hostname
   # a hostname that was set by hand or by DHCP is lost at the next boot
@@ -53,7 +53,7 @@ verb_facts() {
   heading space && timeout 5 df -P -k 2>/dev/null
   # with explicit paths: otherwise df omits devices that are mounted twice, and hangs on an unresponsive network share
   timeout 5 df -P -k $(sed -n 's,^/dev/[^ ]* \(/[^ \\]*\) .*,\1,p' /proc/mounts) 2>/dev/null
-  heading cards && cards
+  heading cards && list_nics
   heading addresses && ip -o -4 addr show 2>/dev/null
   heading firewalls && systemctl show -p Id -p ActiveState firewalld.service ufw.service nftables.service iptables.service netfilter-persistent.service 2>/dev/null
   heading resolver
@@ -63,12 +63,12 @@ verb_facts() {
     [ ! -r "$file" ] || { echo "$file" && head -c 65536 "$file" && break; }
   done
   heading kubelet-arguments && cat /etc/sysconfig/kubelet /etc/default/kubelet 2>/dev/null
-  heading no-file-types && no_file_types
+  heading no-file-types && list_xfs_without_ftype
   heading cni && ls /etc/cni/net.d 2>/dev/null
   heading sysctl-files && ls /etc/sysctl.d 2>/dev/null
   [ ! -f /etc/chrony/chrony.conf ] || grep -qE '^sourcedir.*/etc/chrony/sources\.d' /etc/chrony/chrony.conf || heading chrony-without-sources
   heading no-module
-  for module in overlay br_netfilter nf_conntrack vxlan ipip; do ! lacks "$module" || echo "$module"; done
+  for module in overlay br_netfilter nf_conntrack vxlan ipip; do ! is_module_missing "$module" || echo "$module"; done
   heading programs
   for wanted; do
     case $wanted in /* | *:*) ;; *[!0-9.]*) command -v "$wanted" >/dev/null && printf '%s\n' "$wanted" ;; esac
@@ -104,7 +104,7 @@ new_host() {
   heading services && systemctl list-units --type=service --state=active --no-legend --plain --full
   iptables=$(iptables --version)
   heading iptables && printf '%s\n' "$iptables"
-  # the other back end only where it is in use: asking would load it
+  # query the other backend only if it is in use, because a query would load it
   heading other-iptables && case $iptables in
     *nf_tables*) ! grep -q . /proc/net/ip_tables_names || iptables-legacy-save ;;
     *legacy*) [ ! -d /sys/module/nf_tables ] || iptables-nft-save ;;
@@ -120,15 +120,15 @@ new_host() {
 # PATH: prints dd's statistics for small synchronous writes like etcd's, on the file system of that future directory. It stops after a
 # second. The file is unlinked first, so that nothing is left behind.
 synced_writes() (
-  above=$1
-  while [ ! -d "$above/" ]; do above=${above%/*}; done
-  file=$(mktemp "$above/.barque.XXXXXX") && exec 5>"$file" && rm -f "$file" &&
+  ancestor=$1
+  while [ ! -d "$ancestor/" ]; do ancestor=${ancestor%/*}; done
+  file=$(mktemp "$ancestor/.barque.XXXXXX") && exec 5>"$file" && rm -f "$file" &&
     timeout --foreground -s INT 1 dd if=/dev/zero of=/proc/self/fd/5 bs=2300 count=50 oflag=dsync 2>&1
 )
 
 # Whether the kernel module $1 is neither built in nor installed, or is disabled (`install MODULE /bin/false`). Without /lib/modules this is
 # unknown, and the result is false.
-lacks() {
+is_module_missing() {
   [ ! -d "/sys/module/$1" ] && [ -d "/lib/modules/$(uname -r)" ] && command -v modprobe >/dev/null || return
   case $(modprobe -n -v "$1" 2>/dev/null || echo install /false) in
     *install*/false* | *install*/true*) ;;
@@ -137,11 +137,11 @@ lacks() {
 }
 
 # Lists the devices with an XFS that was created with ftype=0, each only once.
-no_file_types() {
-  asked=$nl
+list_xfs_without_ftype() {
+  checked_devices=$nl
   while read -r device path type _; do
-    case $type$asked in xfs*"$nl$device$nl"*) ;; xfs*)
-      asked=$asked$device$nl
+    case $type$checked_devices in xfs*"$nl$device$nl"*) ;; xfs*)
+      checked_devices=$checked_devices$device$nl
       ! xfs_info "$path" | grep -q ftype=0 || printf '%s\n' "$device"
       ;;
     esac
@@ -171,22 +171,22 @@ without_credentials() {
 }
 
 # NAME FLAGS MTU MAC STATE DRIVER of each NIC.
-cards() {
+list_nics() {
   set +f
-  for card in /sys/class/net/*; do
-    [ -e "$card/flags" ] || continue
+  for nic in /sys/class/net/*; do
+    [ -e "$nic/flags" ] || continue
     mac= state= driver=
-    read -r flags <"$card/flags" && read -r mtu <"$card/mtu" && read -r mac <"$card/address" && read -r state <"$card/operstate"
-    [ ! -r "$card/device/uevent" ] || while read -r entry; do
+    read -r flags <"$nic/flags" && read -r mtu <"$nic/mtu" && read -r mac <"$nic/address" && read -r state <"$nic/operstate"
+    [ ! -r "$nic/device/uevent" ] || while read -r entry; do
       case $entry in DRIVER=*) driver=${entry#*=} ;; esac
-    done <"$card/device/uevent"
-    printf '%s %s %s %s %s %s\n' "${card##*/}" "$flags" "$mtu" "${mac:--}" "${state:--}" "${driver:--}"
+    done <"$nic/device/uevent"
+    printf '%s %s %s %s %s %s\n' "${nic##*/}" "$flags" "$mtu" "${mac:--}" "${state:--}" "${driver:--}"
   done 2>/dev/null
   set -f
 }
 
 # Triggers an ARP lookup of the address $1: by ping, or if ping is missing, by a datagram to the discard port.
-call() {
+probe_address() {
   if command -v ping; then
     ping -c 1 -W 1 "$1" && true >"$run/answered.$$.$1"
   else
@@ -234,11 +234,11 @@ verb_paths() {
 # Sets $digest for the large file $1 whose `DEVICE.INODE MTIME` is $2. Digests of unchanged files are cached. A reboot clears the cache,
 # because a power cut may truncate a file without changing these attributes.
 digest_of() {
-  known=$run/digests/${2%% *}
-  if [ -f "$known" ] && IFS= read -r digest <"$known" && [ "${digest#* }" = "$2" ]; then
+  cache_file=$run/digests/${2%% *}
+  if [ -f "$cache_file" ] && IFS= read -r digest <"$cache_file" && [ "${digest#* }" = "$2" ]; then
     digest=${digest%% *}
   else
-    digest=$(sum <"$1") && digest=${digest%% *} && mkdir -p "$run/digests" && printf '%s %s\n' "$digest" "$2" >"$known"
+    digest=$(sha256_stdin <"$1") && digest=${digest%% *} && mkdir -p "$run/digests" && printf '%s %s\n' "$digest" "$2" >"$cache_file"
   fi
 }
 

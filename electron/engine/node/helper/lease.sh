@@ -7,84 +7,84 @@ verb_lease() {
   mkdir -p "$leases" || return
   case $1 in
     take)
-      witness
+      find_own_session
       until held_by_other "$2" "$3"; do
-        printf '%s\n' "$2" "$3" "$4" "$operator" "$since" >"$leases/.$$" && ln "$leases/.$$" "$leases/$((last + 1))" 2>/dev/null && {
+        printf '%s\n' "$2" "$3" "$4" "$own_session_pid" "$own_session_start" >"$leases/.$$" && ln "$leases/.$$" "$leases/$((last + 1))" 2>/dev/null && {
           rm -f "$leases/.$$" "$leases/$last"
           # The renewal script of an earlier version takes no lease. It starts no renewal from now on, but one may be in progress.
-          { [ -d "$run/renewal" ] && active renewal; } || return 0
+          { [ -d "$run/renewal" ] && is_unit_active renewal; } || return 0
           printf '%s\n' renewal unit barque-renewal.service alive 0
           return 3
         }
-        [ -e "$leases/$((last + 1))" ] || return 1 # not somebody else's lease: the disk
+        [ -e "$leases/$((last + 1))" ] || return 1 # nobody won the race, so this is a disk error
       done
       rm -f "$leases/.$$"
-      printf '%s\n' "$owner" "$holder" "$who" "$life" "$witness"
+      printf '%s\n' "$owner" "$holder" "$who" "$liveness" "$session_pid"
       return 3
       ;;
     drop)
-      holder
+      read_lease
       [ "$owner $holder" != "$2 $3" ] || { true >"$leases/.$$" && mv -f "$leases/.$$" "$leases/$last"; }
       ;;
     show)
-      holder
-      [ -z "$owner" ] || printf '%s\n' "$owner" "$holder" "$who" "$life" "$witness"
+      read_lease
+      [ -z "$owner" ] || printf '%s\n' "$owner" "$holder" "$who" "$liveness" "$session_pid"
       ;;
   esac
 }
 
 # OWNER RUN: whether another run holds the lease. An owner may take over from its own dead run.
 held_by_other() {
-  holder
-  case $life in
+  read_lease
+  case $liveness in
     free | gone) return 1 ;;
     busy) [ "$owner" != "$1" ] ;;
     alive) [ "$owner $holder" != "$1 $2" ] ;;
   esac
 }
 
-# Sets $last, $owner, $holder (its run), $who and $life: free, alive (connected), busy (disconnected, but its commands still run) or gone.
-holder() {
-  last=0 owner= holder= who= witness= begun= life=free
+# Sets $last, $owner, $holder (its run), $who and $liveness: free, alive (connected), busy (disconnected, but its commands still run) or gone.
+read_lease() {
+  last=0 owner= holder= who= session_pid= session_start= liveness=free
   set +f
   for lease in "$leases"/[0-9]*; do
     [ "${lease##*/}" = '[0-9]*' ] || [ "${lease##*/}" -le "$last" ] || last=${lease##*/}
   done
   set -f
-  [ "$last" -eq 0 ] || { read -r owner && read -r holder && read -r who && read -r witness && read -r begun; } <"$leases/$last"
+  [ "$last" -eq 0 ] || { read -r owner && read -r holder && read -r who && read -r session_pid && read -r session_start; } <"$leases/$last"
   [ -n "$owner" ] || return 0
-  life=gone
-  if process "$witness" && [ "$started" = "$begun" ]; then
-    life=alive
+  liveness=gone
+  if read_process "$session_pid" && [ "$started" = "$session_start" ]; then
+    liveness=alive
   else
     set +f
     for command in "$state"/commands/*/argv; do
       command=${command%/argv}
-      if active "${command##*/}"; then life=busy; fi
+      if is_unit_active "${command##*/}"; then liveness=busy; fi
     done
     set -f
   fi
   return 0
 }
 
-# Sets $operator and $since to the PID and start time of the nearest ancestor that is neither a shell nor sudo. That process belongs to the
-# SSH session and exits with it, even if a helper process is still busy.
-witness() {
-  operator=$$
-  while process "$operator"; do
+# Sets $own_session_pid and $own_session_start to the PID and start time of the nearest ancestor that is neither a shell nor sudo.
+# That process belongs to the SSH session and exits with it, even if a helper process is still busy.
+find_own_session() {
+  own_session_pid=$$
+  while read_process "$own_session_pid"; do
     case $name in
-      sh | dash | bash | ash | busybox | env | sudo | su) operator=$above ;;
+      sh | dash | bash | ash | busybox | env | sudo | su) own_session_pid=$parent_pid ;;
       *) break ;;
     esac
   done
-  [ "$operator" -gt 1 ] || operator=$$
-  process "$operator" && since=$started
+  [ "$own_session_pid" -gt 1 ] || own_session_pid=$$
+  read_process "$own_session_pid" && own_session_start=$started
 }
 
-# PID: sets $name, $above (its parent) and $started from /proc. A name may contain spaces and parentheses.
-process() {
+# PID: sets $name, $parent_pid (its parent) and $started from /proc. A name may contain spaces and parentheses.
+read_process() {
   { IFS= read -r stat <"/proc/$1/stat"; } 2>/dev/null || return
   name=${stat#*\(} && name=${name%)*}
   set -- ${stat##*) }
-  above=$2 started=${20}
+  parent_pid=$2 started=${20}
 }

@@ -20,7 +20,7 @@ main() {
       ;;
   esac
   IFS= read -r line && set -- $line && decode "$1" && state=$token && decode "$2" && run=$token && decode "$3" && PATH=$token || return
-  HOME=$run # what kubectl caches goes there
+  HOME=$run # for kubectl's cache
   export PATH HOME
   # others may traverse but not list it: runc needs access as the user of a pod's user namespace
   [ -d "$run" ] || { mkdir -p "$run" && chmod 711 "$run"; }

@@ -33,18 +33,18 @@ serve() {
     shift 2
     case $line in
       *[\\%]*)
-        left=$#
-        while [ "$left" -gt 0 ]; do
+        remaining=$#
+        while [ "$remaining" -gt 0 ]; do
           decode "$1"
           shift
           set -- "$@" "$token"
-          left=$((left - 1))
+          remaining=$((remaining - 1))
         done
         ;;
     esac
     case $verb in
-      put | blob | import | relay) silent "$@" && [ "$status" = 0 ] || break ;;
-      mkdir | link | move | remove | install | sysctl | modprobe | swapoff | hostname | service | pin | unpin | stop | note | inventory) silent "$@" </dev/null ;;
+      put | blob | import | relay) answer_without_output "$@" && [ "$status" = 0 ] || break ;;
+      mkdir | link | move | remove | install | sysctl | modprobe | swapoff | hostname | service | pin | unpin | stop | note | inventory) answer_without_output "$@" </dev/null ;;
       clock | facts | paths | read | sysctls | modules | units | images | content | run | wait | lease | stored | relays | start | left | \
         clear) answer "$@" </dev/null ;;
       *) printf '. %s 127\n' "$id" ;;
@@ -56,17 +56,17 @@ serve() {
 answer() {
   status=$({ { "verb_$verb" "$@" 2>"$errors" 3>&- 4>&-; echo $? >&3; } | base64 3>&- >&4; } 3>&1)
   status=${status:-255}
-  end
+  end_answer
 }
 
 # Like `answer`, for a verb that prints nothing. It saves the processes that encode the output.
-silent() {
+answer_without_output() {
   ("verb_$verb" "$@") >/dev/null 2>"$errors" 4>&-
   status=$?
-  end
+  end_answer
 }
 
-end() {
+end_answer() {
   if [ -s "$errors" ]; then
     echo -
     head -c 16384 "$errors" | base64

@@ -14,15 +14,15 @@ verb_relays() {
   set +f
   rm -rf "$run"/relay.* "$run"-relay.*
   set -f
-  if keys_of "$1"; then
+  if find_authorized_keys "$1"; then
     untrust '[0-9a-f]*' && command -v setsid >/dev/null && command -v sshd >/dev/null && echo receives
   fi
   ! command -v setsid >/dev/null || ! command -v ssh >/dev/null || echo sends
 }
 
-# USER: sets $keys to the user's authorized_keys file, $owner to the user's UID:GID, and $keeper to the UID:GID that edits the file. That is
+# USER: sets $keys to the user's authorized_keys file, $owner to the user's UID:GID, and $editor_ids to the UID:GID that edits the file. That is
 # the user, unless root owns every parent directory, as with an AuthorizedKeysFile that the administrator has configured.
-keys_of() {
+find_authorized_keys() {
   entry=$({ getent passwd "$1" || grep -F "$1:" /etc/passwd | head -n 1; } 2>/dev/null)
   home=${entry%:*} && home=${home##*:}
   [ -d "$home" ] || return
@@ -32,25 +32,25 @@ keys_of() {
   case ${keys:=.ssh/authorized_keys} in *%h*) keys=${keys%%"%h"*}$home${keys#*"%h"} ;; esac
   case $keys in *%u*) keys=${keys%%"%u"*}$1${keys#*"%u"} ;; esac
   case $keys in /*) ;; *) keys=$home/$keys ;; esac
-  way=${keys%/*} keeper=0:0
-  while [ -n "$way" ]; do
+  ancestor=${keys%/*} editor_ids=0:0
+  while [ -n "$ancestor" ]; do
     # a symlink and its target may have different owners
-    case $(stat -c %u "$way" 2>/dev/null)$(stat -L -c %u "$way" 2>/dev/null) in '' | 00) way=${way%/*} ;; *) way= keeper=$owner ;; esac
+    case $(stat -c %u "$ancestor" 2>/dev/null)$(stat -L -c %u "$ancestor" 2>/dev/null) in '' | 00) ancestor=${ancestor%/*} ;; *) ancestor= editor_ids=$owner ;; esac
   done
 }
 
-# SCRIPT sh ARGUMENT...: runs the script as $keeper, without root's open descriptors. Root would follow symlinks that the user has planted.
-as_keeper() {
-  if [ "$keeper" = 0:0 ]; then
+# SCRIPT sh ARGUMENT...: runs the script as $editor_ids, without root's open descriptors. Root would follow symlinks that the user has planted.
+run_as_editor() {
+  if [ "$editor_ids" = 0:0 ]; then
     sh -c "$@"
   else
-    chroot --userspec="$keeper" --groups="${keeper#*:}" / /bin/sh -c "$@"
+    chroot --userspec="$editor_ids" --groups="${editor_ids#*:}" / /bin/sh -c "$@"
   fi </dev/null 3>&- 4>&- 5<&- 6<&- 7>&-
 }
 
 # FILE LINE: appends the line. A suffix on the line records whether the file, or also its directory, had to be created.
 add_line='umask 077
-if [ -L "$1" ] || { [ -e "$1" ] && [ ! -f "$1" ]; }; then echo "$1 is no file" >&2 && exit 1; fi
+if [ -L "$1" ] || { [ -e "$1" ] && [ ! -f "$1" ]; }; then echo "$1 is not a regular file" >&2 && exit 1; fi
 made=
 [ -e "$1" ] || made=-made
 [ -d "${1%/*}" ] || made=-made-both
@@ -70,16 +70,16 @@ case $made in *both*) rmdir "${1%/*}" 2>/dev/null || : ;; esac'
 trust() {
   expiry=
   case $({ ssh -V || sshd -V; } 2>&1) in
-    *OpenSSH_[1-6].* | *OpenSSH_7.[0-6]*) ;; # they refuse a line with an option that they do not know
+    *OpenSSH_[1-6].* | *OpenSSH_7.[0-6]*) ;; # these versions reject a line with an unknown option
     *) expiry=,expiry-time=\"$(date -d "@$(($(date +%s) + 43200))" +%Y%m%d%H%M)\" ;;
   esac
-  as_keeper "$add_line" sh "$keys" "restrict,from=\"$1\"$expiry,command=\"exec cat >$feed\" $2 barque-relay-$token" || return
+  run_as_editor "$add_line" sh "$keys" "restrict,from=\"$1\"$expiry,command=\"exec cat >$feed\" $2 barque-relay-$token" || return
   # sshd reads it as the user
-  [ "$keeper" = "$owner" ] || ! grep -q " barque-relay-$token-made" "$keys" || chown -h "$owner" "$keys"
+  [ "$editor_ids" = "$owner" ] || ! grep -q " barque-relay-$token-made" "$keys" || chown -h "$owner" "$keys"
 }
 
 # TOKEN: removes the entry that `trust` added.
-untrust() { as_keeper "$drop_lines" sh "$keys" " barque-relay-$1\(-made\(-both\)\{0,1\}\)\{0,1\}\$"; }
+untrust() { run_as_editor "$drop_lines" sh "$keys" " barque-relay-$1\(-made\(-both\)\{0,1\}\)\{0,1\}\$"; }
 
 # Stops all relays except that of $dir and waits for their cleanup, because two relays must not write the same partial blob.
 end_relays() {
@@ -113,12 +113,12 @@ relay() {
   HOME=$run
   export PATH HOME
   trap 'exit 22' TERM HUP INT
-  trap leave EXIT
+  trap clean_up_relay EXIT
   exec 5<&0
   end_relays
   echo $$ >"$dir/pid" && mkdir -p "$blobs" || return 21
   if [ -n "$user" ]; then
-    keys_of "$user" || { echo "no home of $user" >&2 && return 21; }
+    find_authorized_keys "$user" || { echo "$user has no home directory" >&2 && return 21; }
     trust "$7" "$8" && mkfifo -m 200 "$feed" && chown "$owner" "$feed" || return 21
   fi
   [ "$(receive 1)" = . ] || return 22
@@ -128,7 +128,7 @@ relay() {
   wait $pump
 }
 
-leave() {
+clean_up_relay() {
   trap '' TERM
   kill -TERM 0
   [ -z "$user" ] || untrust "$token"
@@ -137,49 +137,50 @@ leave() {
 
 # Copies the items in order from fd 6 to the blob store and to fd 7.
 pump() {
-  hop= settling=
+  ssh_pid= verifier_pids=
   if [ -f "$dir/config" ]; then
     mkfifo "$dir/out" || return 21
     # `false` runs only if sshd's settings override the key's forced command; a shell would execute the blobs as commands
-    ssh -F "$dir/config" next false <"$dir/out" >/dev/null 2>"$dir/said" 5<&- &
-    hop=$!
+    ssh -F "$dir/config" next false <"$dir/out" >/dev/null 2>"$dir/ssh.log" 5<&- &
+    ssh_pid=$!
     exec 7>"$dir/out"
   fi
   if [ -n "$user" ]; then exec 6<"$feed"; else exec 6<&0; fi
   while read -r item; do
-    move $item && continue
+    transfer_item $item && continue
     failed=$?
-    [ -n "$hop" ] && { sleep 1 && ! kill -0 $hop 2>/dev/null; } && tail -n 5 "$dir/said" >&2 && failed=20
+    [ -n "$ssh_pid" ] && { sleep 1 && ! kill -0 $ssh_pid 2>/dev/null; } && tail -n 5 "$dir/ssh.log" >&2 && failed=20
     return $failed
   done <"$dir/items"
   exec 7>&- 6<&-
-  for one in $settling; do wait "$one" || return 21; done
-  [ -z "$hop" ] || wait $hop || { tail -n 5 "$dir/said" >&2 && return 20; }
+  for verifier_pid in $verifier_pids; do wait "$verifier_pid" || return 21; done
+  [ -z "$ssh_pid" ] || wait $ssh_pid || { tail -n 5 "$dir/ssh.log" >&2 && return 20; }
 }
 
-# HEX FROM SIZE wire|store take|pass on|end: transfers one blob, starting at the offset FROM.
-move() {
+# HEX FROM SIZE wire|store take|pass on|end: transfers one blob, starting at the offset FROM. It is read from the network (`wire`) or
+# the blob store; `take` stores it, and `on` forwards it to the next host.
+transfer_item() {
   part=$blobs/$1.part
   case $5,$2 in
     take,0) true >"$part" ;;
     take,*) dd if=/dev/null of="$part" bs=1 seek="$2" status=none ;;
   esac || return 21
   case $5,$6 in
-    take,on) bytes_of "$@" | tee -a "$part" >&7 ;;
-    take,end) bytes_of "$@" >>"$part" ;;
-    pass,on) bytes_of "$@" >&7 ;;
+    take,on) read_item "$@" | tee -a "$part" >&7 ;;
+    take,end) read_item "$@" >>"$part" ;;
+    pass,on) read_item "$@" >&7 ;;
   esac || return 21
   [ "$5" = take ] || return 0
   [ "$(stat -c %s "$part")" = "$3" ] || return 22
-  settle "$1" &
-  settling="$settling $!"
+  verify_blob "$1" &
+  verifier_pids="$verifier_pids $!"
 }
 
-bytes_of() { if [ "$4" = store ]; then tail -c "+$(($2 + 1))" "$blobs/$1"; else receive $(($3 - $2)) <&6; fi; }
+read_item() { if [ "$4" = store ]; then tail -c "+$(($2 + 1))" "$blobs/$1"; else receive $(($3 - $2)) <&6; fi; }
 
 # HEX: verifies the digest of a fully received blob, and gives it its final name.
-settle() {
-  digest=$(sum <"$blobs/$1.part") && digest=${digest%% *}
+verify_blob() {
+  digest=$(sha256_stdin <"$blobs/$1.part") && digest=${digest%% *}
   if [ "$digest" = "$1" ]; then
     mv -f "$blobs/$1.part" "$blobs/$1"
   else

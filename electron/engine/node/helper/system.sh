@@ -5,10 +5,10 @@ verb_sysctl() { verb_note "$1" && printf '%s\n' "$2" >"/proc/sys/$1"; }
 
 # KEY/AS/PATH...: saves the values of these sysctls before Barque or Kubernetes first changes them.
 verb_note() {
-  noted=$state/before/settings
-  mkdir -p "${noted%/*}" && true >>"$noted" || return
+  saved_sysctls=$state/before/settings
+  mkdir -p "${saved_sysctls%/*}" && true >>"$saved_sysctls" || return
   for key; do
-    grep -q "^$key " "$noted" || printf '%s %s\n' "$key" "$(cat "/proc/sys/$key" 2>/dev/null)" >>"$noted"
+    grep -q "^$key " "$saved_sysctls" || printf '%s %s\n' "$key" "$(cat "/proc/sys/$key" 2>/dev/null)" >>"$saved_sysctls"
   done
 }
 
@@ -34,10 +34,10 @@ verb_service() {
     systemctl reset-failed "$1" 2>/dev/null
     return 0
   fi
-  before=$(systemctl is-enabled "$1" 2>/dev/null)
+  previous_state=$(systemctl is-enabled "$1" 2>/dev/null)
   mkdir -p "$run/stamps" && systemctl --no-reload enable "$1" || return
   # systemd detects a changed file only by its mtime, so NeedDaemonReload is trusted only for a new unit
-  { [ "$before" = disabled ] && reload_can_wait "$1"; } || systemctl daemon-reload || return
+  { [ "$previous_state" = disabled ] && reload_can_wait "$1"; } || systemctl daemon-reload || return
   [ "$2" = start ] || return 0
   systemctl reset-failed "$1" 2>/dev/null
   # --no-block: etcd may wait for other members, which must not occupy a channel
@@ -49,8 +49,8 @@ verb_service() {
 # before it starts the kubelet.
 reload_can_wait() {
   ! systemctl -q is-active kubelet.service && systemctl cat -- "$1" | grep -qx WantedBy=multi-user.target || return
-  shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p FragmentPath -p NeedDaemonReload -- "$1") || return
+  properties=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p FragmentPath -p NeedDaemonReload -- "$1") || return
   for wanted in LoadState=loaded ActiveState=inactive UnitFileState=enabled "FragmentPath=/etc/systemd/system/$1" NeedDaemonReload=no; do
-    case $nl$shown$nl in *"$nl$wanted$nl"*) ;; *) return 1 ;; esac
+    case $nl$properties$nl in *"$nl$wanted$nl"*) ;; *) return 1 ;; esac
   done
 }

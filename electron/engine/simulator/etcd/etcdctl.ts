@@ -106,7 +106,7 @@ const runClusterCommand = withQuorum((call, local) => {
       }
       if (words[0] === 'move-leader') return moveLeader(call, local, words[1] ?? '');
       if (words[0] === 'get') return printFirstKey(call, local, words[1] ?? '');
-      return fail(call, `practice knows no etcdctl ${words.join(' ')}`);
+      return fail(call, `the simulator does not support etcdctl ${words.join(' ')}`);
   }
 });
 

@@ -28,7 +28,9 @@ export const etcdutl: Program = async (call) => {
     call.print(`${JSON.stringify({ hash, revision, totalKey, totalSize: content.length, version: '3.6.0' })}\n`);
     return 0;
   }
-  return command === 'restore' ? restore(call, snapshot, fail) : fail(`practice knows no etcdutl snapshot ${command}`);
+  return command === 'restore'
+    ? restore(call, snapshot, fail)
+    : fail(`the simulator does not support etcdutl snapshot ${command}`);
 };
 
 const defaults = {

@@ -70,8 +70,10 @@ function start(cluster: PracticeCluster, machine: Machine): void {
 
 function failIfRemoved(cluster: PracticeCluster, machine: Machine): void {
   const process = machine.etcd;
-  if (!process || !('member' in process.is)) return;
-  const { etcd, member } = process.is.member;
+  if (!process) return;
+  const { is: outcome } = process;
+  if (!('member' in outcome)) return;
+  const { etcd, member } = outcome.member;
   if (!cluster.etcds.get(etcd)?.member(member)) machine.etcd = { ...process, is: { failure: removedMessage } };
 }
 
@@ -171,5 +173,6 @@ export const findServingEtcd = (cluster: PracticeCluster, machine: Machine): Etc
 /** The last line that etcd printed on a machine where it cannot start. */
 export function findEtcdFailure(cluster: PracticeCluster, machine: Machine): string | undefined {
   reconcileEtcd(cluster);
-  return machine.etcd && 'failure' in machine.etcd.is ? machine.etcd.is.failure : undefined;
+  const outcome = machine.etcd?.is;
+  return outcome && 'failure' in outcome ? outcome.failure : undefined;
 }

@@ -136,7 +136,8 @@ function listChangedModes({ machine: { files }, state }: Helper): { readonly pat
 function removeTree(helper: Helper, args: readonly string[]): void {
   const { machine } = helper;
   const [path = '', ...patterns] = args;
-  if (patterns.length === 0 && !/^\/[^/]+\/[^/]/.test(path)) throw new FileSystemError(`${path} is no cluster's alone`);
+  if (patterns.length === 0 && !/^\/[^/]+\/[^/]/.test(path))
+    throw new FileSystemError(`refusing to remove the top-level directory ${path}`);
   for (let found = listTree(helper, args); found.length > 0; found = listTree(helper, args))
     for (const path of found) {
       machine.files.removeTree(path);

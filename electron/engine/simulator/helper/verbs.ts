@@ -179,7 +179,7 @@ async function handleWrite(
       if (files.at(first, true)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
       const before = files.read(first);
       if (expected !== '-' && (before === undefined || hexDigest(before) !== expected))
-        throw new FileSystemError(`${first} has changed meanwhile`);
+        throw new FileSystemError(`${first} was modified concurrently`);
       recordCreatedDirectories(helper, dirname(first));
       if (ownership === 'keep') {
         backUpOriginal(helper, first);
@@ -198,7 +198,7 @@ async function handleWrite(
       const content = second === 'gzip' ? gunzip(packed) : packed;
       const digest = content && hexDigest(content);
       if (!content || digest !== baseName(third))
-        return { status: 1, errors: `has the digest ${digest ?? 'of nothing: not in gzip format'}\n` };
+        return { status: 1, errors: `has the digest ${digest ?? '(none: not in gzip format)'}\n` };
       await clock.wait(durations.blob, signal);
       const storeParent = dirname(dirname(blobPath(state, third)));
       recordCreatedDirectories(helper, storeParent);

@@ -29,7 +29,7 @@ export const kubeadm: Program = async (call) => {
       await kubeletConfigPhase(call, option('--kubeconfig')[0]);
     else if (verb === 'init') await init(call, requireDocument(parseInitDocuments(text)), ignored, skipped);
     else if (verb === 'join') await joinNode(call, requireDocument(parseJoinDocument(text)), ignored, skipped);
-    else throw new KubeadmError(`practice knows no kubeadm ${verb}`);
+    else throw new KubeadmError(`the simulator does not support kubeadm ${verb}`);
     return 0;
   } catch (error) {
     if (!(error instanceof KubeadmError)) throw error;

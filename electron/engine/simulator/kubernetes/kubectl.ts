@@ -106,7 +106,7 @@ function runVerb(call: Call, view: KubeView, args: KubectlArgs): number | Promis
       call.print('Client Version: v1.34.4\nKustomize Version: v5.7.1\n');
       return 0;
     default:
-      call.printError(`error: practice knows no kubectl ${verb ?? ''}\n`);
+      call.printError(`error: the simulator does not support kubectl ${verb ?? ''}\n`);
       return 1;
   }
 }

@@ -15,7 +15,7 @@ export async function readChecksums(sumsOrPaths: readonly string[]): Promise<Rea
   const sums = new Set<string>();
   for (const argument of sumsOrPaths) {
     const found = isSum(argument) ? [argument] : parseChecksums(await readText(argument));
-    if (found.length === 0) throw unreadable(argument, 'no SHA-256 sums in it');
+    if (found.length === 0) throw unreadable(argument, 'no SHA-256 checksums found');
     for (const sum of found) sums.add(`sha256:${sum.toLowerCase()}`);
   }
   return sums;

@@ -107,14 +107,18 @@ describe('an invalid ISO image', () => {
 
   it.each<[string, Buffer, RegExp]>([
     ['plain text instead of an image', Buffer.alloc(100_000, 'text'), /no ISO 9660/],
-    ['an empty file', Buffer.alloc(0), /cut short/],
-    ['a truncated file', intact.subarray(0, rootSector * SECTOR), /cut short/],
+    ['an empty file', Buffer.alloc(0), /truncated/],
+    ['a truncated file', intact.subarray(0, rootSector * SECTOR), /truncated/],
     ['an unsupported block size', changed((bytes) => bytes.writeUInt16LE(512, 16 * SECTOR + 128)), /512 bytes/],
     ['no volume descriptor', changed((bytes) => bytes.writeUInt8(255, 16 * SECTOR)), /no volume/],
-    ['a root directory beyond the end', changed((bytes) => bytes.writeUInt32LE(0xffffffff, 16 * SECTOR + 158)), /cut short/],
-    ['a directory of four gigabytes', changed((bytes) => bytes.writeUInt32LE(0xfffff800, recordOfA + 10)), /directory of it has/],
-    ['a directory beyond the end', changed((bytes) => bytes.writeUInt32LE(0xffffff, recordOfA + 2)), /cut short/],
-    ['an entry longer than its sector', changed((bytes) => bytes.writeUInt8(255, rootSector * SECTOR + 32)), /cut short/],
+    ['a root directory beyond the end', changed((bytes) => bytes.writeUInt32LE(0xffffffff, 16 * SECTOR + 158)), /truncated/],
+    [
+      'a directory of four gigabytes',
+      changed((bytes) => bytes.writeUInt32LE(0xfffff800, recordOfA + 10)),
+      /directory is too large/,
+    ],
+    ['a directory beyond the end', changed((bytes) => bytes.writeUInt32LE(0xffffff, recordOfA + 2)), /truncated/],
+    ['an entry longer than its sector', changed((bytes) => bytes.writeUInt8(255, rootSector * SECTOR + 32)), /truncated/],
     ['interleaved files', changed((bytes) => bytes.writeUInt8(1, recordOfA + 26)), /interleaved/],
   ])('is refused: %s', async (_, bytes, reason) => {
     expect(await failureReason(withImage(bytes, (image) => image.find('a/b')))).toMatch(reason);

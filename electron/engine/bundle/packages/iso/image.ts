@@ -63,11 +63,11 @@ export async function openIso(path: string): Promise<IsoImage> {
 
   async function read({ at, size }: ByteRange): Promise<Buffer> {
     if (at + size > end)
-      throw new IsoFormatError(`it is cut short: it has ${end} bytes, and something of it lies at ${at + size}`);
+      throw new IsoFormatError(`the image is truncated: it has ${end} bytes, but refers to offset ${at + size}`);
     const bytes = Buffer.alloc(size);
     for (let done = 0; done < size;) {
       const { bytesRead } = await file.read(bytes, done, size - done, at + done);
-      if (bytesRead === 0) throw new IsoFormatError('it became shorter while it was read');
+      if (bytesRead === 0) throw new IsoFormatError('the file was truncated while being read');
       done += bytesRead;
     }
     return bytes;
@@ -82,7 +82,7 @@ export async function openIso(path: string): Promise<IsoImage> {
       if (descriptor && !roots.has(descriptor.kind)) roots.set(descriptor.kind, descriptor.root);
     }
     const [primary, joliet] = [roots.get('primary'), roots.get('joliet')];
-    if (!primary) throw new IsoFormatError('it has no volume');
+    if (!primary) throw new IsoFormatError('no volume descriptor');
     const [rootRecord] = directoryRecords(await read({ ...primary, size: Math.min(primary.size, SECTOR) }));
     const skip = rootRecord && rockRidgeSkip(rootRecord);
     if (skip !== undefined)
@@ -100,7 +100,7 @@ export async function openIso(path: string): Promise<IsoImage> {
 
   async function readDirectory({ ranges, size }: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
     const [range] = ranges;
-    if (!range || size > limits.directory) throw new IsoFormatError(`a directory of it has ${size} bytes`);
+    if (!range || size > limits.directory) throw new IsoFormatError(`a directory is too large (${size} bytes)`);
     const entries = new Map<string, IsoEntry>();
     let earlierRanges: readonly ByteRange[] = [];
     for (const record of directoryRecords(await read(range))) {

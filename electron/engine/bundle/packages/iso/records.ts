@@ -24,7 +24,7 @@ export function readDescriptor(sector: Buffer): Descriptor {
   // UCS-2 of level 1, 2 or 3
   if (type === 2 && !/^%\/[@CE]/.test(sector.toString('latin1', 88, 91))) return undefined;
   const block = sector.readUInt16LE(128);
-  if (block !== SECTOR) throw new IsoFormatError(`its blocks have ${block} bytes, not ${SECTOR}`);
+  if (block !== SECTOR) throw new IsoFormatError(`the block size is ${block} bytes, expected ${SECTOR}`);
   const root = directoryRecord(sector.subarray(156, 190));
   return { kind: type === 1 ? 'primary' : 'joliet', root: root.range };
 }
@@ -47,8 +47,8 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
   const nameLength = bytes[32] ?? 0;
   // a name of even length is followed by a padding byte
   const afterName = 33 + nameLength + (nameLength % 2 === 0 ? 1 : 0);
-  if (bytes.length < 34 || 33 + nameLength > bytes.length) throw new IsoFormatError('a directory has an entry that is cut short');
-  if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFormatError('a file of it is interleaved');
+  if (bytes.length < 34 || 33 + nameLength > bytes.length) throw new IsoFormatError('a directory entry is truncated');
+  if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFormatError('interleaved files are not supported');
   const flagBits = bytes[25] ?? 0;
   return {
     range: { at: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
@@ -70,7 +70,7 @@ export function* directoryRecords(content: Buffer): Generator<DirectoryRecord, u
     for (let at = sector; at < end;) {
       const length = content[at] ?? 0;
       if (length === 0) break;
-      if (at + length > end) throw new IsoFormatError('a directory has an entry that is cut short');
+      if (at + length > end) throw new IsoFormatError('a directory entry is truncated');
       yield directoryRecord(content.subarray(at, at + length));
       at += length;
     }
@@ -138,6 +138,6 @@ export async function readRockRidge(area: Buffer, read: (range: ByteRange) => Pr
     next = continuation && (await read(continuation));
   }
   const whole = Buffer.concat(name);
-  if (whole.length > limits.name) throw new IsoFormatError('a name of it has no end');
+  if (whole.length > limits.name) throw new IsoFormatError('a Rock Ridge name is too long');
   return { name: whole.length === 0 ? undefined : whole.toString('utf8'), isLinkOrRelocated };
 }
