@@ -33,7 +33,10 @@ import { rootProblems } from './root.ts';
 import { specProblems } from '../spec/problems/spec.ts';
 import { specValueProblems } from '../spec/problems/values.ts';
 import { sshProblems } from './ssh.ts';
-import { upgradeProblems, upgradeSamples } from '../operations/upgrade/problems.ts';
+import { upgradePathProblems, upgradePathSamples } from '../operations/upgrade/problems/path.ts';
+import { upgradeSettingsProblems, upgradeSettingsSamples } from '../operations/upgrade/problems/settings.ts';
+import { upgradePreflightProblems, upgradePreflightSamples } from '../operations/upgrade/problems/preflight.ts';
+import { deltaBundleProblems, deltaBundleSamples } from '../operations/upgrade/problems/delta.ts';
 import { vaultProblems } from './vault.ts';
 import { workspaceOwnerProblems } from './workspace-owner.ts';
 import { workspaceProblems } from './workspace.ts';
@@ -75,7 +78,10 @@ export const catalog = {
   ...specProblems,
   ...specValueProblems,
   ...sshProblems,
-  ...upgradeProblems,
+  ...upgradePathProblems,
+  ...upgradeSettingsProblems,
+  ...upgradePreflightProblems,
+  ...deltaBundleProblems,
   ...vaultProblems,
   ...workspaceOwnerProblems,
   ...workspaceProblems,
@@ -90,7 +96,10 @@ export const featureSamples = {
   ...restoreSamples,
   ...shutdownSamples,
   ...startSamples,
-  ...upgradeSamples,
+  ...upgradePathSamples,
+  ...upgradeSettingsSamples,
+  ...upgradePreflightSamples,
+  ...deltaBundleSamples,
   ...lvsSamples,
   ...drainSamples,
   ...maintenanceSamples,

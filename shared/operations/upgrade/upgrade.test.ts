@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
 import { versionedBinaryName, findIntermediateVersions } from '../../catalog/upgrade-path.ts';
-import { type Site, assembleSite } from '../../cluster/site.ts';
+import { type Site, type SiteNode, assembleSite } from '../../cluster/site.ts';
 import type { BundlePart } from '../../model/bundle.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { controlPlaneImages, intermediateImages, listIntermediateBinaries } from '../../needs/intermediate-versions.ts';
@@ -20,8 +20,9 @@ import { nodesStage, upgradeKubeletFlags } from './nodes.ts';
 import { findUpgradePath } from './path.ts';
 import { checkRemovedApis, checkUpgradeRequirements } from './preflight.ts';
 import type { UpgradeRequest } from './request.ts';
+import { stageUpgrade } from './staging.ts';
 import { upgrade } from './upgrade.ts';
-import { planWith } from '../queries.fixture.ts';
+import { planWith, type Respond } from '../queries.fixture.ts';
 
 /** The cluster with a bundle of 1.37.3 and etcd 3.7.0, which was built for an upgrade from `from`. */
 function buildTargetSite(
@@ -182,10 +183,17 @@ describe('upgrading a customised cluster', () => {
     readonly answers?: Readonly<Record<string, string>>;
     readonly change?: (cluster: FoundCluster) => FoundCluster;
     readonly request?: Partial<UpgradeRequest>;
+    readonly isStaging?: boolean;
   }
 
   /** The upgrade from 1.34.4 to 1.37.3. */
-  function planUpgrade({ spec = buildTestSpec(), answers = {}, change = (cluster) => cluster, request }: Case): Intent {
+  function planUpgrade({
+    spec = buildTestSpec(),
+    answers = {},
+    change = (cluster) => cluster,
+    request,
+    isStaging,
+  }: Case): Intent {
     const cluster = change({
       ...buildFoundCluster(withVersion(spec, '1.34.4')),
       bundle: buildTargetSite('1.34', { spec }).bundle,
@@ -194,13 +202,17 @@ describe('upgrading a customised cluster', () => {
     const defaultOutputs = {
       'kube-scheduler.yaml': 'image: a/kube-apiserver:v1.34.4\n',
       'kubeadm-flags.env': '',
+      'images ls': '',
       '-o json': '{"items":[]}',
     };
     const outputs = [...Object.entries(answers), ...Object.entries(defaultOutputs)];
-    return planWith(upgrade, cluster, fullRequest, ({ host, argv }) => {
+    const respond: Respond = ({ host, argv }) => {
       const [, output] = (argv[0] !== 'find' && outputs.find(([text]) => `${host} ${argv.join(' ')}`.includes(text))) || [];
       return output === undefined ? { status: 1, output: '' } : { status: 0, output };
-    });
+    };
+    return isStaging
+      ? planWith(stageUpgrade, cluster, { ...fullRequest, operation: 'stage-upgrade' }, respond)
+      : planWith(upgrade, cluster, fullRequest, respond);
   }
   const codes = (problems: Intent['refused']): string[] => problems.map(({ code }) => code);
 
@@ -251,6 +263,34 @@ describe('upgrading a customised cluster', () => {
     ]);
     expect(planUpgrade({ change: withNode('v1.34.4'), request }).refused).toEqual([]);
     expect(codes(planUpgrade({ change: withNode('v1.33.1'), request }).refused)).toContain('upgrade.too-far');
+  });
+
+  test('staging only warns of a blocked drain, and is refused for other blockers', () => {
+    const barePod = { metadata: { namespace: 'shop', name: 'debug' }, spec: {}, status: { phase: 'Running' } };
+    const answers = { 'spec.nodeName=w1': JSON.stringify({ items: [barePod] }) };
+    expect(codes(planUpgrade({ answers }).refused)).toEqual(['leave.bare-pods']);
+    const { refused, warnings } = planUpgrade({ answers, isStaging: true });
+    expect([refused, codes(warnings).slice(0, 2)]).toEqual([[], ['upgrade.window-blocked', 'leave.bare-pods']]);
+    const blocked = planUpgrade({ answers: { 'v1alpha2/podgroups': '{"items":[{}]}', ...answers }, isStaging: true });
+    expect(codes(blocked.refused)).toEqual(['upgrade.alpha-objects', 'leave.bare-pods']);
+  });
+
+  test('staging takes no backup, restarts nothing, and leaves out an image whose tag is already pinned', () => {
+    const image = 'registry.k8s.io/coredns/coredns:v1.14.6';
+    const { steps, backup } = planUpgrade({ answers: { 'w1 ctr': `${image}\n` }, isStaging: true });
+    const kinds = new Set(steps.flatMap(({ resources }) => resources.map(({ kind }) => kind)));
+    expect([backup, [...kinds]]).toEqual(['none', ['directory', 'file', 'binary', 'images', 'absent']]);
+    const withImage = steps.filter(({ resources }) => JSON.stringify(resources).includes(image));
+    expect(withImage.map(({ node }) => node.name)).toEqual(['m1', 'm2', 'm3']);
+  });
+
+  test('staging reports a full disk once for each node', () => {
+    const shrink = (node: SiteNode): SiteNode => ({
+      ...node,
+      facts: { ...node.facts, mounts: node.facts.mounts.map((mount) => ({ ...mount, freeBytes: 1e8 })) },
+    });
+    const change = (cluster: FoundCluster): FoundCluster => ({ ...cluster, workers: cluster.workers.map(shrink) });
+    expect(planUpgrade({ change, isStaging: true }).refused).toMatchObject([{ code: 'upgrade.no-room', host: 'w1' }]);
   });
 
   test('is refused if objects of a removed alpha API are stored', () => {
