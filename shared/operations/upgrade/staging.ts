@@ -8,6 +8,7 @@ import type { BinaryResource } from '../../plan/resources/binary.ts';
 import type { ImagesResource } from '../../plan/resources/images.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
+import { emptyStores } from '../../plan/steps/core.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import { removeBlobStores } from '../planner/handover.ts';
@@ -39,7 +40,7 @@ export const stageUpgrade: Planner<StageRequest> = {
     return {
       refused: blockers.length > 0 ? [...blockers, ...windowBlockers] : [],
       warnings: [...windowNotice, ...windowBlockers, ...planned.warnings],
-      steps: transfers.map((one) => stagingStep(one, masters, answerTo)),
+      steps: transfers.flatMap((one) => [stagingStep(one, masters, answerTo), emptyStoresStep(one.node)]),
       preflightSteps: planned.steps,
       backup: 'none',
       notes: (now) => [
@@ -129,10 +130,18 @@ function stagingStep({ node, binaries, images }: Transfers, masters: readonly Si
         unlessInstalledAt: binary.path,
       })),
       { kind: 'images', images },
-      ...removeBlobStores,
     ],
   };
 }
+
+/** A separate step, because the blob stores do not exist yet when the staging step observes the node. */
+const emptyStoresStep = (node: SiteNode): StepDraft => ({
+  phase: 'hand-over',
+  kind: emptyStores,
+  node,
+  needs: [stepId(kinds.stageFiles, node)],
+  resources: removeBlobStores,
+});
 
 const versionsQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: controlPlaneQuery(layout) });
 

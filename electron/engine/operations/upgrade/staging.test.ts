@@ -31,19 +31,23 @@ async function operate(operation: 'stage-upgrade' | 'upgrade', version: string, 
 }
 const unstage = () => practice.operate({ operation: 'unstage-upgrade' }, { spec });
 
-/** Runs an operation that must succeed; returns the resources that it changed, and whether it transferred anything. */
+/** Runs an operation that must succeed; returns the resources that it changed, and the steps that sent bytes. */
 async function record(run: (options: OperateOptions) => Promise<unknown>) {
   const events: RunEvent[] = [];
   const planned = { steps: [] as string[], blobs: 0 };
+  const backupSteps = new Set<string>();
   const onPlanned = (deployment: Deployment) => {
     planned.steps = listChangingSteps(deployment).map(({ id }) => id);
+    for (const { id, resources } of deployment.plan.steps)
+      if (resources.some(({ kind }) => kind === 'backup')) backupSteps.add(id);
     planned.blobs = [...listMissingBlobs(deployment).values()].flat().length;
   };
   expect(await run({ observer: (event) => events.push(event), onPlanned })).toMatchObject(success);
   return {
     ...planned,
     changed: events.flatMap((event) => (event.type === 'resource-changed' ? [event.what] : [])),
-    hasTransferred: events.some(({ type }) => type === 'step-progress'),
+    // a backup reports the progress of its download
+    uploads: events.flatMap((event) => (event.type === 'step-progress' && !backupSteps.has(event.step) ? [event.step] : [])),
   };
 }
 
@@ -77,13 +81,13 @@ it.each(['external', 'stacked'] as const)(
     const before = await describeCluster();
 
     const staging = await record((options) => operate('stage-upgrade', '1.37.3', options));
-    expect(staging.hasTransferred).toBe(true);
+    expect(staging.uploads).toContain('stage-files/worker-1');
     expect(staging.changed.filter((what) => !/^images |\/barque\/(staged|blobs)/.test(what))).toEqual([]);
     expect(await describeCluster()).toEqual(before);
     expect((await record(apply)).changed).toEqual([]);
     expect((await record((options) => operate('stage-upgrade', '1.37.3', options))).steps).toEqual([]);
 
-    expect(await record((options) => operate('upgrade', '1.37.3', options))).toMatchObject({ blobs: 0, hasTransferred: false });
+    expect(await record((options) => operate('upgrade', '1.37.3', options))).toMatchObject({ blobs: 0, uploads: [] });
     expect(new Set((await describeCluster()).kubelets)).toEqual(new Set(['v1.37.3']));
     expect([await hasStagingDirectory('master-1'), await hasStagingDirectory('worker-1')]).toEqual([false, false]);
   },
@@ -122,7 +126,8 @@ it('transfers a damaged staged binary again, and refuses to unstage once the upg
   };
   expect(await operate('upgrade', '1.35.12', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled' });
   expect(await collectProblemCodes(unstage())).toEqual(['upgrade.unfinished']);
-  expect(await record((options) => operate('upgrade', '1.35.12', options))).toMatchObject({ hasTransferred: true });
+  const { uploads } = await record((options) => operate('upgrade', '1.35.12', options));
+  expect(new Set(uploads)).toEqual(new Set(['upgrade-node/worker-1']));
 });
 
 it("staging reports the upgrade's health blockers, and a reset removes staged files", async () => {
