@@ -124,9 +124,10 @@ function stagingStep({ node, binaries, images }: Transfers, masters: readonly Si
       ...unpinImages(staged.images.filter((name) => !names.includes(name))),
       // written before the import, so that an interrupted run leaves no unlisted image
       { kind: 'file', path: stagedImagesPath, mode: 0o600, content: names.map((name) => `${name}\n`).join('') },
-      ...binaries.map(({ store: _, ...binary }): Resource => ({
+      ...binaries.map((binary): Resource => ({
         ...binary,
         path: stagedPath(binary),
+        store: undefined,
         unlessInstalledAt: binary.path,
       })),
       { kind: 'images', images },
