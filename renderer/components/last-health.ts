@@ -13,7 +13,7 @@ const freshMs = 60 * 60_000;
 /** How far the engine's clock may be ahead of the UI's, in ms. */
 const maxSkewMs = 5 * 60_000;
 
-/** The colour of a cluster's last known health. A good result loses it with time and with a later run; a bad one does not. */
+/** The colour of a cluster's last known health. `healthy` has no colour once it is stale or a run has followed the check. */
 export function lastHealthTone(health: ClusterSummary['health'], now: number): '' | 'ok' | 'warn' | 'bad' {
   if (health === undefined) return '';
   const { verdict, at: checkedAt, isBeforeRun: hasRunSince } = health;

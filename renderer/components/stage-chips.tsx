@@ -5,6 +5,7 @@ import { lastHealthTone } from './last-health.ts';
 import { useNow } from './use-now.ts';
 import { clusterStateLabels } from '../../shared/cluster/problems/labels.ts';
 
+/** How far a cluster's workspace has got. `survey`: its hosts are only being probed, with no deployment planned yet. */
 type DisplayStage = Stage | 'paused' | 'cancelled';
 
 const tones: Readonly<Record<DisplayStage, string>> = {

@@ -9,11 +9,11 @@ import { useLongList } from '../components/long-list.tsx';
 import { Prose } from '../components/prose.tsx';
 
 /** A request to accept an unknown SSH host key. `ask` holds a question's content. */
-type Trust = Question & { readonly ask: { readonly kind: 'trust' } };
+type HostKeyQuestion = Question & { readonly ask: { readonly kind: 'trust' } };
 /** The prompts of a keyboard-interactive SSH login. */
-type Prompts = Question & { readonly ask: { readonly kind: 'prompts' } };
-const isTrust = (question: Question): question is Trust => question.ask.kind === 'trust';
-const isPrompts = (question: Question): question is Prompts => question.ask.kind === 'prompts';
+type LoginQuestion = Question & { readonly ask: { readonly kind: 'prompts' } };
+const isHostKeyQuestion = (question: Question): question is HostKeyQuestion => question.ask.kind === 'trust';
+const isLoginQuestion = (question: Question): question is LoginQuestion => question.ask.kind === 'prompts';
 
 /**
  * Prompts from the engine, on any screen: all host key fingerprints in one dialog, in node order, and login prompts one at a
@@ -22,12 +22,12 @@ const isPrompts = (question: Question): question is Prompts => question.ask.kind
 export function Questions() {
   const questions = useCluster((state) => state.questions);
   const nodes = useCluster((state) => state.draft.nodes);
-  const [prompts] = questions.filter(isPrompts);
+  const [prompts] = questions.filter(isLoginQuestion);
   if (prompts !== undefined) return <Login key={prompts.id} question={prompts} />;
   const rows = new Map(nodes.map(({ name }, row) => [name, row]));
-  const rank = ({ host }: Trust) => rows.get(host) ?? -1;
-  const trust = questions.filter(isTrust).sort((a, b) => rank(a) - rank(b));
-  return trust.length === 0 ? null : <Fingerprints pending={trust} />;
+  const rank = ({ host }: HostKeyQuestion) => rows.get(host) ?? -1;
+  const hostKeyQuestions = questions.filter(isHostKeyQuestion).sort((a, b) => rank(a) - rank(b));
+  return hostKeyQuestions.length === 0 ? null : <Fingerprints pending={hostKeyQuestions} />;
 }
 
 function useAnswer(): (question: Question, answers: readonly string[] | null) => void {
@@ -42,7 +42,7 @@ function useAnswer(): (question: Question, answers: readonly string[] | null) =>
 const batchWaitMs = 4000;
 
 /** Counts the connecting hosts that may still present a key; 0 once no new key has arrived for a while. */
-function useStillConnecting(questions: readonly Trust[]): number {
+function useStillConnecting(questions: readonly HostKeyQuestion[]): number {
   const hosts = useCluster((state) => state.hosts);
   const [countAtTimeout, setCountAtTimeout] = useState(-1);
   useEffect(() => {
@@ -54,13 +54,13 @@ function useStillConnecting(questions: readonly Trust[]): number {
   return countAtTimeout === questions.length ? 0 : connectingCount;
 }
 
-function Fingerprints({ pending }: { readonly pending: readonly Trust[] }) {
+function Fingerprints({ pending }: { readonly pending: readonly HostKeyQuestion[] }) {
   const messages = useMessages(questionMessages);
   const answerOne = useAnswer();
   // status polling and a run may both prompt for the same host key
-  const questionKey = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
+  const questionKey = ({ host, ask }: HostKeyQuestion): string => JSON.stringify([host, ask]);
   const questions = [...new Map(pending.map((question) => [questionKey(question), question])).values()];
-  const answer = (question: Trust, answers: readonly string[] | null) =>
+  const answer = (question: HostKeyQuestion, answers: readonly string[] | null) =>
     pending.filter((other) => questionKey(other) === questionKey(question)).forEach((duplicate) => answerOne(duplicate, answers));
   const { visibleRows, filter, showMore } = useLongList(questions, { limit: 50 });
   const connectingCount = useStillConnecting(questions);
@@ -117,7 +117,7 @@ function Fingerprints({ pending }: { readonly pending: readonly Trust[] }) {
   );
 }
 
-function Login({ question }: { readonly question: Prompts }) {
+function Login({ question }: { readonly question: LoginQuestion }) {
   const messages = useMessages(questionMessages);
   const common = useMessages(commonMessages);
   const answer = useAnswer();

@@ -8,7 +8,7 @@ export const ClusterContext = createContext<ClusterStore | undefined>(undefined)
 /** The store of the open cluster, for use outside of rendering. */
 export function useClusterStore(): ClusterStore {
   const store = useContext(ClusterContext);
-  if (store === undefined) throw new Error('no cluster is open here');
+  if (store === undefined) throw new Error('useClusterStore was called outside of a ClusterContext provider');
   return store;
 }
 
@@ -18,7 +18,7 @@ export const useCluster = <T,>(selector: (state: ClusterState) => T): T => useSt
 /** Whether the open cluster has been deployed. */
 export const useIsDeployed = (): boolean => useCluster(({ summary: { stands: isDeployed } }) => isDeployed);
 
-/** A part of the draft. */
+/** A part of the draft, the wizard's input. */
 export const useDraft = <T,>(selector: (draft: Draft) => T): T => useCluster((state) => selector(state.draft));
 
 /** Changes the draft: `edit((draft) => ({ ...draft, name }))`. */

@@ -10,7 +10,7 @@ import { draftToSpec, type DraftSpec } from '../../shared/spec/draft/to-spec.ts'
 import type { HostFacts } from '../../shared/model/facts.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { assembleSite } from '../../shared/cluster/site.ts';
-import { isNew } from '../../shared/preflight/connectivity/attempts.ts';
+import { isNew as isUndeployedHost } from '../../shared/preflight/connectivity/attempts.ts';
 import { type ConnectivityCheck, buildConnectivityCheck } from '../../shared/preflight/connectivity/check.ts';
 import type { ClusterState } from './cluster.ts';
 import { useDraft } from './use-cluster.tsx';
@@ -18,7 +18,7 @@ import { expectedScope } from '../../shared/cluster/pending.ts';
 
 const specCache = new WeakMap<Draft, DraftSpec>();
 
-/** The spec of a draft, computed once for each version of it. */
+/** Converts a draft (the wizard's input) to a spec, once for each version of the draft. */
 export function cachedSpec(draft: Draft): DraftSpec {
   const cached = specCache.get(draft) ?? draftToSpec(draft);
   specCache.set(draft, cached);
@@ -49,16 +49,16 @@ export interface PreflightDetails {
 }
 
 type CheckInputs = Pick<ClusterState, 'hosts' | 'bundle' | 'summary' | 'record'>;
-const findingsCache = new WeakMap<ClusterSpec, CheckInputs & { readonly found: PreflightResult }>();
+const findingsCache = new WeakMap<ClusterSpec, CheckInputs & { readonly result: PreflightResult }>();
 
 /** Runs the checks with the known facts, once for the sidebar and the page. They need at least one known master and a bundle. */
 export function runPreflightChecks(spec: ClusterSpec, { hosts, bundle, summary, record }: CheckInputs): PreflightResult {
   const cached = findingsCache.get(spec);
   if (cached?.hosts === hosts && cached.bundle === bundle && cached.summary === summary && cached.record === record)
-    return cached.found;
+    return cached.result;
   const inputs = { hosts, bundle, summary, record };
   const result = computeFindings(spec, inputs);
-  findingsCache.set(spec, { ...inputs, found: result });
+  findingsCache.set(spec, { ...inputs, result });
   return result;
 }
 
@@ -88,7 +88,7 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
   ];
   const details = (): PreflightDetails => {
     const connectivityCheck =
-      site.nodes.length > 1 && site.nodes.some(isNew) ? (buildConnectivityCheck(site) ?? 'not-tried') : undefined;
+      site.nodes.length > 1 && site.nodes.some(isUndeployedHost) ? (buildConnectivityCheck(site) ?? 'not-tried') : undefined;
     return {
       skippedChecks: [
         ...planTimeChecks,

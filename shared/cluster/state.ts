@@ -12,14 +12,14 @@ export const unavailabilityReasons = ['unreached', 'emptied', 'no-node', 'not-re
  * reinstalled. `no-node`: it has no Node object. `api-silent`: its API server does not answer. `etcd-away`: its etcd member does
  * not serve.
  */
-const unreachable = z.strictObject({ host: hostText(), how: z.enum(unavailabilityReasons) });
-export type UnreachableNode = z.infer<typeof unreachable>;
+const unavailableNode = z.strictObject({ host: hostText(), how: z.enum(unavailabilityReasons) });
+export type UnreachableNode = z.infer<typeof unavailableNode>;
 
 /** The evidence from the hosts, one line each. */
 const evidence = truncatedArray(1000, hostText(500));
 
 /**
- * The state of a cluster. Exactly one of these applies; `said` holds the evidence.
+ * The state of a cluster. Exactly one of these applies; `said` holds the evidence. The kinds and keys are stored names.
  * - `absent`: every host answered, and none has a trace of this cluster.
  * - `begun`: a deployment started and never finished. `founded` says whether `kubeadm init` has started, so there may be data.
  * - `standing`: the cluster is running, and all nodes are available.
@@ -34,7 +34,7 @@ export const clusterState = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('absent') }),
   z.strictObject({ kind: z.literal('begun'), founded: z.boolean() }),
   z.strictObject({ kind: z.literal('standing') }),
-  z.strictObject({ kind: z.literal('degraded'), away: z.array(unreachable).max(limits.nodes) }),
+  z.strictObject({ kind: z.literal('degraded'), away: z.array(unavailableNode).max(limits.nodes) }),
   z.strictObject({ kind: z.literal('locked-out'), said: evidence }),
   z.strictObject({ kind: z.literal('silent'), said: evidence }),
   z.strictObject({ kind: z.literal('split'), said: evidence }),
@@ -55,10 +55,10 @@ export const unavailableNodes = (state: ClusterState): readonly UnreachableNode[
 export const wipedHosts = (state: ClusterState): string[] =>
   unavailableNodes(state).flatMap(({ host, how: reason }) => (reason === 'emptied' ? [host] : []));
 
-type Answering = HostView & {
+type HostWithAnsweringApi = HostView & {
   readonly api: { readonly kind: 'answers'; readonly uid: string; readonly nodes: readonly KubeNode[] };
 };
-const hasAnsweringApi = (host: HostView): host is Answering => host.api?.kind === 'answers';
+const hasAnsweringApi = (host: HostView): host is HostWithAnsweringApi => host.api?.kind === 'answers';
 
 /** Whether a host belongs to another cluster: by Barque's marker file, or, without one, by files that only a cluster node has. */
 export const isForeignHost = (uid: string, { mark: marker, signs: nodeFiles }: HostView): boolean =>
@@ -117,7 +117,7 @@ function findDisagreements(hosts: readonly HostView[], record: ClusterRecord | u
   const members = hosts.flatMap(({ host, etcd }) =>
     etcd?.members ? [{ host, ids: etcd.members.map(({ id }) => id).join(' ') }] : [],
   );
-  const sets = new Set(members.map(({ ids }) => ids));
+  const distinctMemberLists = new Set(members.map(({ ids }) => ids));
   const revisions = hosts.flatMap(({ etcd }) => (etcd?.hasLeader ? [BigInt(etcd.revision)] : []));
   const highest = revisions.reduce((a, b) => (a > b ? a : b), 0n);
   // the kube-system uid and etcd revision that were last recorded
@@ -127,7 +127,7 @@ function findDisagreements(hosts: readonly HostView[], record: ClusterRecord | u
     ...(lastObserved && uids.size === 1 && !uids.has(lastObserved.uid)
       ? [`kube-system ${[...uids].join('')} != ${lastObserved.uid}`]
       : []),
-    ...(sets.size > 1 ? members.map(({ host, ids }) => `${host}: etcd ${ids}`) : []),
+    ...(distinctMemberLists.size > 1 ? members.map(({ host, ids }) => `${host}: etcd ${ids}`) : []),
     ...(lastObserved && revisions.length > 0 && highest < BigInt(lastObserved.revision)
       ? [`etcd revision ${highest} < ${lastObserved.revision}`]
       : []),

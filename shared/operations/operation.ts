@@ -56,9 +56,9 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
  * stay on a host also needs a timer there.
  */
 export interface CleanupStep extends Omit<StepDraft, 'needs'> {
-  /** It runs only if this step was started. */
+  /** The clean-up runs only if this step was started. */
   readonly ifStarted: StepId;
-  /** It does not run if this step has succeeded, which undoes the same. */
+  /** The clean-up is skipped if this step, which undoes the same change, has succeeded. */
   readonly unlessSucceeded?: StepId;
   /** The only limit on the step: cancelling a run does not cancel its clean-up. */
   readonly timeoutSeconds: number;
@@ -68,9 +68,9 @@ export interface CleanupStep extends Omit<StepDraft, 'needs'> {
 
 /** The result of planning an operation. */
 export interface Intent {
-  /** The reasons why it is not allowed; empty if it is. */
+  /** The blockers of the operation; empty if it may start. */
   readonly refused: readonly Problem[];
-  /** What the user should know before it starts: its consequences, and what remains to be done by hand. */
+  /** What the user should know before the operation starts: its consequences, and what remains to be done by hand. */
   readonly warnings: readonly Problem[];
   readonly steps: readonly StepDraft[];
   /** The steps of a later run that this one prepares. The health preflight checks these instead of `steps`; they do not run. */
@@ -99,7 +99,7 @@ export interface Planner<Request, Planned extends Intent = Intent> {
   readonly nodesMayBeGone?: true;
   /** Hosts may be booting, so the operation waits for those that do not answer yet. */
   readonly awaitsHosts?: true;
-  /** It connects to the endpoint's own hosts too. */
+  /** The operation also connects to the endpoint hosts (dedicated load balancers). */
   readonly needsEndpointHosts?: true;
   /** By default a worker that returns unusable output counts as unreachable. */
   readonly failsOnFaultyWorker?: true;
@@ -111,6 +111,7 @@ export interface Planner<Request, Planned extends Intent = Intent> {
   readonly toleratesState?: (state: StateKind, request: Request) => boolean;
   /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
   readonly queries?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
+  /** Builds the plan; `answerTo` looks up the result of one of `queries`. */
   readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Planned;
 }
 
@@ -133,7 +134,7 @@ export interface RunEffects {
   readonly joining: readonly string[];
 }
 
-/** A kind of run. */
+/** The definition of an operation, such as apply, upgrade or backup. A run is one execution of an operation. */
 export interface Operation<Request> {
   readonly titles: Readonly<Record<Language, Titles>>;
   /** Alternative titles, keyed by the name that `variantOf` returns for a request. */
@@ -154,7 +155,7 @@ export interface Operation<Request> {
   readonly readOnly?: true;
   /** It only restores the previous state, so an earlier run can still be resumed after it. */
   readonly isTransparent?: true;
-  /** What it restarts on its nodes. It is refused if the health check shows that they would not come up again. */
+  /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
   /** After its success no earlier run can be resumed, because that would undo it. */
   readonly supersedesEarlierRuns?: true;

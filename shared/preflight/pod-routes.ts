@@ -22,7 +22,7 @@ export const podRoutes: HostCheck = {
     if (nodes.every(isExistingNode)) return [];
     const [first, ...others] = nodes.filter(({ nic }) => nic !== undefined);
     const spansSubnets = first !== undefined && others.some((other) => !isOnLink(first, other) || !isOnLink(other, first));
-    // unless Barque opens it, firewalld 1.0 and later rejects traffic from a host (not its pods) to pods on another node
+    // unless Barque adds rules, firewalld 1.0 and later rejects traffic from a host (not its pods) to pods on another node
     const isFirewallUnmanaged = spec.firewall === 'leave';
     const rejecting = nodes.filter(({ facts }) => isFirewallUnmanaged && facts.firewalls.includes('firewalld'));
     return [

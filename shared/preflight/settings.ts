@@ -23,7 +23,7 @@ export const settings: Check = {
   run: (site) => {
     const { spec, scope, masters } = site;
     const changed = scope.kind === 'reconcile' ? scope.settings : new Set<MutableSetting>();
-    const { leaves } = spec.certificates.validity;
+    const { leaves: leafValidityDays } = spec.certificates.validity;
     return [
       ...(masters.length === 1 && apiServerSettings.some((setting) => changed.has(setting))
         ? [warning(problem('check.only-master-restarts', {}))]
@@ -32,7 +32,9 @@ export const settings: Check = {
       ...(changed.has('network.plugin.backend') ? [warning(problem('check.pods-apart', {}))] : []),
       ...(changed.has('network.plugin.port') ? checkVxlanPort(site) : []),
       // the new validity applies only from the next renewal
-      ...(changed.has('certificates.validity.leaves') ? [warning(problem('check.validity-later', { days: leaves }))] : []),
+      ...(changed.has('certificates.validity.leaves')
+        ? [warning(problem('check.validity-later', { days: leafValidityDays }))]
+        : []),
     ];
   },
 };

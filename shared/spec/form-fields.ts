@@ -3,10 +3,11 @@ import { type Field, readType } from '../components/fields.ts';
 import { type SettingForm, collectSettings, unwrapSchema } from '../model/setting.ts';
 import { clusterSpec, type SettingPath } from './cluster-spec.ts';
 
-/** A setting of the spec as a field of the wizard and of its draft. */
+/** A setting of the spec as a form field of the wizard. */
 export interface FormField extends SettingForm, Pick<Field, 'defaultValue' | 'choices'> {
   /** Its path in the spec. */
   readonly path: string;
+  /** Its key in the draft, the wizard's saved input. */
   readonly draftField: string;
   readonly type: Field['type'] | 'boolean' | 'list';
   /** The name of its format (model/format.ts), if it has one. */
@@ -32,12 +33,12 @@ export const formFields: readonly FormField[] = collectSettings(clusterSpec).fla
   };
 });
 
-/** The field of a setting that has one. */
+/** Returns the form field of a setting; throws if its schema entry declares no `form`. */
 export function formField(path: SettingPath): FormField {
   const found = formFields.find((field) => field.path === path);
   if (found === undefined) throw new Error(`${path} has no form`);
   return found;
 }
 
-/** The fields of a panel; without one, the advanced fields. */
+/** The fields of a panel; without a panel, the advanced fields. */
 export const fieldsIn = (panel?: FormField['panel']): FormField[] => formFields.filter((field) => field.panel === panel);

@@ -25,7 +25,7 @@ const messages = {
 /** `barque workspace recover`: creates a workspace for an existing cluster whose workspace was lost. */
 export const workspaceRecover: Command = async ({ arguments: args, console, signal }) => {
   const msg = messages[console.language];
-  const session = await openSession(args, console, true, signal);
+  const session = await openSession(args, console, /* create */ true, signal);
   console.note(msg.connecting);
   const { record, warnings } = await recoverFromSpec(session, signal);
   console.warnings(warnings.map((problem) => ({ check: 'recover', ...warning(problem) })));
@@ -36,7 +36,7 @@ export const workspaceRecover: Command = async ({ arguments: args, console, sign
 /** `barque workspace sync`: imports the changes that other copies of the workspace made to the cluster. */
 export const workspaceSync: Command = async ({ arguments: args, console, signal }) => {
   const msg = messages[console.language];
-  const session = await openSession(args, console, false, signal);
+  const session = await openSession(args, console, /* create */ false, signal);
   console.note(msg.connecting);
   const synced = await syncFromCluster(session, signal);
   for (const line of formatSyncResult(synced, console.language)) console.note(line);

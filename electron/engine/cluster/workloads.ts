@@ -6,19 +6,19 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
 
-/** Queries an existing cluster's workloads, as far as the planned changes depend on them. Changes nothing. */
+/** Queries an existing cluster's workloads for the fields of `Site` (the planner's input) that the planned changes need. */
 export async function queryWorkloads(
   site: Site,
   { nodes }: Fleet,
   signal: AbortSignal,
 ): Promise<Pick<Site, 'daemonSetImages' | 'baselineViolations'>> {
-  const { spec, scope, first } = site;
+  const { spec, scope, first: master } = site;
   // the scope `reconcile` is a change to an existing cluster
   if (scope.kind !== 'reconcile') return {};
   const runKubectl = async (seconds: number, query: readonly string[]) =>
-    (await nodes.get(first.name)?.request([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];
+    (await nodes.get(master.name)?.request([run(seconds, quickKubectl(master.layout, ...query))], signal))?.[0];
   // the only master may be unresponsive because of an earlier attempt, which has already run this query
-  const becomesStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.brokenMasters.has(first.name);
+  const becomesStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.brokenMasters.has(master.name);
   return {
     ...(scope.joining.size > 0 && {
       daemonSetImages: parseRunningImages((await runKubectl(10, daemonSetImagesQuery))?.output ?? ''),

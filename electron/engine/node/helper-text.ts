@@ -2,8 +2,8 @@ import { programFile } from '../../runtime/program-files.ts';
 import type { RootScript } from '../ssh/transport.ts';
 
 /**
- * The files of `helper/`, in the order in which a host reads them. Only the last one starts anything, so a truncated script does
- * nothing.
+ * The parts of the node helper, the shell script that carries out Barque's requests on a host, in the order in which the host
+ * reads them. Only the last part starts anything, so a truncated script does nothing.
  */
 export const helperParts = [
   'protocol',

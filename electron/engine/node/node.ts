@@ -7,7 +7,7 @@ import { HostSpeed } from './host-speed.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import { barqueLayout } from '../../../shared/model/layout.ts';
 
-/** A host with a running node helper. */
+/** A client for one host's node helper, the shell script that Barque runs over SSH to carry out requests. */
 export interface Node {
   /** The host's name in the spec. */
   readonly host: string;

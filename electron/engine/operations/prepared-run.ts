@@ -21,6 +21,7 @@ export interface PrepareContext extends ConnectionContext {
   readonly accepted: readonly Acceptance[];
   /** Connects to the reachable hosts of a spec. The runner closes the connections. */
   readonly connect: (spec: ClusterSpec, options?: { readonly awaitsHosts?: true | undefined }) => Promise<Fleet>;
+  /** Reports the stage that the preparation has reached. */
   readonly stage: (stage: PreparationStage) => void;
   /** Reports the blockers that were not accepted, before their problems are thrown. */
   readonly blocked: (blockers: readonly Finding[]) => void;

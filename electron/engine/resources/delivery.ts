@@ -7,8 +7,8 @@ export const storePath = (digest: string, store = `${barqueFiles.state}/blobs`):
   `${store}/${digest.replace('sha256:', '')}`;
 
 /**
- * Whether the host's store has all of these blobs, after waiting for those in transit. False if they must be sent from the
- * operator's machine; if the other hosts relay theirs, the reason is reported.
+ * Waits for other hosts to relay these blobs into this host's blob store. False if they must be uploaded from the operator's
+ * machine instead: relaying is off (no `supply`), or it failed for this host, in which case the step's output says why.
  */
 export async function isDelivered(
   digests: readonly string[],

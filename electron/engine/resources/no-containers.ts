@@ -14,6 +14,7 @@ import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 /** How long to wait for a container after SIGKILL: one that is blocked on a lost disk or share never exits. */
 const KILL_TIMEOUT_MS = 30_000;
 
+/** The commands (`runs`) that observe the host: the ids of all containers and of the excluded ones, and the start times. */
 const probesFor = ({ but: excluded }: NoContainersResource, layout: HostLayout): Probes => ({
   runs: [...[{}, ...excluded].map((name) => containerIdsQuery(layout, name)), containerStartsQuery(layout)],
 });
@@ -29,7 +30,7 @@ function listUnwanted({ but: excluded }: NoContainersResource, { layout, observe
   return all.filter((id) => !excludedIds.flat().includes(id));
 }
 
-/** Stops all Kubernetes containers on a host, except those that `but` selects. */
+/** Stops all Kubernetes containers on a host, except those that `but` selects. A `SlowKind` has its own reconcile loop. */
 export const noContainers: SlowKind<NoContainersResource> = {
   probes: probesFor,
   differences: (resource, current) => {

@@ -20,16 +20,16 @@ export interface Imported {
 }
 
 /**
- * Trusts the host keys of an OpenSSH known_hosts file by adding them to the workspace's `file`. Plain names are hashed; hashed
- * names are kept as they are.
+ * Trusts the host keys of an OpenSSH known_hosts file by adding them to the workspace's known_hosts. Plain names are hashed;
+ * hashed names are kept as they are.
  * @throws {ProblemError} `workspace.unusable`
  */
-export async function importHostKeys(file: string, from: string): Promise<Imported> {
+export async function importHostKeys(workspaceFile: string, from: string): Promise<Imported> {
   const text = await readFile(from, 'utf8').catch((error: unknown) => Promise.reject(unreadable(from, fsErrorReason(error))));
   if (text.length > maxFileBytes) throw unreadable(from, `${text.length} bytes`);
   const importedLines = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'));
   let result: Imported = { added: 0, known: 0, skipped: 0, conflicts: [] };
-  await changeKnownHosts(file, (lines) => {
+  await changeKnownHosts(workspaceFile, (lines) => {
     let [known, skipped] = [0, 0];
     const conflicts = new Set<string>();
     const existing = parseKnownHostLines(lines);
@@ -66,14 +66,14 @@ function hostNames(entry: KnownHost): readonly string[] | undefined {
 }
 
 /** The workspace's host keys as lines of a known_hosts file. */
-export const exportHostKeys = async (file: string): Promise<readonly string[]> =>
-  parseKnownHostLines(await readKnownHostLines(file)).flatMap(({ marker, hosts, type, key }) =>
+export const exportHostKeys = async (workspaceFile: string): Promise<readonly string[]> =>
+  parseKnownHostLines(await readKnownHostLines(workspaceFile)).flatMap(({ marker, hosts, type, key }) =>
     marker === undefined ? [`${hosts} ${type} ${key}`] : [],
   );
 
 /** Adds the workspace's host keys to an OpenSSH known_hosts file, whose other lines stay. Returns the number of added keys. */
-export async function exportHostKeysTo(file: string, to: string): Promise<number> {
-  const workspaceKeys = await exportHostKeys(file);
+export async function exportHostKeysTo(workspaceFile: string, to: string): Promise<number> {
+  const workspaceKeys = await exportHostKeys(workspaceFile);
   let added = 0;
   const add = (lines: readonly string[]) => {
     const existingLines = new Set(lines);
@@ -95,8 +95,8 @@ export interface TrustedKey {
 }
 
 /** All trusted keys. Hashed names are resolved if they are among `hosts` (`[address]:port`). */
-export async function listHostKeys(file: string, hosts: readonly string[]): Promise<readonly TrustedKey[]> {
-  const entries = parseKnownHostLines(await readKnownHostLines(file)).filter(({ marker }) => marker === undefined);
+export async function listHostKeys(workspaceFile: string, hosts: readonly string[]): Promise<readonly TrustedKey[]> {
+  const entries = parseKnownHostLines(await readKnownHostLines(workspaceFile)).filter(({ marker }) => marker === undefined);
   const names = new Map(hosts.flatMap((host) => findHostEntries(entries, host).map((entry) => [entry, host] as const)));
   return entries.map((entry) => ({
     host: names.get(entry) ?? (isHashed(entry.hosts) ? undefined : entry.hosts),

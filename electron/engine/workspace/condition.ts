@@ -6,7 +6,11 @@ import { readResetRecord, hasChangedHosts, isStartedAgain, markStartedAgain, rea
 import { parseSpecOrThrow } from './spec-text.ts';
 import type { Workspace } from './workspace.ts';
 
-/** The condition of a cluster, from its runs since the latest successful apply or upgrade. @throws {ProblemError} `workspace.*` */
+/**
+ * The condition that Barque's runs since the latest successful apply or upgrade left a cluster in: shut down, deleted, or with
+ * a paused upgrade or an unfinished node replacement.
+ * @throws {ProblemError} `workspace.*`
+ */
 export async function readClusterCondition(workspace: Workspace): Promise<ClusterCondition | undefined> {
   if (await readResetRecord(workspace)) return { kind: 'deleted' };
   const shutdown = await latestShutdown(workspace);

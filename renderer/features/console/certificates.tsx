@@ -18,16 +18,16 @@ export function Certificates() {
   const openDialog = useOpenDialog();
   // an unfinished renewal has to be completed before anything else
   const [isResume, setIsResume] = useState(false);
-  const [handover, refetch] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir }, signal));
+  const [summaryQuery, refetch] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir }, signal));
   const [vault] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
-  const hasNoKeys = vault.state === 'answered' && vault.answer.erased !== undefined;
+  const areKeysErased = vault.state === 'answered' && vault.answer.erased !== undefined;
   const renew = openDialog && (() => openDialog({ operation: 'renew', isResume }));
   return (
     <Screen title={title} actions={isResume && renew ? <Button onClick={renew}>{messages.resumeRenewal}</Button> : undefined}>
-      <QueryResult query={handover} onRetry={refetch}>
+      <QueryResult query={summaryQuery} onRetry={refetch}>
         {({ certificates }) => <CertificateExpirySummary certificates={certificates} />}
       </QueryResult>
-      <CertificatesPanel dir={dir} onLoaded={setIsResume} renew={hasNoKeys ? undefined : renew} />
+      <CertificatesPanel dir={dir} onLoaded={setIsResume} renew={areKeysErased ? undefined : renew} />
     </Screen>
   );
 }

@@ -57,6 +57,7 @@ export function Nodes() {
   const missingSecrets = requiredSecrets.filter(({ name }) => !storedSecrets.names.has(name)).length;
   const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'probed').length;
   const errorCount = [...errors.keys()].filter((fieldPath) => fieldPath.includes('/')).length;
+  // a survey logs in to the hosts and gathers their facts, without changing them
   const survey = (only?: readonly string[]) => {
     const { flush, survey: startSurvey } = store.getState();
     // With an empty spec the engine uses the saved draft, which may still be incomplete.

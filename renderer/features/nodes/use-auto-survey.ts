@@ -8,8 +8,8 @@ import { findConnectableNodes } from './connectable.ts';
 const debounceMs = 1800;
 
 /**
- * Connects to nodes as soon as they have everything that is needed, one survey after the other. A failed node is tried again on
- * request or after a change.
+ * Surveys nodes (logs in and gathers facts, read-only) as soon as their address and login are complete, one survey at a time.
+ * A failed node is tried again on request or after a change.
  */
 export function useAutoSurvey(
   errors: FieldProblems,

@@ -2,7 +2,7 @@ import type { BundleManifest, BundlePart } from '../../model/bundle.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { practiceMarker } from './manifests.ts';
 
-/** The kernel version of every practice host, which identifies it. */
+/** The kernel version that identifies the simulated hosts of practice mode. */
 export const practiceKernel = '6.1.0-28-practice-amd64';
 
 /** The version suffix of every binary and chart in a practice bundle; these are empty files. */

@@ -25,9 +25,9 @@ export const parseNodeReadiness = (output: string): NodeReady[] =>
   }));
 
 /** The names of the given nodes that are not Ready yet. */
-export function nodesNotReady(output: string, wanted: readonly string[]): string[] {
+export function nodesNotReady(output: string, nodeNames: readonly string[]): string[] {
   const ready = new Set(parseNodeReadiness(output).flatMap((node) => (node.ready ? [node.name] : [])));
-  return truncateReasons(wanted.filter((name) => !ready.has(name)));
+  return truncateReasons(nodeNames.filter((name) => !ready.has(name)));
 }
 
 /**

@@ -14,9 +14,11 @@ export interface Controller {
   readonly rules: readonly object[];
   /** With one replica, the strategy is Recreate. */
   readonly replicas: 1 | 2;
-  /** Further fields of its container, of its pods, and of their annotations. */
+  /** Additional fields of the container. */
   readonly container: object;
+  /** Additional fields of the pod spec. */
   readonly pod?: object;
+  /** The annotations of the pod template. */
   readonly annotations?: Readonly<Record<string, string>>;
   /** Further objects that its pods need. */
   readonly objects?: readonly object[];

@@ -5,7 +5,7 @@ import type { FieldLabels } from '../component.ts';
 /** The procedure and the expected result of a check, for the report. */
 export type Method = Readonly<Record<keyof LocalizedText, readonly [steps: string, expected: string]>>;
 
-/** The forwarding state of an endpoint host. */
+/** The forwarding state of an endpoint host (a dedicated load balancer in front of the API servers). */
 export interface Forwarding {
   readonly state: 'running' | 'stopped' | 'unknown';
   /** The names of the masters that it forwards to. */
@@ -19,7 +19,7 @@ export interface Forwarding {
 export interface ExtraHosts {
   /** The maximum number that a spec may list. */
   readonly max: number;
-  /** The binary that is installed on each. */
+  /** The binary that is installed on each host. */
   readonly program: string;
   /** The systemd units whose logs a support bundle has. */
   readonly units: readonly string[];
@@ -55,8 +55,9 @@ export interface ExtraHosts {
     /** The wizard's field for their addresses. */
     readonly field: Required<Pick<FieldLabels, 'label' | 'hint'>>;
     readonly status: (host: Forwarding) => LocalizedText;
-    /** By the id of the preflight check, and by the title of the health check's step. */
+    /** The report's descriptions of preflight checks, by check id. */
     readonly checkMethods: Readonly<Record<string, Method>>;
+    /** The report's descriptions of health checks, by step title. */
     readonly testMethods: Readonly<Record<string, Method>>;
   };
 }

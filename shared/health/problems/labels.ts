@@ -22,11 +22,11 @@ export const healthLabels = {
   },
 } as const;
 
-/** A finding as plain text, for JSON output and documents. */
+/** A health finding as plain text, for JSON output and documents. `cure` is the released name of its remedies. */
 export function findingText(problem: Problem, language: Language): { cause: string; consequence: string; cure: string[] } {
   const { what, found, expected, remedies } = explain(problem, language);
-  const [known] = findProblemCauses(problem);
-  const causes = [what, found, ...(known ? [known.cause.messages[language](...known.captures).what] : [])];
+  const [knownCause] = findProblemCauses(problem);
+  const causes = [what, found, ...(knownCause ? [knownCause.cause.messages[language](...knownCause.captures).what] : [])];
   // etcd's problems state their consequence in `found`
   const consequence = problem.code.startsWith('etcd.') ? found : expected;
   return {

@@ -1,7 +1,7 @@
 import { formatSize } from '../../model/text/size.ts';
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
-/** What prevents a backup of etcd. */
+/** Errors and warnings about etcd backups. A remedy may have one text for the CLI and one for the UI (`window`). */
 export const backupProblems = {
   'backup.no-member': kind<Record<string, never>>({
     retry: true,

@@ -38,14 +38,14 @@ export const maintenance: Planner<MaintenanceRequest> = {
     if (request.action === 'uncordon') return nodes.map((node) => ({ host: first.name, argv: cordonQuery(first.layout, node) }));
     return request.action === 'drain' ? drainQueries(first, nodes) : [];
   },
-  plan: (cluster, request, answerTo) => {
+  plan: (cluster, request, resultOf) => {
     const nodes = selectNodes(cluster, request);
-    const { refused, warnings } =
+    const { refused: blockers, warnings } =
       request.action === 'drain'
-        ? checkDrain(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
-        : { refused: request.action === 'uncordon' ? checkForeignCordons(cluster, nodes, answerTo) : [], warnings: [] };
+        ? checkDrain(cluster.first, nodes, resultOf, { ...request, now: cluster.observed.at })
+        : { refused: request.action === 'uncordon' ? checkForeignCordons(cluster, nodes, resultOf) : [], warnings: [] };
     return {
-      refused: [...unknownNodes(cluster, request.nodes), ...refused],
+      refused: [...unknownNodes(cluster, request.nodes), ...blockers],
       warnings: [...(request.action === 'drain' ? notReadyNodeProblems(cluster, nodes) : []), ...warnings],
       steps: buildSteps(cluster, nodes, request),
       recordOnSuccess: (record) => record,
@@ -53,9 +53,10 @@ export const maintenance: Planner<MaintenanceRequest> = {
   },
 };
 
-const checkForeignCordons = ({ first }: FoundCluster, nodes: readonly NamedNode[], answerTo: AnswerTo): Problem[] =>
+/** Refuses to uncordon a node that somebody else cordoned: it has none of Barque's cordon labels. */
+const checkForeignCordons = ({ first }: FoundCluster, nodes: readonly NamedNode[], resultOf: AnswerTo): Problem[] =>
   nodes
-    .filter((node) => answerTo({ host: first.name, argv: cordonQuery(first.layout, node) }).output.trim() === 'true/')
+    .filter((node) => resultOf({ host: first.name, argv: cordonQuery(first.layout, node) }).output.trim() === 'true/')
     .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));
 
 function buildSteps(

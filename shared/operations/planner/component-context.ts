@@ -4,7 +4,7 @@ import type { ComponentContext } from '../../components/component.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { archOf } from '../../bundle/resources.ts';
 
-/** The view of a site that components receive. */
+/** Narrows a site (spec, host facts and bundle) to what components, such as the CNI or Keepalived, plan with. */
 export const componentContext = ({
   spec,
   bundle,
@@ -19,6 +19,7 @@ export const componentContext = ({
   masters,
   workers,
   first,
+  // the VRRP peers
   peers: [
     ...masters,
     ...unreachable.filter(({ master }) => master),

@@ -18,7 +18,7 @@ import { removalPhase } from '../../plan/phases.ts';
 
 // The problem codes begin with `leave`, the stored name of the operation that removes nodes.
 
-/** Refuses a removal that would leave too few working etcd members for a quorum. */
+/** Refuses a removal that would leave the observed cluster with too few working etcd members for a quorum. */
 export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { nodes }: RemoveNodeRequest): Problem[] {
   const findEtcdView = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
   const members = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
@@ -35,7 +35,7 @@ export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { no
   return healthy > remaining.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left: healthy })];
 }
 
-/** Another master becomes the nodes' time source, so it must have chronyd. */
+/** Checks that the master that takes over as the nodes' NTP server (`first`) has chronyd. */
 export const checkNextTimeSource = ({ spec: { time }, first }: Site): Problem[] =>
   time.source === 'first-master' && !first.facts.present.includes(chronyd)
     ? [problem('check.time-program', { program: chronyd, source: time.source }, { host: first.name })]

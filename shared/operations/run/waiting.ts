@@ -1,7 +1,7 @@
 import type { Language } from '../../model/language.ts';
 import { describeUnmet } from '../../problems/unmet.ts';
 
-/** What a step waits for, as stored in its event: one reason for each line. */
+/** Formats a step's first unmet conditions for its `step-waiting` event, one per line. */
 export const waitingFor = (unmet: readonly string[]): string => unmet.slice(0, 5).join('\n');
 
 const separator = { en: ', ', zh: '、' } as const;

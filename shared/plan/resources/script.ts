@@ -1,7 +1,9 @@
 import { type Content, deferredName } from '../../model/content.ts';
 import { quoted } from '../../model/text/shell-quoting.ts';
 
-/** The names of the deferred values in a document. */
+// Helpers for rendering a plan's resources as a shell script.
+
+/** The names of a document's deferred values: placeholders, such as keys, that are filled in when the plan runs. */
 export const deferredValueNames = (content: Content): string[] =>
   typeof content === 'string' ? [] : content.flatMap((part) => (typeof part === 'string' ? [] : deferredName(part)));
 

@@ -1,6 +1,8 @@
 import type { Language, LocalizedText } from '../../model/language.ts';
 import { kinds } from './kind-of.ts';
 
+// Translates the resource names and differences that a plan shows.
+
 /** The labels of file types. */
 const fileTypes = {
   missing: { en: 'nothing is there', zh: '不存在' },
@@ -33,7 +35,7 @@ const chinese: ReadonlyMap<string, string> = new Map(
 const toChinese = (word: string): string =>
   chinese.get(word) ?? word.replace(/^(\d+) lines$/, '$1 行').replace(/^(\d+) lines, (\d+) differ$/, '$1 行，其中 $2 行不同');
 
-const has = <T extends object>(object: T, key: string): key is keyof T & string => Object.hasOwn(object, key);
+const hasKey = <T extends object>(object: T, key: string): key is keyof T & string => Object.hasOwn(object, key);
 
 /** Translates the name of a resource (`file /etc/hosts`); names from other versions of Barque are returned unchanged. */
 export function translateResourceName(name: string, language: Language): string {
@@ -46,20 +48,20 @@ export function translateResourceName(name: string, language: Language): string 
 }
 
 /** Translates one property with its value: `mode: 0644`, or a file type. */
-export function translateProperty(aspect: string, value: string, language: Language): string {
-  if (aspect === 'type' && has(fileTypes, value)) return fileTypes[value][language];
-  return language === 'zh' ? `${toChinese(aspect)}：${toChinese(value)}` : `${aspect}: ${value}`;
+export function translateProperty(property: string, value: string, language: Language): string {
+  if (property === 'type' && hasKey(fileTypes, value)) return fileTypes[value][language];
+  return language === 'zh' ? `${toChinese(property)}：${toChinese(value)}` : `${property}: ${value}`;
 }
 
 /** Translates a line about a difference (`mode: 0644 -> 0600`); changed lines of a document are returned unchanged. */
 export function translateDifference(line: string, language: Language): string {
-  const [, aspect = '', found = '', wanted = ''] = /^([^\s+@-][^:]*): (.*) -> (.*)$/.exec(line) ?? [];
-  if (aspect === '') return line;
-  const [before, after] = [found, wanted].map((value) => {
-    if (aspect === 'type' && has(fileTypes, value)) return fileTypes[value][language];
+  const [, property = '', actual = '', desired = ''] = /^([^\s+@-][^:]*): (.*) -> (.*)$/.exec(line) ?? [];
+  if (property === '') return line;
+  const [before, after] = [actual, desired].map((value) => {
+    if (property === 'type' && hasKey(fileTypes, value)) return fileTypes[value][language];
     return language === 'zh' ? toChinese(value) : value;
   });
   const change = `${before} → ${after}`;
-  if (aspect === 'type') return change;
-  return language === 'zh' ? `${toChinese(aspect)}：${change}` : `${aspect}: ${change}`;
+  if (property === 'type') return change;
+  return language === 'zh' ? `${toChinese(property)}：${change}` : `${property}: ${change}`;
 }

@@ -5,8 +5,8 @@ import type { ClassicSite } from './site.ts';
 export const balancedPort = 8443;
 
 /**
- * haproxy.cfg: balances connections across the API servers. The timeouts are long because watches and `kubectl logs -f` can be
- * idle.
+ * The haproxy.cfg of the manual Kubernetes 1.10 ("classic") procedure: balances connections across the API servers. The timeouts
+ * are long because watches and `kubectl logs -f` can be idle.
  */
 export const haproxyCfg = ({ spec, masters }: ClassicSite): string => `defaults
     mode tcp

@@ -8,6 +8,7 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import type { Draft } from './draft.ts';
 import { splitEntries, normalizePathInput } from './normalize.ts';
 
+/** The wizard's fields for applications. `volumes` is the directory of the local-path provisioner. */
 type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPool' | 'addOns'>;
 
 /** CNI manifests are not applications: the CNI has its own field. */
@@ -16,15 +17,15 @@ const cniManifestNames = new Set(networkChoices.map(({ published }) => published
 /**
  * Whether a bundle part is this upstream manifest, in any version. The operator's own file may have the same name, but has no source.
  */
-const isPublished = (part: BundlePart, { url }: PublishedFile) =>
+const isUpstreamManifest = (part: BundlePart, { url }: PublishedFile) =>
   part.kind === 'file' && part.source !== undefined && url.endsWith(`/${part.name}`);
 const isAddOnManifest = (part: BundlePart) =>
-  addOnChoices.some(({ manifests }) => manifests.some((one) => isPublished(part, one)));
+  addOnChoices.some(({ manifests }) => manifests.some((one) => isUpstreamManifest(part, one)));
 
 /** Lists the add-ons in a bundle. An image without a licence does not count: it came with one of the operator's manifests. */
 export const listBundledAddOns = (bundle: BundleManifest): readonly string[] =>
   addOnChoices
-    .filter(({ manifests }) => manifests.every((one) => bundle.parts.some((part) => isPublished(part, one))))
+    .filter(({ manifests }) => manifests.every((one) => bundle.parts.some((part) => isUpstreamManifest(part, one))))
     .filter(({ images }) => images.every(({ repository }) => findImage(bundle, repository)?.licence !== undefined))
     .map(({ id }) => id);
 
@@ -39,7 +40,7 @@ export const listBundledApplications = ({ parts }: BundleManifest): readonly str
     return isManifest || part.kind === 'chart' ? [part.name] : [];
   });
 
-/** Converts a draft's applications to the spec's format. Add-ons come first, because the others may depend on them. */
+/** Converts a draft's applications to the spec's format. Add-ons come first, because charts and manifests may need them. */
 export function buildApplications({ volumes, nfsExport, addressPool, addOns = [], applications: names = [] }: Fields): {
   applications?: JsonObject[];
 } {

@@ -29,11 +29,11 @@ import { withFormValues } from './form-values.ts';
 import { endpointHostsKey, listedEndpointHosts } from '../endpoint-hosts.ts';
 
 /**
- * Converts a spec to a draft, which `draftToSpec` converts back to the same spec. Settings without a field go into the extra YAML
- * (`more`).
+ * Converts a spec to a draft (the wizard's form values), which `draftToSpec` converts back to the same spec. Settings without a
+ * form field go into the extra YAML (`more`).
  */
 export function specToDraft(spec: ClusterSpec): Draft {
-  const fieldsOnly = withFormValues(editedFields(spec), spec);
+  const fieldsOnly = withFormValues(customEditorFields(spec), spec);
   const fromFields = clusterSpec.parse(draftToDocument(fieldsOnly).document);
   const { nodes, merge } = spec;
   const hasMergeSettings = Object.values({ ...merge, ...merge.kubeadm, kubeadm: {} }).some((map) => Object.keys(map).length > 0);
@@ -79,8 +79,8 @@ function mergePatch(from: JsonObject, to: JsonObject): JsonObject | undefined {
 const blankIfDefault = (defaultValue: string | number, value: string | number): string =>
   value === defaultValue ? '' : String(value);
 
-/** The fields that have editors of their own. */
-function editedFields(spec: ClusterSpec): Draft {
+/** The draft fields that have hand-written editors; `withFormValues` adds those that are generated from the schema. */
+function customEditorFields(spec: ClusterSpec): Draft {
   const { endpoint, network, time } = spec;
   const empty = emptyDraft(spec.name);
   return {
@@ -99,7 +99,7 @@ function editedFields(spec: ClusterSpec): Draft {
     network: { ...empty.network, ...settingsToForm(findChoice(networkChoices, network.plugin.kind), network.plugin) },
     ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),
     time: { source: time.source, servers: time.source === 'servers' ? time.servers.join(', ') : '' },
-    ...parentDraft(spec.certificates.parent),
+    ...parentCaDraft(spec.certificates.parent),
     ...(spec.backup && { backup: { interval: spec.backup.interval, retention: blankIfDefault(14, spec.backup.retention) } }),
     ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
     ...applicationFields(spec.applications),
@@ -109,10 +109,10 @@ function editedFields(spec: ClusterSpec): Draft {
 function registryDraft(registry: RegistrySettings): RegistryDraft {
   if (registry.kind !== 'external') {
     const chosen = findChoice(registryChoices, registry.kind);
-    const typed = Object.entries(settingsToForm(chosen, registry)).map(
+    const formValues = Object.entries(settingsToForm(chosen, registry)).map(
       ([key, text]) => [prefixedKey(chosen, key), text] as const,
     );
-    return { ...noRegistry, ...Object.fromEntries(typed), kind: registry.kind };
+    return { ...noRegistry, ...Object.fromEntries(formValues), kind: registry.kind };
   }
   const { kind, address, port, project, ca, plainHttp, login, tokenHost } = registry;
   const trust = plainHttp ? 'none' : ca === undefined ? 'hosts' : 'ca';
@@ -129,7 +129,7 @@ function registryDraft(registry: RegistrySettings): RegistryDraft {
   };
 }
 
-function parentDraft(parent: ClusterSpec['certificates']['parent']): Pick<Draft, 'parent'> {
+function parentCaDraft(parent: ClusterSpec['certificates']['parent']): Pick<Draft, 'parent'> {
   if (parent === undefined) return {};
   const { certificate, secret: key, passphrase } = parent;
   const secrets = { key, ...(passphrase === undefined ? {} : { passphrase }) };

@@ -95,7 +95,7 @@ async function renderInAnyNamespace(path: string, name: string, kubernetes: stri
       errors.push(error);
     }
   // report the error from the chart's own namespace: that is the one the operator has to fix
-  throw errors[1] ?? new Error('every namespace was tried');
+  throw errors[1] ?? new Error('helm template failed, but no error was recorded for a second namespace');
 }
 
 async function render(chart: string, namespace: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {

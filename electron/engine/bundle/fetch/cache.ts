@@ -131,7 +131,7 @@ export function openCache(directory: string): Cache {
             throw error;
           });
         if (response?.status === 200 && size > 0) {
-          // by its path: Windows refuses it for a file that is opened for appending
+          // the server ignored the range; truncate by path, because Windows cannot truncate a handle opened for appending
           await truncate(partialPath, 0);
           onBytes(-size, 'present');
           [hash, size] = [createHash('sha256'), 0];

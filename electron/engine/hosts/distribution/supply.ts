@@ -39,15 +39,18 @@ const MAX_STALLED_POLLS = 150;
 /** The hosts of a chain must be ready to receive after this many polls. */
 const MAX_READY_POLLS = 75;
 
-/** Sends blobs through one relay chain after another, until no blob is missing or no working chain is left. */
+/**
+ * Sends blobs through relay chains, in which each host forwards data to the next while receiving it. Runs one chain after
+ * another, until no blob is missing or no working chain is left.
+ */
 export class ChainDistributor implements BlobDistributor {
   readonly #options: ChainDistributorOptions;
   readonly #storedBlobs = new Map<string, ReadonlyMap<string, BlobProgress>>();
   /** Hosts that receive everything from the operator's machine, and why. */
   readonly #direct = new Map<string, string>();
-  /** The unreachable hosts among them. If a step requests blobs for such a host, it has been reconnected. */
+  /** The unreachable hosts in `#direct`. A step's request for blobs shows that its host has been reconnected. */
   readonly #unreachable = new Set<string>();
-  readonly #blocked: [string, string][] = [];
+  readonly #blockedConnections: [string, string][] = [];
   readonly #ready = new Set<string>();
   readonly #waiters = new Set<Waiter>();
   readonly #closing = new AbortController();
@@ -116,13 +119,13 @@ export class ChainDistributor implements BlobDistributor {
     for (let round = 0, unexplainedFailures = 0; round < 2 * wants.size + 4 && unexplainedFailures < 3; round++) {
       await this.#poll(undefined, signal);
       const remaining = new Map([...wants].filter(([host]) => !this.#direct.has(host)));
-      const topology: ChainTopology = { senders, receivers, blocked: this.#blocked };
+      const topology: ChainTopology = { senders, receivers, blocked: this.#blockedConnections };
       const chain = buildChain({ wants: remaining, sizes, storedBlobs: this.#storedBlobs }, topology);
       if (chain === undefined) return;
       const [head, second] = chain.links;
       // `wire`: the blob arrives over the network instead of from the host's store
       if (head && !second && head.items.some(({ source }) => source === 'wire')) {
-        this.#uploadDirectly(head.host, 'no other host can relay to or from it');
+        this.#fallBackToDirectUpload(head.host, 'no other host can relay to or from it');
         continue;
       }
       const token = randomBytes(16).toString('hex');
@@ -157,7 +160,7 @@ export class ChainDistributor implements BlobDistributor {
           signal.throwIfAborted();
           if (token !== undefined) return;
           this.#unreachable.add(host);
-          this.#uploadDirectly(host, error instanceof Error ? error.message : 'the host is unreachable');
+          this.#fallBackToDirectUpload(host, error instanceof Error ? error.message : 'the host is unreachable');
         }
       }),
     );
@@ -184,7 +187,7 @@ export class ChainDistributor implements BlobDistributor {
       previousSum = sum;
       const behind = bytes.findIndex((received, i) => i > 0 && received < (bytes[i - 1] ?? 0));
       if (stalledPolls === MAX_STALLED_POLLS)
-        this.#block(links[behind - 1]?.host ?? links[0]?.host, links[behind]?.host ?? links[1]?.host);
+        this.#blockConnection(links[behind - 1]?.host ?? links[0]?.host, links[behind]?.host ?? links[1]?.host);
     }
     return undefined;
   }
@@ -193,7 +196,7 @@ export class ChainDistributor implements BlobDistributor {
     const missing = () => hosts.filter((host) => !this.#ready.has(`${token} ${host}`));
     for (let polls = 0; missing().length > 0; polls++) {
       if (polls > MAX_READY_POLLS) {
-        for (const host of missing()) this.#uploadDirectly(host, 'the host was not ready to receive in time');
+        for (const host of missing()) this.#fallBackToDirectUpload(host, 'the host was not ready to receive in time');
         throw new Error('not ready');
       }
       await this.#poll(token, signal);
@@ -206,8 +209,8 @@ export class ChainDistributor implements BlobDistributor {
     let hasExcluded = false;
     for (const [i, { host }] of links.entries()) {
       const result = end[i];
-      if (result?.outcome === 'failed') this.#uploadDirectly(host, result.message);
-      if (result?.outcome === 'next-host-failed') this.#block(host, links[i + 1]?.host, result.message);
+      if (result?.outcome === 'failed') this.#fallBackToDirectUpload(host, result.message);
+      if (result?.outcome === 'next-host-failed') this.#blockConnection(host, links[i + 1]?.host, result.message);
       hasExcluded ||= result?.outcome === 'failed' || result?.outcome === 'next-host-failed';
     }
     return hasExcluded;
@@ -217,13 +220,14 @@ export class ChainDistributor implements BlobDistributor {
    * A failed connection is not used again. A host that two others could not send to receives everything from the operator's
    * machine.
    */
-  #block(from: string | undefined, to: string | undefined, reason = 'the transfer stalled'): void {
+  #blockConnection(from: string | undefined, to: string | undefined, reason = 'the transfer stalled'): void {
     if (from === undefined || to === undefined) return;
-    this.#blocked.push([from, to]);
-    if (this.#blocked.filter(([, other]) => other === to).length > 1) this.#uploadDirectly(to, `${from}: ${reason}`);
+    this.#blockedConnections.push([from, to]);
+    if (this.#blockedConnections.filter(([, other]) => other === to).length > 1)
+      this.#fallBackToDirectUpload(to, `${from}: ${reason}`);
   }
 
-  #uploadDirectly(host: string, reason: string): void {
+  #fallBackToDirectUpload(host: string, reason: string): void {
     if (!this.#direct.has(host)) this.#direct.set(host, reason);
     for (const waiter of [...this.#waiters]) this.#notify(waiter);
   }

@@ -34,6 +34,7 @@ const unpluggedMs = 5000;
 interface Trial {
   readonly fault: FaultName;
   readonly victim: DrillNode;
+  /** The node that sends the availability probes. */
   readonly sender: DrillNode;
   readonly probes: readonly Probe[];
   readonly samples: ReadonlyMap<string, TimedSample[]>;
@@ -47,7 +48,10 @@ interface Trial {
 
 const takesHostDown = (fault: FaultName): boolean => fault === 'reboot' || fault === 'unplug';
 
-/** Injects and measures the faults of one run. The runner retries a step that loses its host; the fault is injected only once. */
+/**
+ * A failover drill: injects faults into hosts and measures the outage that each causes. The runner retries a step that loses
+ * its host, but the fault is injected only once.
+ */
 export class Drill implements RunExtension {
   readonly handlers: ResourceHandlers = { fault: (resource, context) => this.inject(resource, context) };
   readonly #findings: Problem[] = [];
@@ -127,7 +131,7 @@ export class Drill implements RunExtension {
     const victim = await pickVictim(resource, setup, nodes, signal);
     const senderName = setup.senders.find((name) => name !== victim.name);
     const sender = setup.nodes.find(({ name }) => name === senderName);
-    if (!sender) throw new Error('a drill needs three masters');
+    if (!sender) throw new Error('no node other than the victim can send the probes');
     const [addresses] = await master.request([run(15, quickKubectl(master.layout, ...addressesQuery(setup.namespace)))], signal);
     const probes = buildDrillProbes(setup, sender, victim, addresses.output);
     const samples = new Map(probes.map(({ id }) => [id, new Array<TimedSample>()]));
@@ -159,7 +163,7 @@ export class Drill implements RunExtension {
     return trial;
   }
 
-  /** Waits until the host's timer or a reboot has healed the fault. Returns that time. */
+  /** Waits until the host's timer or a reboot has healed the fault. Returns the time at which it was healed. */
   async #waitUntilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
     const { fault, victim } = trial;
     const { vip, seconds, nodes, endpointHosts } = this.setup;
@@ -181,7 +185,7 @@ export class Drill implements RunExtension {
       const elapsed = (now - trial.injectedAt) / 1000;
       if (takesHostDown(fault) && elapsed > hostDownSeconds)
         throw new ProblemError(problem('drill.not-injected', { fault }, location));
-      // the clean-up steps will heal it
+      // the fault has outlasted its timer; the clean-up steps will remove it
       if (!takesHostDown(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, location));
       if (vip !== undefined && !takesHostDown(fault) && elapsed > seconds - 3) {
         const hosts = (endpointHosts.length > 0 ? endpointHosts : nodes.filter(({ master }) => master)).map(({ name }) => name);

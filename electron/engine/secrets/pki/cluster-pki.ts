@@ -30,6 +30,7 @@ export const clusterPki = z.strictObject({
 });
 export type ClusterPki = z.infer<typeof clusterPki>;
 
+/** The desired state of a cluster's PKI. */
 export interface WantedPki {
   readonly clusterName: string;
   /** The API's URL, such as https://10.0.0.100:6443. */
@@ -57,11 +58,11 @@ export const trustAnchor = (certificates: Readonly<Record<string, string>>): str
  * - Leaf certificates are replaced if their names, purpose or CA have changed, or if less than 30 days or a third of their
  * validity are left, unless their definition says otherwise.
  * - Certificates that are no longer needed are kept.
- * `clock` is the operator's. Save the result before anything of it leaves the operator's machine.
+ * `clock` is the current time on the operator's machine. Save the result before any of it leaves that machine.
  */
 export async function ensurePki(
   existing: ClusterPki | undefined,
-  wanted: WantedPki,
+  desired: WantedPki,
   clock: Date,
   signal?: AbortSignal,
 ): Promise<ClusterPki> {
@@ -76,7 +77,7 @@ export async function ensurePki(
     if (key !== undefined) result.secrets[names.key] = key;
   };
 
-  const { policy = defaultPolicy, parent } = wanted;
+  const { policy = defaultPolicy, parent } = desired;
   const saved = loadAuthorities(stored, clock);
   if (saved) requireSameParent(saved, parent?.certificate);
   const authorities = saved ?? (await createAuthorities(clock, policy, await parent?.read()));
@@ -86,7 +87,7 @@ export async function ensurePki(
   if (parent) result.certificates[kubernetesAnchor] ??= selfSigned(authorities.kubernetes);
   signal?.throwIfAborted();
 
-  const { clusterName: cluster, endpoint: server } = wanted;
+  const { clusterName: cluster, endpoint: server } = desired;
   const ensureLeaf = async ({ names, signer, identity, on, reissue }: ResolvedLeaf): Promise<void> => {
     const { certificate = '', key = '' } = stored(names);
     const storedLeaf = { certificate, key };
@@ -98,7 +99,7 @@ export async function ensurePki(
     const target = { cluster, server, ...kubeconfigTrust({ on }, result.certificates) };
     result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...leaf });
   };
-  await Promise.all(wanted.leaves.map((leaf) => ensureLeaf(withLifetime(leaf, policy))));
+  await Promise.all(desired.leaves.map((leaf) => ensureLeaf(withLifetime(leaf, policy))));
   return result;
 }
 
@@ -121,9 +122,9 @@ interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
 }
 
 function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): ResolvedLeaf {
-  const { lifetime, margin } = lifetimeInDays(validity.leaves);
+  const { lifetime, margin: renewBeforeMs } = lifetimeInDays(validity.leaves);
   const isReissuedOnlyAfterExpiry = leaf.reissue === 'after-expiry';
-  return { ...leaf, identity: { ...identity, lifetime, margin: isReissuedOnlyAfterExpiry ? 0 : margin } };
+  return { ...leaf, identity: { ...identity, lifetime, margin: isReissuedOnlyAfterExpiry ? 0 : renewBeforeMs } };
 }
 
 /** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */

@@ -75,7 +75,7 @@ export interface SpaceUsage {
 const buildKey = (kind: string, namespace: string | undefined, name: string): string =>
   `${kind.toLowerCase()}/${namespace ?? ''}/${name}`;
 
-/** The data of Kubernetes in one etcd: objects, nodes, and the revision, which increases with every write. */
+/** The data of Kubernetes in one simulated etcd: objects, nodes, and the revision, which increases with every write. */
 export class KubeStore {
   readonly #nodes = new Map<string, KubeNode>();
   readonly #objects = new Map<string, StoredObject>();
@@ -99,7 +99,7 @@ export class KubeStore {
     this.revision += 1;
   }
 
-  /** Registers or changes a node; an existing one keeps its uid and its time. */
+  /** Registers or changes a node; an existing one keeps its uid and its registration time. */
   putNode(node: Omit<KubeNode, 'uid'>): void {
     const { uid = randomUUID(), registered = node.registered } = this.#nodes.get(node.name) ?? {};
     this.#nodes.set(node.name, { ...node, uid, registered });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Etcd } from '../cluster/etcd.ts';
 import { savedStore, serializeStore, deserializeStore } from '../cluster/saved-store.ts';
 
-// The saved format of practice hosts, so that they can be restored after the program has ended.
+// The on-disk format of practice (simulated) hosts, so that they survive a restart of Barque. Its keys are stored names.
 
 /** The names of the formats of the shared state and of a host. */
 export const practiceSchema = 'barque-practice/v2';
@@ -71,7 +71,7 @@ export const machineState = z.strictObject({
       dataDir: z.string(),
       clientUrl: z.string(),
       certificate: z.string().optional(),
-      /** The outcome of its start. */
+      /** The outcome of starting etcd: the running member, or the error. */
       is: z.union([z.strictObject({ member: memberData }), z.strictObject({ failure: z.string() })]),
     })
     .optional(),
@@ -137,7 +137,7 @@ export const savedPractice = z.strictObject({
   masters: z.number(),
   workers: z.number(),
   speed: z.number(),
-  /** Practice time. */
+  /** The simulated time. */
   now: z.number(),
   password: z.string(),
   login: keyPair,

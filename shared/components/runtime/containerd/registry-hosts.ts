@@ -8,7 +8,7 @@ import type { Mirror } from '../../registry/registry.ts';
 /** The path of the certificate of the registry's CA. */
 export const authorityFile = `${layout.registry}/ca.crt`;
 
-/** Instead of a registry's name: containerd reads this directory for every registry without one. */
+/** The directory that containerd reads for every registry that has no directory of its own. */
 export const defaultHostsName = '_default';
 
 /**
@@ -19,18 +19,18 @@ export function registryHosts(
   { name: mirrorName, servers, pathPrefix, authority, dialTimeoutSeconds, login }: Mirror,
   name: string,
 ): Content {
-  const isOwn = name === mirrorName;
-  // without `server`, containerd tries the registry in the image's name last; the cluster's own name has no other registry
+  const isMirrorItself = name === mirrorName;
+  // without `server`, containerd tries the registry in the image's name last; the mirror's own name has no upstream
   const serverLine =
-    isOwn || name === defaultHostsName
+    isMirrorItself || name === defaultHostsName
       ? ''
       : stringify({ server: `https://${name === 'docker.io' ? 'registry-1.docker.io' : name}` });
-  const hosts = servers.map((server) => (isOwn ? server : `${server}/v2/${pathPrefix(name)}`));
+  const hosts = servers.map((server) => (isMirrorItself ? server : `${server}/v2/${pathPrefix(name)}`));
   const hostOptions = {
     capabilities: ['pull', 'resolve'],
     ...(authority !== undefined && { ca: authorityFile }),
     ...(dialTimeoutSeconds !== undefined && { dial_timeout: `${dialTimeoutSeconds}s` }),
-    ...(!isOwn && { override_path: true }),
+    ...(!isMirrorItself && { override_path: true }),
   };
   const table = `${serverLine}\n${stringify({ host: Object.fromEntries(hosts.map((host) => [host, hostOptions])) })}\n`;
   if (login === undefined) return table;

@@ -3,7 +3,7 @@ import { truncatedList } from './truncated-list.ts';
 
 const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 
-/** Findings of the upgrade's preflight about nodes and workloads. */
+/** Findings of the upgrade's preflight about nodes and workloads. A remedy's `window` text is for the UI. */
 export const upgradePreflightProblems = {
   'upgrade.unmanaged-nodes': kind<{ nodes: readonly string[]; images: readonly string[] }>({
     retry: false,
@@ -176,6 +176,7 @@ export const upgradePreflightProblems = {
       remedies: ['请先扩容，或接受这次中断'],
     }),
   }),
+  // staging (copying images and binaries to the nodes in advance) found blockers for the later maintenance window
   'upgrade.window-blocked': kind<{ count: number }>({
     retry: false,
     en: (p) => ({

@@ -6,7 +6,7 @@ import { DocumentCursor } from '../document-cursor.ts';
 import { parseNodeRoles } from '../roles.ts';
 import { asString, getIn } from '../yaml.ts';
 
-/** A k0sctl.yaml: hosts with their roles and their SSH settings. */
+/** Imports a k0sctl.yaml: the hosts, roles, SSH logins and cluster settings found in it. */
 export const k0sctl: DocumentFormat = {
   kind: 'k0sctl',
   recognises: (document) => (asString(getIn(document, 'apiVersion')) ?? '').startsWith('k0sctl.k0sproject.io/'),
@@ -75,12 +75,12 @@ function readBastion(section: DocumentCursor): FoundBastion[] {
   return address === undefined ? [] : [{ address, port: section.at('port').text(), ...login }];
 }
 
-function readHost(row: DocumentCursor, at: string, problems: Problem[]): FoundHost {
+function readHost(row: DocumentCursor, yamlPath: string, problems: Problem[]): FoundHost {
   const [ssh, openSsh] = [row.at('ssh'), row.at('openSSH')];
   const text = (key: string): string | undefined => ssh.at(key).text() ?? openSsh.at(key).text();
   const role = row.at('role').text() ?? '';
   const roles = parseNodeRoles(role);
-  if (roles === undefined) problems.push(problem('import.role', { at, found: role.slice(0, 80) }));
+  if (roles === undefined) problems.push(problem('import.role', { at: yamlPath, found: role.slice(0, 80) }));
   const hostname = row.at('hostname').text() ?? '';
   const flags = row.at('installFlags');
   const flag = (name: string): string =>
@@ -98,7 +98,7 @@ function readHost(row: DocumentCursor, at: string, problems: Problem[]): FoundHo
     labels: flag('labels'),
     taints: flag('taints'),
     roles,
-    at,
+    at: yamlPath,
     // k0sctl has no passwords, and a default key path
     ...optionalLogin({
       user: text('user'),
