@@ -1,2 +1,2 @@
-/** A stylesheet, which the bundler adds to the page's. */
+/** A stylesheet, which the bundler adds to the page's CSS. */
 declare module '*.css';

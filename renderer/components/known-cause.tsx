@@ -13,8 +13,9 @@ export function KnownCause({
   readonly recognised: RecognisedCause;
   readonly renderName?: ((name: string) => ReactNode) | undefined;
 }) {
-  // 'window' selects the remedies' wording for the UI instead of the CLI
   const { what, remedies } = cause.messages[useLanguage()](...captures);
+  // 'window' selects the remedies' wording for the UI instead of the CLI
+  const uiRemedies = selectMessages('window', remedies);
   const commands = cause.commands?.(...captures) ?? [];
   return (
     <div className="cause">
@@ -27,7 +28,7 @@ export function KnownCause({
         <span className="chip">{cause.source}</span> <mark>{line}</mark>
       </p>
       <ul>
-        {selectMessages('window', remedies).map((sentence) => (
+        {uiRemedies.map((sentence) => (
           <li key={sentence}>
             <Prose text={sentence} renderName={renderName} />
           </li>

@@ -10,9 +10,9 @@ export interface ConsolePage {
   /** Its heading, and its entry in the sidebar. */
   readonly title: LocalizedText;
   readonly help: HelpTopic;
-  /** Words for its subject that the handbook's search treats as the same, in both languages and in lower case. */
+  /** Search terms for the page's topic that the handbook's search treats as equivalent; in both languages and in lower case. */
   readonly synonyms?: readonly string[];
-  /** The cluster's status is polled while it is shown. */
+  /** The cluster's status is polled while the page is shown. */
   readonly showsStatus?: true;
 }
 
@@ -29,7 +29,7 @@ const pages = {
 /** A page's name is its step in the route. */
 export type ConsolePageName = keyof typeof pages;
 
-/** The pages beside the overview, in the order of the sidebar. An operation declares its own in its folder's `page.ts`. */
+/** The pages beside the overview, in the order of the sidebar. An operation declares its page in its folder's `page.ts`. */
 export const consolePages: Readonly<Record<ConsolePageName, ConsolePage>> = pages;
 
 export const isConsolePage = (name: string): name is ConsolePageName => Object.hasOwn(pages, name);

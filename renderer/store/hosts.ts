@@ -14,7 +14,7 @@ export type HostState =
 /** Keyed by the host's name in the spec; a host that was never tried has no entry. */
 export type Hosts = ReadonlyMap<string, HostState>;
 
-/** Applies survey events to the host states. */
+/** Applies the events of a survey (a read-only probe of the hosts) to the host states. */
 export const applySurveyEvents = (hosts: Hosts, items: readonly SurveyEvent[]): Hosts =>
   new Map([...hosts, ...items.map(toEntry)]);
 
@@ -46,7 +46,7 @@ export function restoreSurveyedHosts(nodes: readonly NodeDraft[], surveyed: read
 export const settledHosts = (hosts: Hosts): Hosts =>
   new Map([...hosts].filter(([, { state }]) => state === 'probed' || state === 'failed'));
 
-/** The hosts without the test results of the customer's registry, after that has changed. */
+/** Drops each host's test result for the external image registry; used after the registry's settings have changed. */
 export const withoutRegistryResults = (hosts: Hosts): Hosts =>
   new Map(
     [...hosts].map(([name, host]): [string, HostState] => {

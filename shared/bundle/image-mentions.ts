@@ -3,7 +3,7 @@ import { isMapping, type KubernetesObject } from '../model/text/kubernetes-yaml.
 import { containersOf, withoutDigest } from './pods.ts';
 import { parseImageReference, formatImageReference } from './reference.ts';
 
-/** A text in a manifest that names an image, which an operator may start. */
+/** A text in a manifest that names an image, which a Kubernetes operator may run later. */
 export interface ImageMention {
   /** The full name with its tag, or the original text if it has no tag. */
   readonly image: string;
@@ -25,8 +25,8 @@ const knownRegistries =
 /** Longer words, such as certificates, are not image names. */
 const maxNameLength = 400;
 
-/** Parses a word as a possible image name. @param isExpected whether the word is in an image field */
-function parseCandidate(word: string, isExpected: boolean): Candidate[] {
+/** Parses a word as a possible image name. @param isInImageField whether the word is in an image field */
+function parseCandidate(word: string, isInImageField: boolean): Candidate[] {
   if (word.length > maxNameLength || !/[:/]/.test(word)) return [];
   const [name = '', digest] = word.split('@sha256:');
   const reference = parseImageReference(name);
@@ -34,8 +34,8 @@ function parseCandidate(word: string, isExpected: boolean): Candidate[] {
   const hasHost = name.startsWith(`${reference.host}/`);
   const hasTag = name.endsWith(`:${reference.tag}`);
   const pinned = digest === undefined ? {} : { withDigest: word };
-  if (!hasTag) return isExpected || digest !== undefined ? [{ image: word, isLikely: false, ...pinned }] : [];
-  const isLikely = isExpected || digest !== undefined || (hasHost && knownRegistries.test(reference.host));
+  if (!hasTag) return isInImageField || digest !== undefined ? [{ image: word, isLikely: false, ...pinned }] : [];
+  const isLikely = isInImageField || digest !== undefined || (hasHost && knownRegistries.test(reference.host));
   // `team/tool:v1.2`, but neither `example.com/role:admin` nor `zone/a:8080`
   const isPossible = name.includes('/') && /^(latest$|v\d|\d+\.\d)/.test(reference.tag);
   // labels and taints have such keys
@@ -45,7 +45,7 @@ function parseCandidate(word: string, isExpected: boolean): Candidate[] {
 
 /** Finds images in an argument, a variable or a whole configuration file. A word such as `--image` marks the next one. */
 function findInText(text: string, key: string): Candidate[] {
-  const isExpected = isImageKey(key);
+  const isInImageField = isImageKey(key);
   // `image: busybox`
   if (/^image$/i.test(key) && /^[a-z][a-z0-9._-]*$/.test(text)) return [{ image: text, isLikely: false }];
   if (!/[:/]/.test(text)) return [];
@@ -54,7 +54,7 @@ function findInText(text: string, key: string): Candidate[] {
     const words = line.split(/[\s"'`=,;[\]{}\\]+/).filter((word) => word !== '' && word !== ':');
     return words.flatMap((word, i) => {
       const previous = (words[i - 1] ?? '').replace(/:$/, '');
-      return parseCandidate(word, isExpected || (!/[:/]/.test(previous) && isImageKey(previous)));
+      return parseCandidate(word, isInImageField || (!/[:/]/.test(previous) && isImageKey(previous)));
     });
   });
 }
@@ -86,7 +86,7 @@ function findInValue(value: unknown, key: string): Candidate[] {
   const others = Object.entries(value).flatMap(([field, inner]) => {
     if (field === 'description' || field === 'kubectl.kubernetes.io/last-applied-configuration') return [];
     if (field === 'value' && typeof name === 'string') return findInValue(inner, name);
-    // the default in a schema, and the entries of `images`
+    // a schema's `default` and the entries of `images` are searched under their parent's key
     const inherits = field === 'default' || (/images$/i.test(key) && isImageKey(key) && typeof inner === 'string');
     return findInValue(inner, inherits ? key : field);
   });

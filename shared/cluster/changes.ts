@@ -17,7 +17,7 @@ import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
 import { type UnreachableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
 
-/** What a plan may change. It leaves everything else untouched. */
+/** What a plan may change. The plan leaves everything else untouched. */
 export type Scope =
   | {
       /** Create a cluster, or continue creating one. */
@@ -43,6 +43,7 @@ export type Scope =
 /** The desired spec and the current state of the cluster. */
 export interface Situation {
   readonly spec: ClusterSpec;
+  /** What the workspace has stored about the cluster: the last applied spec, and the nodes' identities. */
   readonly record: ClusterRecord | undefined;
   readonly state: ClusterState;
   readonly observed: Observed;
@@ -75,10 +76,10 @@ export function changesBetween(situation: Situation): Changes {
       return { scope: createScope(false), refused: [] };
     case 'begun':
       if (!state.founded) return { scope: createScope(false), refused: [] };
-      return record === undefined ? withoutRecord : continueDeployment(situation, record);
+      return record === undefined ? refusedForMissingRecord : continueDeployment(situation, record);
     case 'standing':
     case 'degraded':
-      return record === undefined ? withoutRecord : reconcileExisting(situation, record);
+      return record === undefined ? refusedForMissingRecord : reconcileExisting(situation, record);
     case 'locked-out':
       return { scope: createScope(true), refused: [problem('cluster.locked-out', { said: state.said })] };
     case 'silent':
@@ -95,7 +96,7 @@ export function changesBetween(situation: Situation): Changes {
 }
 
 /** A cluster that may have data, but whose original settings the workspace does not know: there is nothing to compare with. */
-const withoutRecord: Changes = { scope: createScope(true), refused: [problem('cluster.no-record', {})] };
+const refusedForMissingRecord: Changes = { scope: createScope(true), refused: [problem('cluster.no-record', {})] };
 
 /** An unfinished cluster may already have data, so its deployment continues with the original settings. */
 function continueDeployment({ spec, observed }: Situation, record: ClusterRecord): Changes {
@@ -127,18 +128,18 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
     .filter(({ node }) => node === undefined || !joining.includes(node));
   const changed = new Set([...differences, ...partlyApplied].map(findChangePolicy));
   const settings = mutableSettings.filter((setting) => changed.has(setting));
-  const onNodes = settings.filter(needsNodes);
+  const nodeSettings = settings.filter(needsNodes);
   const singleMaster = isUnresponsive(state) ? findBrokenSingleMaster(observed, record) : undefined;
   const unreachable = singleMaster ? [singleMaster] : unavailableNodes(state);
   const unreachableWithReasons = unreachable.map(({ host, how: reason }) => `${host} ${reason}`);
-  const isCausedByUnfinishedRun = onNodes.length > 0 && mayBeCausedByUnfinishedRun(unreachable, record);
+  const isCausedByUnfinishedRun = nodeSettings.length > 0 && mayBeCausedByUnfinishedRun(unreachable, record);
   const brokenMasters = isCausedByUnfinishedRun
     ? unreachable.filter(({ host }) => isApiServerDown(observed, record, host)).map(({ host }) => host)
     : [];
   const started = observed.hosts.filter(({ host, etcd }) => joining.includes(host) && etcd !== undefined).map(({ host }) => host);
   // a member that already votes no longer puts quorum at risk, wherever its join was interrupted
   const voting = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
-  const masters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
+  const joiningMasters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
   return {
     scope: {
       kind: 'reconcile',
@@ -154,14 +155,14 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       ...wipedHosts(state).map((host) => problem('cluster.emptied', {}, { host })),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
-      ...(masters.length > 0 && unreachable.length > 0
+      ...(joiningMasters.length > 0 && unreachable.length > 0
         ? // masters cannot join while nodes are unavailable
-          [problem('cluster.master-waits', { nodes: masters, away: unreachableWithReasons })]
+          [problem('cluster.master-waits', { nodes: joiningMasters, away: unreachableWithReasons })]
         : []),
       ...refuseUncleanedHosts(observed, record),
       ...differences.flatMap((difference) => refuseIfImmutable(difference, findChangePolicy(difference))),
-      ...(onNodes.length > 0 && unreachable.length > 0 && !isCausedByUnfinishedRun
-        ? [problem('cluster.degraded', { settings: onNodes, away: unreachableWithReasons })]
+      ...(nodeSettings.length > 0 && unreachable.length > 0 && !isCausedByUnfinishedRun
+        ? [problem('cluster.degraded', { settings: nodeSettings, away: unreachableWithReasons })]
         : []),
       ...refuseEtcdVersionChange(observed, etcdVersion),
       ...(changed.has('etcd.quota') ? refuseSmallQuota(spec, observed) : []),
@@ -190,7 +191,10 @@ function findBrokenSingleMaster({ hosts }: Observed, { nodes, attempted = [] }: 
     : undefined;
 }
 
-/** Only existing nodes are compared. Writing a node's present host name into the spec is no change. */
+/**
+ * The differences between the last applied spec and the desired one. Only existing nodes are compared. Writing a node's present
+ * host name into the spec is no change.
+ */
 export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Difference[] =>
   diffSpecs(
     record.spec,

@@ -17,13 +17,13 @@ export interface SiteNode extends NamedNode {
   readonly identity: NodeIdentity | undefined;
 }
 
-/** A current or former host that only serves the endpoint. It is not a node, and has no role. */
+/** A current or former dedicated load balancer host for the control plane endpoint. It is not a node, and has no role. */
 export interface EndpointHost extends SiteNode {
   /** The output of the probe that the endpoint declares; undefined if the probe failed. */
   readonly probeOutput: string | undefined;
 }
 
-/** What is known of a site before there is a bundle for it, and before the masters are chosen. */
+/** The spec with the facts gathered from its hosts (a "survey"), before there is a bundle and before the masters are chosen. */
 export interface SurveyedSite {
   readonly spec: ClusterSpec;
   /** The cluster's uid: the workspace's, which is in the marker file on every node. */
@@ -39,11 +39,11 @@ export interface SurveyedSite {
   readonly gone?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;
-  /** The names of its nodes, including those that have started to join; also absent until a deployment has finished. */
+  /** The names of the cluster's nodes, including those that have started to join; also absent until a deployment has finished. */
   readonly members?: ReadonlySet<string>;
 }
 
-/** Everything that checks and planner use for their decisions. */
+/** The input of the preflight checks and the planner: the spec, the hosts' facts and the bundle. */
 export interface Site extends SurveyedSite {
   readonly bundle: BundleManifest;
   /** The nodes that are only workers. */
@@ -54,7 +54,7 @@ export interface Site extends SurveyedSite {
   readonly first: SiteNode;
   /** The master that the cluster was bootstrapped on, even while it is unreachable: it may be the others' time source. */
   readonly bootstrapMaster: Pick<NamedNode, 'name' | 'nodeAddress'>;
-  /** The purpose of the plan. */
+  /** What the plan may change: it creates a cluster, or reconciles an existing one. */
   readonly scope: Scope;
   /** The operator's timeout multiplier; the plan applies it to kubeadm's timeouts. */
   readonly timeoutFactor?: number | undefined;
@@ -86,10 +86,10 @@ const newClusterScope: Scope = { kind: 'create', initStarted: false, healthyMast
 const recordedIdentity = (record: ClusterRecord | undefined, name: string): NodeIdentity | undefined =>
   mayHaveData(record) ? identityOf(record, name) : undefined;
 
-/** The recorded name, else the one in the spec, else the host's own. */
-const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, found: string): NamedNode => {
+/** Resolves a node with its host name: the recorded one, else the one in the spec, else the host's current one. */
+const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, current: string): NamedNode => {
   const resolved = resolveNode(spec, node);
-  return identity === undefined ? withHostname(resolved, found) : { ...resolved, hostname: identity.hostname };
+  return identity === undefined ? withHostname(resolved, current) : { ...resolved, hostname: identity.hostname };
 };
 
 export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
@@ -130,7 +130,7 @@ export function assembleSurveyedSite(
   };
 }
 
-/** The same with the bundle for the cluster. Nodes without facts must be in the record. */
+/** Combines the spec with the facts of its hosts and the bundle. Nodes without facts must be in the record. */
 export function assembleSite(
   spec: ClusterSpec,
   cluster: string,
@@ -142,7 +142,7 @@ export function assembleSite(
   const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
   const surveyed = { ...assembleSurveyedSite(reached, cluster, facts, record), spec };
   const first = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
-  if (!first) throw new Error('a spec without a master is refused when it is parsed');
+  if (!first) throw new Error('cannot assemble the site: no master has facts');
   const unreachable = spec.nodes
     .filter(isUnreachable)
     .map((node) => resolveNamedNode(spec, node, recordedIdentity(record, node.name), node.name));

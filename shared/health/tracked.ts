@@ -29,7 +29,7 @@ export interface TrackedFile {
   readonly kind: 'config' | 'credential' | 'program' | 'cni';
   /** The unit or static pod that reads it; absent if only tools do. */
   readonly consumer?: string | undefined;
-  /** Whether every release has written it. Other files count as missing only if the baseline lists them. */
+  /** Whether every release has written it. Other files count as missing only if the node's drift baseline lists them. */
   readonly required: boolean;
   /** Losing it affects neither running services nor the next boot. */
   readonly isMinor?: true;
@@ -62,7 +62,7 @@ const filesOfKind =
 const [config, credential] = [filesOfKind('config'), filesOfKind('credential')];
 const binaries = (consumer: string | undefined, ...names: readonly string[]): TrackedFile[] =>
   filesOfKind('program')(consumer, ...names.map((name) => `${layout.bin}/${name}`));
-const authority = (consumer: string, path: string): TrackedFile[] => [
+const caCertificate = (consumer: string, path: string): TrackedFile[] => [
   { path, kind: 'credential', consumer, required: true, certificate: 'pem' },
 ];
 const optional = (files: readonly TrackedFile[]): TrackedFile[] => files.map((file) => ({ ...file, required: false }));
@@ -78,8 +78,8 @@ export function listTrackedResources(
   pendingSpecs: readonly ClusterSpec[] = [],
 ): TrackedResources {
   const { left: skippedSteps } = record;
-  const hasSkips = skippedSteps?.some((step) => step.endsWith(`/${node.name}`)) === true;
-  const all = [...listRecordedSpecs(record), ...pendingSpecs].map((spec) => trackedForSpec(spec, node, hasSkips));
+  const hasSkippedSteps = skippedSteps?.some((step) => step.endsWith(`/${node.name}`)) === true;
+  const all = [...listRecordedSpecs(record), ...pendingSpecs].map((spec) => trackedForSpec(spec, node, hasSkippedSteps));
   const files = new Map(all.flatMap((one) => one.files).map((file) => [file.path, file]));
   const isRequired = (path: string): boolean => all.every((one) => one.files.some((file) => file.path === path && file.required));
   return {
@@ -89,11 +89,11 @@ export function listTrackedResources(
   };
 }
 
-function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): TrackedResources {
+function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkippedSteps: boolean): TrackedResources {
   const runtime = resolveRuntime(spec.runtime).unit;
   const endpointPods = (resolveEndpoint(spec.endpoint).pods ?? []).filter(({ on }) => (on === 'masters') === node.master);
   const endpointFiles = endpointPods.flatMap(({ name, files }) => config(name, ...files, manifestPath(layout, name)));
-  const unlessSkipped = (files: TrackedFile[]): TrackedFile[] => (hasSkips ? optional(files) : files);
+  const unlessSkipped = (files: TrackedFile[]): TrackedFile[] => (hasSkippedSteps ? optional(files) : files);
   const isStacked = spec.etcd.topology === 'stacked';
   const files = [
     ...nodeFiles(spec, node),
@@ -123,10 +123,10 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
     ...config(runtime.unit, layout.containerdConfig, unitPath(runtime.unit)),
     ...config(kubelet, unitPath(kubelet), `${unitPath(kubelet)}.d/10-kubeadm.conf`, layout.kubeletConfig, layout.kubeletFlags),
     ...credential(kubelet, layout.kubeletConf),
-    ...authority(kubelet, `${pki}/ca.crt`),
+    ...caCertificate(kubelet, `${pki}/ca.crt`),
     ...config(undefined, modulesFile.path, sysctlFile({}).path),
     ...optional(config(kubelet, `${layout.config}/resolv.conf`)),
-    // its unit stops with the host's firewall
+    // optional, because Barque's firewall unit stops with the host's firewall
     ...(facts.firewalls.length === 0 || spec.firewall === 'leave'
       ? []
       : optional(config(firewallUnit, firewallPaths.rules, firewallPaths.script, unitPath(firewallUnit)))),
@@ -153,21 +153,21 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
       ? [
           ...binaries(layout.etcdUnit, etcdBinaryName),
           ...config(layout.etcdUnit, etcdSettingsPath(spec, layout), unitPath(layout.etcdUnit)),
-          ...authority(layout.etcdUnit, etcdFiles(spec).ca),
+          ...caCertificate(layout.etcdUnit, etcdFiles(spec).ca),
         ]
-      : [...config('etcd', etcdSettingsPath(spec, layout)), ...authority('etcd', `${pki}/etcd/ca.crt`)];
+      : [...config('etcd', etcdSettingsPath(spec, layout)), ...caCertificate('etcd', `${pki}/etcd/ca.crt`)];
   return [
     ...etcd,
     ...binaries(undefined, 'etcdctl'),
     ...optional(binaries(undefined, 'etcdutl')),
     ...controlPlanePods.flatMap((pod) => config(pod, manifestPath(layout, pod))),
-    ...authority('kube-apiserver', `${pki}/front-proxy-ca.crt`),
+    ...caCertificate('kube-apiserver', `${pki}/front-proxy-ca.crt`),
     ...credential('kube-apiserver', `${pki}/sa.key`, `${pki}/sa.pub`),
     ...credential('kube-controller-manager', `${pki}/ca.key`, ...(spec.certificates.parent ? [layout.kubernetesAnchor] : [])),
     ...hardened.flatMap((one) => {
       if (one.kind !== 'file') return [];
       const files = (containsSecret(one.content) ? credential : config)('kube-apiserver', one.path);
-      // releases differ in the versions for which they write it
+      // Barque releases differ in the Kubernetes versions for which they write this file
       return one.path.endsWith('/authentication.yaml') ? optional(files) : files;
     }),
     ...nonCritical([...binaries(undefined, 'helm'), ...config(undefined, ...startupProbePatches(spec).map(({ path }) => path))]),

@@ -21,5 +21,8 @@ export const missedConnection = z.strictObject({
 });
 export type MissedConnection = z.infer<typeof missedConnection>;
 
-/** The result of a host's connectivity check. `as`: the inputs of the check (the host's address and expected inbound flows). */
+/**
+ * The result of a host's connectivity check, with stored keys. `as`: the inputs of the check (the host's address and expected
+ * inbound flows). `missed`: the tests that failed or were skipped.
+ */
 export const connectivityResult = z.strictObject({ as: text, missed: z.array(missedConnection) });

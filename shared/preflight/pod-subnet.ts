@@ -7,7 +7,10 @@ import { blocker, type Check, refusal, warning } from './check.ts';
 const covers = (outer: string, inner: string): boolean =>
   contains(outer, networkCidr(inner).replace(/\/\d+$/, '')) && contains(outer, broadcastAddress(inner));
 
-/** The operator's own manifest is applied as it is, so it must name the spec's pod subnet itself. */
+/**
+ * Checks that a custom CNI manifest has the spec's pod subnet, because the manifest is applied unchanged. The operator can
+ * override a `blocker`, but not a `refusal`.
+ */
 export const podSubnet: Check = {
   id: 'pod-subnet',
   name: { en: 'Pod subnet in the manifest', zh: '清单中的 Pod 网段' },

@@ -7,7 +7,7 @@ import { isJoined, kubeletConf } from './joined.ts';
 
 /**
  * Every binary that kubeadm's preflight needs is on the host or in the requested OS packages. (The check `bundle` makes sure
- * that the bundle has those.) Facts without any program come from an older probe, which did not look for them.
+ * that the bundle has those packages.) Facts that list no binary come from an older probe, which did not look for binaries.
  */
 export const programs: HostCheck = {
   id: 'programs',

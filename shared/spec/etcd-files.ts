@@ -10,6 +10,7 @@ const certificateLayout = (directory: string, crt: string, key: string): Omit<Et
   return { directory, ca: `${directory}/ca${crt}`, server: pair('server'), peer: pair('peer'), client: pair('client') };
 };
 
+/** The file locations for each value of the spec's `etcd.files`. */
 const layouts: Record<ClusterSpec['etcd']['files'], EtcdFiles> = {
   standard: { ...certificateLayout(layout.etcdPki, '.crt', '.key'), environment: '/etc/etcd/etcd.env' },
   classic: { ...certificateLayout(`${layout.kubernetesPki}/etcd`, '.pem', '-key.pem'), environment: '/etc/etcd.env' },

@@ -12,7 +12,7 @@ const maxReportedArtifacts = 5;
 
 export type ParsedSpec = { readonly spec: ClusterSpec } | { readonly problems: readonly [Problem, ...Problem[]] };
 
-/** A stored spec may be from an earlier release, so `validateAddedRules` do not apply to it. */
+/** A stored spec may be from an earlier release, so validation rules that were added later do not apply to it. */
 export type SpecOrigin = 'new' | 'stored';
 
 /**
@@ -56,7 +56,7 @@ function parseAsWritten(text: string, origin: SpecOrigin): ParsedSpec {
   const check = origin === 'new' ? validateSpec : validateBaseRules;
   const [first, ...more] = parsed.success ? check(parsed.data) : explainIssues(parsed.error.issues, document);
   if (first) return { problems: [first, ...more] };
-  if (!parsed.success) throw new Error('a refused spec has an issue');
+  if (!parsed.success) throw new Error('the schema rejected the spec without reporting an issue');
   return { spec: parsed.data };
 }
 

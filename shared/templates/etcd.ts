@@ -22,8 +22,9 @@ export interface EtcdCluster {
 /**
  * The settings of one member, for this version of etcd (such as 3.6.5). Heartbeat and election timeout keep etcd's defaults of
  * 100 ms and 1000 ms: an election takes 1 to 2 s, and with shorter times a slow disk would cause elections.
- * @param joins whether the member joins existing ones, which are then listed when the file is sent. Otherwise it bootstraps etcd
- * with the other masters. Both are only read at the first start, so existing members need no change when others join or leave.
+ * @param joins whether the member joins an existing cluster; ETCD_INITIAL_CLUSTER is then filled in with the current members when
+ * the file is uploaded. Otherwise the member bootstraps etcd with the other masters. etcd reads ETCD_INITIAL_CLUSTER* only at its
+ * first start, so existing members need no change when others join or leave.
  */
 export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: string, joins = false): Content {
   const { ca, server, peer } = etcdFiles(etcd.spec);
@@ -75,12 +76,12 @@ function kubeadmDefaults(version: string): Record<string, string> {
 /**
  * etcd's systemd unit. A member may wait for quorum for a long time: at the first start of a cluster, or after a reboot until
  * the others are back. With Type=notify, which etcd supports, systemd would be starting it all that time, and the host would
- * never finish booting. So the unit is active once its process runs, and a separate health check shows whether the member works. The OOM
- * score is that of the kubelet's etcd pods (-997), if the system allows it.
+ * never finish booting. So the unit is active once its process runs, and a separate health check shows whether the member works.
+ * The OOM score is that of the kubelet's etcd pods (-997), if the system allows it.
  *
  * A member without its data (a new disk, or one that is not mounted) does not start. Under its old id it would have forgotten its
  * votes, and if the others start later it could bootstrap an empty cluster with them. It may only start without data while the
- * cluster is being bootstrapped.
+ * cluster is being bootstrapped or the member is joining, which the marker file `layout.etcdFounding` indicates.
  */
 export const etcdUnit = ({ spec }: Pick<EtcdCluster, 'spec'>, { storage }: Pick<NamedNode, 'storage'>): string => `[Unit]
 Description=etcd for Kubernetes (Barque)

@@ -16,7 +16,7 @@ export function parseVerifyDelay(value: string | undefined): number | undefined 
   return Number(value);
 }
 
-/** Waits without a lease or a connection, then verifies. */
+/** Waits without holding the cluster's lease (its lock) or an SSH connection, then runs the health checks. */
 export async function verifyLater(
   minutes: number,
   console: Pick<Console, 'note' | 'language'>,

@@ -8,13 +8,14 @@ import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { prepareConnections } from './operator.ts';
 
+/** The engine's API handlers for hosts: gathering facts (a "survey"), answering login prompts, and removing SSH host keys. */
 export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof hosts> => ({
   // connects to the hosts and gathers their facts
   'hosts.survey': ({ dir, spec, hosts: hostNames }, signal) =>
-    progressStream<SurveyEvent>(async (put, abort) => {
+    progressStream<SurveyEvent>(async (emit, abort) => {
       const workspace = await engine.clusters.get(dir);
-      const access = { workspace, ...(await prepareConnections(engine, workspace, put, abort)) };
-      await surveyHosts(access, { spec, hosts: hostNames }, (event) => put(toContractEvent(event)), abort);
+      const access = { workspace, ...(await prepareConnections(engine, workspace, emit, abort)) };
+      await surveyHosts(access, { spec, hosts: hostNames }, (event) => emit(toContractEvent(event)), abort);
     }, signal),
   // the facts saved by the latest survey
   'hosts.seen': async ({ dir }) => readSeenHosts((await engine.clusters.get(dir)).dir),

@@ -3,7 +3,8 @@ import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Fleet } from './fleet.ts';
 
 /**
- * Runs read-only work on a fleet. Hosts that make it fail are treated as unreachable, and the work is retried without them.
+ * Runs read-only work on a fleet (the connected hosts). Hosts on which the work fails are treated as unreachable, and the work
+ * is retried without them.
  * @param optionalHosts the hosts that may be left out
  * @returns the result, and the remaining fleet
  * @throws any other error of the work

@@ -6,7 +6,7 @@ import type { ResourceDiff, ResourceContext } from '../resources/context.ts';
 import { kindOf } from '../resources/kind-of.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 
-/** The differences between a resource and its host: one line each, and the changed lines of a document. */
+/** The differences between a resource and its host: one line each, and the diff of a file's content. */
 async function describeDifferences(resourceDiff: ResourceDiff, context: ResourceContext): Promise<string[]> {
   const details = resourceDiff.detail.map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`);
   const diff = await kindOf(resourceDiff.resource).diff?.(resourceDiff.resource, context);

@@ -1,11 +1,12 @@
 import type { HostnameResource } from '../../../shared/plan/resources/hostname.ts';
-import { hostname as setHostname, put } from '../node/verbs.ts';
+import { hostname as setHostname, put as writeFile } from '../node/verbs.ts';
 import { classifyOwnership } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';
 
 const hostnameFile = '/etc/hostname';
 const kernelHostname = 'kernel.hostname';
 
+/** Reconciles the host name in the kernel and in /etc/hostname. A `QuickKind` shares its round trips with other resources. */
 export const hostname: QuickKind<HostnameResource> = {
   probes: () => ({ sysctls: [kernelHostname], files: [hostnameFile] }),
   differences: (resource, { observed }) => [
@@ -14,6 +15,6 @@ export const hostname: QuickKind<HostnameResource> = {
   ],
   changes: (resource) => [
     setHostname(resource.hostname),
-    put(hostnameFile, 0o644, Buffer.from(`${resource.hostname}\n`), classifyOwnership(hostnameFile)),
+    writeFile(hostnameFile, 0o644, Buffer.from(`${resource.hostname}\n`), classifyOwnership(hostnameFile)),
   ],
 };

@@ -4,7 +4,7 @@ import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file
 import { readVault, type StoredVault } from './vault-file.ts';
 
 /**
- * Copies another workspace's vault, with its passphrase, to a workspace that has none yet. An existing copy, left by an
+ * Copies another workspace's vault, with its passphrase, to a workspace that has no vault yet. An existing copy, left by an
  * interrupted recovery, is not replaced.
  * @throws {ProblemError} `workspace.exists` if another vault is there; those of `readVault`
  */

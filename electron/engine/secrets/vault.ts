@@ -31,17 +31,17 @@ export interface KeyProtector {
 }
 
 /**
- * A vault that can be encrypted with a passphrase, locked and unlocked. Its secrets can be read in the states plain and unlocked.
+ * A vault that can be encrypted with a passphrase, locked and unlocked. Its secrets can be read unless it is locked.
  */
 export interface ProtectedVault extends Vault {
   state(): Promise<VaultState>;
-  /** Unlocks it for this process; a plain vault needs no unlocking. @throws {ProblemError} `vault.wrong-passphrase` */
+  /** Unlocks the vault for this process; a plain vault needs no unlocking. @throws {ProblemError} `vault.wrong-passphrase` */
   unlock(passphrase: string): Promise<void>;
-  /** Unlocks it without a passphrase. False if it does not know this protector, or the protector has lost the key. */
+  /** Unlocks the vault without a passphrase. False if the protector is not trusted, or has lost the key. */
   unlockWith(protector: KeyProtector): Promise<boolean>;
   /** Drops the key from memory; deferred until all holds are released. */
   lock(): void;
-  /** Prevents it from being locked until the returned function is called: for the duration of a run. */
+  /** Prevents the vault from being locked until the returned function is called: for the duration of a run. */
   hold(): () => void;
   /**
    * Encrypts a plain vault, or changes the passphrase of an encrypted one, whose current passphrase is `from`. This creates a new

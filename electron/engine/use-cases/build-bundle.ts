@@ -16,9 +16,9 @@ export { buildBundle } from '../bundle/build/build.ts';
 
 /** The UI's build request, plus the options that only the CLI has. `alone` leaves Kubernetes itself out of the bundle. */
 export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildOptions, 'addOns' | 'alone'> {
-  /** Logins by host, or the file that has them. */
+  /** Credentials by download server, or the file that has them. */
   readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;
-  /** The hosts of the site's inventory, whose properties are checked against the components. */
+  /** The target hosts from an inventory file, which are checked against the components' requirements. */
   readonly hosts?: readonly KnownHost[] | undefined;
   readonly cache?: string | undefined;
   readonly parallel?: number | undefined;

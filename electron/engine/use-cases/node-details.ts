@@ -21,7 +21,7 @@ import type { HostLayout } from '../../../shared/model/host-layout.ts';
 const timeoutSeconds = 15;
 const maxLineLength = 2000;
 
-/** Runs read-only commands on one host, and connects to no other. Their output is masked. */
+/** Runs read-only commands on one host, and connects to no other. Secrets in the output are masked. */
 function runOnHost(
   access: ClusterAccess,
   host: string,

@@ -25,10 +25,11 @@ export async function withPractice<T>(
       await workspace.vault.set(credentials.secret, credentials.password);
       await workspace.saveDraft({ ...specToDraft(spec), bundle });
       const operator = {
+        // the secrets that the operator has supplied: none, because the password is in the vault
         given: new Map<string, string>(),
         askSecret: undefined,
         local: undefined,
-        // this process generated their host keys
+        // accepts the simulated hosts' SSH keys, which this process generated
         onFirstContact: (_: string, fingerprint: string) => hosts.all.some((host) => host.fingerprint === fingerprint),
         ask: () => Promise.resolve([]),
       };

@@ -14,7 +14,7 @@ import { inventoryToForm, type RequestForm } from './request-form.ts';
 /** In bytes; the inventory of thousands of hosts is smaller. */
 const maxFileSize = 8_000_000;
 
-/** Fills in the form from the inventory that a survey wrote at the site. */
+/** Fills in the bundle build form from an inventory file: the result of probing the target hosts (a "survey"). */
 export function FromInventory({
   form,
   change,

@@ -8,8 +8,8 @@ import { useCluster, useEdit } from '../../store/use-cluster.tsx';
 import { type IdenticalFindings, mergeFindingProblems } from './group-findings.ts';
 
 /**
- * Prompts for the name and reason of whoever accepts a finding. The acceptance covers all hosts of the finding, and only the
- * current bundle.
+ * Prompts for the name and reason of whoever accepts a preflight finding. The acceptance covers all hosts of the finding, and
+ * only the current bundle (`manifest` is the bundle's digest).
  */
 export function AcceptDialog({ group, close }: { readonly group: IdenticalFindings; readonly close: () => void }) {
   const messages = useMessages(wizardMessages);

@@ -49,8 +49,8 @@ import { hostStates } from './host-states.ts';
 const maxHostsForStackedLayout = 12;
 
 /**
- * A run: its progress, the matrix, running steps and what they wait for, problems and how to continue. A run that is not the
- * latest is shown as it was recorded, without actions.
+ * The page of a run (one execution of a plan): its progress, the host-by-phase matrix, running steps and what they wait for,
+ * problems and how to continue. A run that is not the latest is shown as it was recorded, without actions.
  */
 export function Run({ dir, run }: { readonly dir: string; readonly run: string }) {
   const messages = useMessages(runPageMessages);
@@ -62,7 +62,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const { store: runStore, paused, activity, stream } = useRun(dir, run);
   const status = useStore(runStore, (state) => state.status);
   const problems = useStore(runStore, (state) => state.problems);
-  const total = useStore(runStore, (state) => state.steps.length);
+  const stepCount = useStore(runStore, (state) => state.steps.length);
   const startedAt = useStore(runStore, (state) => state.startedAt);
   const firstStep = useStore(runStore, ({ steps: [first] }) => first?.title);
   const latest = useCluster((state) => state.summary.run);
@@ -71,7 +71,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   );
   const runInfo = isLatest ? latest : history.state === 'answered' ? history.answer.find(({ id }) => id === run) : undefined;
   const operation = runInfo?.operation ?? inferOperation(firstStep);
-  const hosts = useStore(runStore, (state) => state.hosts.length);
+  const hostCount = useStore(runStore, (state) => state.hosts.length);
   const skipped = useStore(runStore, (state) => state.counts.skipped);
   const availability = useStore(runStore, (state) => state.availability);
   const { Result, measurements, SuccessActions, FailureActions, restart } = runExtensions[operation] ?? {};
@@ -118,9 +118,9 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     setResumeOptions(input);
     // the run must continue even if the operator opens another screen meanwhile
     const neverAborted = new AbortController().signal;
-    const limits = timeoutFactor > 1 && { timeoutFactor };
-    if (restart) await restart(engine, { dir, ...limits }, neverAborted);
-    else await engine['runs.resume']({ dir, ...limits, ...input }, neverAborted);
+    const timeoutOptions = timeoutFactor > 1 && { timeoutFactor };
+    if (restart) await restart(engine, { dir, ...timeoutOptions }, neverAborted);
+    else await engine['runs.resume']({ dir, ...timeoutOptions, ...input }, neverAborted);
     await store.getState().refresh();
   });
   const interrupted = isOver && unfinished;
@@ -149,7 +149,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const selected = userSelection === undefined ? findFailedCell(runStore) : (userSelection ?? undefined);
 
   const confirmRoute = { page: 'cluster', dir, step: 'confirm' } as const;
-  const cards = problems.length > 0 && !isEngineLost && (
+  const problemCards = problems.length > 0 && !isEngineLost && (
     <RunProblems
       store={runStore}
       problems={problems}
@@ -173,7 +173,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     ) : (
       isActive && <RunningNow store={runStore} now={now} select={setUserSelection} />
     );
-  const hasFewHosts = hosts <= maxHostsForStackedLayout;
+  const hasFewHosts = hostCount <= maxHostsForStackedLayout;
 
   return (
     <Screen
@@ -202,15 +202,17 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
           </Button>
         </div>
       )}
-      {total === 0 && isActive && <Loading label={activity === undefined ? title : `${activityLabels[activity]}…`} />}
-      {total > 0 && <RunSummary store={runStore} title={title} now={now} isOver={!isActive} isTicking={isActive && !paused} />}
+      {stepCount === 0 && isActive && <Loading label={activity === undefined ? title : `${activityLabels[activity]}…`} />}
+      {stepCount > 0 && (
+        <RunSummary store={runStore} title={title} now={now} isOver={!isActive} isTicking={isActive && !paused} />
+      )}
       {status === 'success' && isOver && runInfo && (
         <>
           {Result && <Result run={runInfo} />}
           {isLatest && <ResultNote run={{ ...runInfo, operation }} />}
         </>
       )}
-      {cards}
+      {problemCards}
       {measurementLines.length > 0 && (
         <ul>
           {measurementLines.map((line) => (
@@ -218,7 +220,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
           ))}
         </ul>
       )}
-      {total > 0 && (
+      {stepCount > 0 && (
         <div className={['run-view', hasFewHosts ? 'few' : '', !isActive && status !== 'success' ? 'cut-off' : ''].join(' ')}>
           <div className="left">
             <div className="matrix-tools">
@@ -281,7 +283,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     if (status === 'success' && stage === 'running') return undefined;
     if (status === 'success') return SuccessActions ? <SuccessActions /> : <NextStep run={{ ...runInfo, operation }} />;
     if (FailureActions) return <FailureActions />;
-    // the problem's card has the button already
+    // a problem's card already has the resume button
     if (!canResume || problems.length > 0) return undefined;
     if (hasChangedSettings)
       return (

@@ -19,12 +19,12 @@ import { nodesMessages } from '../../locales/nodes.ts';
 import { surveyPageMessages } from '../../locales/survey.ts';
 import type { Hosts, HostState } from '../../store/hosts.ts';
 
-/** The maximum number of mount points that are shown; the documents have all of them. */
+/** The maximum number of mount points that are shown; the exported reports list all of them. */
 const maxDisks = 3;
 /** The maximum clock skew that is shown as correct. */
 const maxSkewMs = 500;
 
-/** Every host of the survey with its facts. */
+/** A table of the facts that the survey (a read-only probe) gathered from each host. `uid` is this cluster's uid. */
 export function HostTable({
   nodes,
   hosts,
@@ -78,12 +78,12 @@ function Row({ node, host, uid }: { readonly node: NodeDraft; readonly host: Hos
           <span className="mono">{node.address}</span> {roles[node.roles]}
         </small>
       </th>
-      {host?.state === 'probed' ? <Cells facts={host.facts} uid={uid} /> : <Missing host={host} />}
+      {host?.state === 'probed' ? <FactCells facts={host.facts} uid={uid} /> : <NoFactsCell host={host} />}
     </tr>
   );
 }
 
-function Missing({ host }: { readonly host: HostState | undefined }) {
+function NoFactsCell({ host }: { readonly host: HostState | undefined }) {
   const language = useLanguage();
   const { states } = useMessages(nodesMessages);
   const { notChecked } = surveyMessages[language];
@@ -106,7 +106,7 @@ const tones: Readonly<Record<PotentialConflict['what'], string>> = {
   leftovers: 'bad',
 };
 
-function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string }) {
+function FactCells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string }) {
   const common = useMessages(commonMessages);
   const messages = useMessages(surveyPageMessages);
   const language = useLanguage();

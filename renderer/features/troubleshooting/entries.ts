@@ -28,12 +28,12 @@ export const listEntries = (language: Language): readonly Entry[] => [
     return { id: code, title, source: 'barque', example: { found, expected }, remedies, commands: [] };
   }),
   ...knownCauses.map(({ id, messages, commands }): Entry => {
-    // 'window' selects the remedies' wording for the UI instead of the CLI
     const { what: title, remedies } = messages[language](placeholder, placeholder, placeholder);
     return {
       id,
       title,
       source: 'third-party',
+      // 'window' selects the remedies' wording for the UI instead of the CLI
       remedies: selectMessages('window', remedies),
       commands: commands?.(placeholder, placeholder, placeholder) ?? [],
     };

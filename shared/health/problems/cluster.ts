@@ -2,6 +2,7 @@ import { formatMissingComponents, clusterStateLabels } from '../../cluster/probl
 import { list } from '../../problems/define.ts';
 import { finding, repair } from './define.ts';
 
+// A remedy with `cli` and `window` is worded separately for the CLI and the UI.
 const stateRemedies = {
   en: {
     'shut-down': { cli: 'Switch the hosts on, and run `barque start`', window: 'Switch the hosts on, and start the cluster' },
@@ -37,7 +38,10 @@ const damageLabels = {
 } as const;
 export type EtcdDamage = keyof typeof damageLabels.en;
 
-/** Findings of the health check about the control plane, the add-ons and the cluster as a whole. */
+/**
+ * Findings of the health check about the control plane, the add-ons and the cluster as a whole. The texts of a finding are its
+ * title, the observation, the impact and the remedies. Codes and parameters are released names.
+ */
 export const clusterHealthProblems = {
   'health.cluster-state': finding<{ state: keyof typeof stateRemedies.en }>(
     (p) => [
@@ -123,7 +127,7 @@ export const clusterHealthProblems = {
       '先解决各 master 的其他问题；如果没有，请检查它们之间的 2379 和 2380 端口',
     ],
   ),
-  // `how`: the kind of damage; `quorum`: whether the other members still have one.
+  // `how`: the kind of damage; `quorum`: whether the other members still have quorum.
   'health.etcd-member-damaged': finding<{ how: EtcdDamage; quorum: 'kept' | 'lost' }>(
     (p) => [
       'The etcd member is damaged or cannot vote',

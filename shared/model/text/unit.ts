@@ -10,8 +10,8 @@ export const pathEnvironment = `Environment=PATH=${nodePath}`;
 export const proxyVariables = ['HTTP_PROXY', 'HTTPS_PROXY', 'ALL_PROXY', 'http_proxy', 'https_proxy', 'all_proxy'] as const;
 
 /**
- * Overrides a proxy in systemd's own environment. `UnsetEnvironment=` would also remove one that the site sets for a unit, and systemd 219
- * does not know it.
+ * Overrides a proxy in systemd's own environment. `UnsetEnvironment=` would also remove a proxy that an administrator sets for
+ * the unit, and systemd 219 does not have that directive.
  */
 export const noProxyEnvironment = `Environment=${proxyVariables.map((name) => `${name}=`).join(' ')}`;
 

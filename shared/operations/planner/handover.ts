@@ -15,17 +15,17 @@ import type { StepDraft } from './step.ts';
 export const removeBlobStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
 
 /**
- * Phase 15: removes what must not stay on a node: super-admin.conf, the blob stores, private key backups from earlier Barque
- * versions, and a registry or timers that are no longer in the spec. From here on no etcd member may start without data. The
- * masters store the completion marker and the applied spec.
+ * Plans the cleanup at the end of an apply (phase 15). Removes super-admin.conf, the blob stores (uploaded bundle files), private
+ * key backups from earlier Barque versions, and a registry or timers that are no longer in the spec. From here on no etcd member
+ * may start without data. The masters store the completion marker and the applied spec.
  */
 export function handoverSteps(site: Site): StepDraft[] {
-  const { spec, first, nodes, cluster, scope } = site;
+  const { spec, first: firstMaster, nodes, cluster, scope } = site;
   // add-on binaries are transferred through the host's blob store
   const addOns = addOnSteps(site);
   const registryLeftovers = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
   const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
-  const systemPodsCheck = stepId(healthChecks.systemPodsReady, first);
+  const systemPodsCheck = stepId(healthChecks.systemPodsReady, firstMaster);
   return nodes.flatMap((node): StepDraft[] => {
     const nodeAddOns = addOns.filter((draft) => draft.node === node);
     // the safeguards for the cluster's data must not wait for a pod that may never be Ready
@@ -34,7 +34,10 @@ export function handoverSteps(site: Site): StepDraft[] {
       phase: 'hand-over',
       kind: core.handover,
       node,
-      needs: [stepId(healthChecks.nodesReady, first), ...stepIds(nodeAddOns.filter((draft) => !delayedAddOns.includes(draft)))],
+      needs: [
+        stepId(healthChecks.nodesReady, firstMaster),
+        ...stepIds(nodeAddOns.filter((draft) => !delayedAddOns.includes(draft))),
+      ],
       resources: [
         { kind: 'absent', path: layout.superAdminConf },
         ...(delayedAddOns.length === 0 ? removeBlobStores : []),
@@ -49,6 +52,7 @@ export function handoverSteps(site: Site): StepDraft[] {
           ? [{ kind: 'file', path: layout.completed, mode: 0o600, content: `${cluster}\n` } as const]
           : []),
       ],
+      // the applied spec lists the nodes, so it changes with the cluster's membership
       ...(node.master && { membership: { dependsOn: 'nodes', resources: [applied] } as const }),
     };
     if (delayedAddOns.length === 0) return [cleanupStep];

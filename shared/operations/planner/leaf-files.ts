@@ -12,7 +12,7 @@ export function leafCertificateFiles({ names, on: location }: Leaf): FileResourc
   switch (storage.as) {
     case 'pair':
       return [
-        // the key comes first: a program that reads both in between finds a pair that does not match, and reads again
+        // the key is written first: a program that loads the pair between the two writes finds a mismatch, and retries
         { kind: 'file', path: storage.key, mode: 0o600, content: [secret(names.key)] },
         { kind: 'file', path: storage.certificate, mode: 0o644, content: [certificate(names.certificate)] },
       ];

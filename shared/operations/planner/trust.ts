@@ -19,7 +19,7 @@ export const trustPaths = {
   knownHosts: `${home}/known_hosts`,
 } as const;
 
-/** Probed on each node, because trust has to be removed once the spec disables it. */
+/** The facts to gather from each node: whether it has the SSH key, which must be removed once the spec disables trust. */
 export const trustNeeds: FactsNeeds = { paths: [trustPaths.key] };
 
 /**
@@ -47,7 +47,7 @@ const privateKeyResources = ({ name }: SiteNode): Resource[] => [
   { kind: 'file', path: trustPaths.key, mode: 0o600, content: [secret(nodeTrustKey(name))] },
 ];
 
-/** The same lines on every node; empty if the nodes no longer trust each other. */
+/** The managed blocks in authorized_keys, known_hosts and the SSH config: the same on every node, and empty if trust is off. */
 function sshConfigBlocks({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
   const block = (path: string, lines: readonly string[]): Resource => ({
     kind: 'block',
@@ -80,6 +80,7 @@ function sshConfigBlocks({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resou
 /** The names under which other nodes log in to a node. */
 const sshHostNames = ({ hostname, nodeAddress, address }: SiteNode): string[] => [...new Set([hostname, nodeAddress, address])];
 
+/** Formats a host name as known_hosts requires for the node's SSH port. */
 const inKnownHosts =
   ({ port }: SiteNode) =>
   (name: string): string =>

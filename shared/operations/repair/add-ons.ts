@@ -12,7 +12,7 @@ import { network } from '../planner/components.ts';
 import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import { workDirectory } from './sources.ts';
 
-/** Targets the first master's own API server, because the endpoint itself may need repair. */
+/** Targets the first master's own API server, because the control plane endpoint itself may need repair. */
 const kubectl = (site: Site, namespace: string, ...args: readonly string[]): string[] => [
   ...[
     `${layout.bin}/kubectl`,
@@ -26,12 +26,13 @@ const kubectl = (site: Site, namespace: string, ...args: readonly string[]): str
   ...args,
 ];
 
+/** A command that is skipped if its read-only check `done` succeeds. */
 const command = (argv: readonly string[], done: readonly string[]): CommandResource => ({
   ...{ kind: 'command', unit: 'repair-add-on', argv, done },
   ...{ timeoutSeconds: 120, undo: 'none-needed' },
 });
 
-/** With patches, kubeadm mixes its log into the objects, and omits the line break after one `---`. */
+/** Cleans kubeadm's output: with patches, it mixes log lines into the YAML, and omits the line break after one `---`. */
 const yamlOnly = commandLine(['sed', '-e', '/^\\[[a-z]*\\] /d', '-e', 's/^---\\([a-z]\\)/---\\n\\1/']);
 
 /** Creates the objects that a command prints. Existing objects keep the operator's edits, and make kubectl exit with an error. */

@@ -8,19 +8,19 @@ import type { FaultResult } from './fault-result.ts';
 /** The result of a step; `skipped` if somebody decided to continue without it. */
 export type Outcome = 'satisfied' | 'changed' | 'skipped' | 'failed' | 'cancelled';
 
-/** Everything that can happen in a run. */
+/** Everything that can happen in a run (one execution of a plan). The types and keys are stored in journals. */
 export type RunEventBody =
   | {
       readonly type: 'run-started';
       readonly run: string;
       readonly cluster: string;
       readonly steps: readonly StepSummary[];
-      /** Why hosts are not part of the run. */
+      /** For hosts that are excluded from the run, the reasons. */
       readonly leftOut?: readonly Problem[] | undefined;
-      /** Only on simulated hosts: how many times faster than real hosts it runs. */
+      /** Only on simulated hosts: how many times faster than real hosts the simulation runs. */
       readonly speed?: number | undefined;
     }
-  /** The run has failed or was cancelled, and gets these steps in addition. */
+  /** The run has failed or was cancelled, and these cleanup steps are appended to it. */
   | { readonly type: 'cleanup-started'; readonly steps: readonly StepSummary[] }
   | { readonly type: 'step-started'; readonly step: StepId }
   /** Bytes sent of the step's total, at most a few times a second. */
@@ -44,7 +44,7 @@ export type RunEventBody =
       readonly problems: readonly Problem[];
       /** The skipped steps; absent if there are none. */
       readonly skipped?: readonly StepId[] | undefined;
-      /** What was measured during the run, if its operation measures. */
+      /** The availability during the run; absent if the operation does not measure it. */
       readonly availability?: readonly Availability[] | undefined;
     };
 

@@ -171,7 +171,7 @@ const moveCount = (counts: Counts, from: StepStatus, to: StepStatus): Counts => 
   [to]: counts[to] + 1,
 });
 
-/** The last event of a run may repeat problems of its steps. */
+/** Drops the candidates that are already known, because the last event of a run may repeat problems of its steps. */
 function excludeKnown(known: readonly Problem[], candidates: readonly Problem[]): readonly Problem[] {
   const knownKeys = new Set(known.map((p) => JSON.stringify([p.code, p.host, p.params])));
   return candidates.filter((p) => !knownKeys.has(JSON.stringify([p.code, p.host, p.params])));

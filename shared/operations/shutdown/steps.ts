@@ -1,5 +1,7 @@
 import { notVerified, type StepKind } from '../../plan/step-kind.ts';
 
+// The steps of a cluster shutdown. A `title` is the step's stored id.
+
 export const stopWorkloads: StepKind = {
   title: 'stop-workloads',
   label: { en: 'stop the workloads', zh: '停止业务 Pod' },

@@ -13,7 +13,10 @@ import type { AnswerTo, HostQuery } from '../queries.ts';
 
 const draResources = ['resourceclaims', 'resourceclaimtemplates', 'resourceslices'];
 
-/** Alpha APIs whose stored objects the version `minor` cannot read. After `storedUntil` new objects are stored in a version that it can. */
+/**
+ * Alpha APIs whose stored objects Kubernetes 1.`minor` cannot read. Releases after 1.`storedUntil` store new objects in an API
+ * version that is still readable.
+ */
 const alphaApis = [
   { api: 'resource.k8s.io/v1alpha2', resources: [...draResources, 'resourceclasses'], minor: 31, storedUntil: 30 },
   { api: 'resource.k8s.io/v1alpha3', resources: [...draResources, 'deviceclasses'], minor: 34, storedUntil: 31 },
@@ -34,6 +37,7 @@ const nonEmptyList = z.object({ items: z.array(z.unknown()).min(1) });
 /** In the order in which the kubelet's unit reads them. */
 const environmentFiles = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
 
+/** The read-only commands whose results `requiredActions` needs. A `FoundCluster` is the existing cluster as just observed. */
 export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
   ...alphaApis
     .filter(({ minor }) => crossesMinor(cluster, minor))
@@ -43,16 +47,17 @@ export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
   ...cluster.nodes.flatMap(({ name: host }) => environmentFiles.map((path) => ({ host, argv: ['cat', path] }))),
 ];
 
+/** Finds what blocks the upgrade (`refused`), and what deserves a warning. */
 export function requiredActions(
   cluster: FoundCluster,
   installed: readonly Installed[],
-  answerTo: AnswerTo,
+  queryResult: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
-  const stored = alphaApis.flatMap(({ api, resources, minor, storedUntil }) => {
+  const alphaObjectFindings = alphaApis.flatMap(({ api, resources, minor, storedUntil }) => {
     // an API that is not served answers with an error
     const found = resources.filter(
       (resource) =>
-        nonEmptyList.safeParse(tryParseJson(answerTo({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output))
+        nonEmptyList.safeParse(tryParseJson(queryResult({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output))
           .success,
     );
     const isCertain = minorOf(cluster.spec.kubernetes.version) <= storedUntil;
@@ -65,11 +70,11 @@ export function requiredActions(
     .map(({ name }) => name);
   return {
     refused: [
-      ...stored.filter(({ isCertain }) => isCertain).map(({ finding }) => finding),
-      ...installed.flatMap((one) => removedExtraArgs(cluster, one, answerTo)),
+      ...alphaObjectFindings.filter(({ isCertain }) => isCertain).map(({ finding }) => finding),
+      ...installed.flatMap((one) => removedExtraArgs(cluster, one, queryResult)),
     ],
     warnings: [
-      ...stored.filter(({ isCertain }) => !isCertain).map(({ finding }) => finding),
+      ...alphaObjectFindings.filter(({ isCertain }) => !isCertain).map(({ finding }) => finding),
       ...(crossesMinor(cluster, 37) && withSelinux.length > 0 ? [problem('upgrade.selinux-mount', { nodes: withSelinux })] : []),
     ],
   };
@@ -78,11 +83,11 @@ export function requiredActions(
 function removedExtraArgs(
   { spec, bundle }: FoundCluster,
   { node, kubelet = spec.kubernetes.version }: Installed,
-  answerTo: AnswerTo,
+  queryResult: AnswerTo,
 ): Problem[] {
   const assigned = environmentFiles.map((path) => ({
     path,
-    flags: parseExtraArgs(answerTo({ host: node.name, argv: ['cat', path] }).output),
+    flags: parseExtraArgs(queryResult({ host: node.name, argv: ['cat', path] }).output),
   }));
   const { path = '', flags = [] } = assigned.findLast((file) => file.flags !== undefined) ?? {};
   return removedKubeletFlags(flags, minorOf(kubelet), minorOf(bundle?.kubernetes ?? '')).map(({ kind, name, minor }) =>

@@ -9,9 +9,9 @@ import { minor, apiServerVolumes } from '../../templates/kubeadm.ts';
 import type { Fault, MergeInput } from './fault.ts';
 import { entriesAt } from './flags.ts';
 
-/** Valid settings that cause failures later. */
+/** Warns of kubeadm and kubelet overrides (the spec's `merge`) that are valid but cause failures later. */
 export const hazards = ({ spec }: MergeInput): Fault[] =>
-  [eviction, servingCertificates, maxPods, unmountedFiles]
+  [checkEviction, checkServingCertificates, checkMaxPods, checkUnmountedFiles]
     .flatMap((check) => check(spec))
     .map((found) => ({ problem: found, isFatal: false }));
 
@@ -32,23 +32,23 @@ const thresholds = {
   'imagefs.available': '15%',
 };
 
-function eviction(spec: ClusterSpec): Problem[] {
-  const merges = minor(spec) >= 33 && spec.merge.kubeadm.kubelet['mergeDefaultEvictionSettings'] === true;
+function checkEviction(spec: ClusterSpec): Problem[] {
+  const mergesDefaults = minor(spec) >= 33 && spec.merge.kubeadm.kubelet['mergeDefaultEvictionSettings'] === true;
   return kubeletSetting(spec, 'evictionHard', 'eviction-hard').flatMap(({ path, value }) => {
     const flagSignals = typeof value === 'string' ? value.split(',').map((one) => one.replace(/<.*/, '').trim()) : [];
     const signals = isObject(value) ? Object.keys(value).filter((signal) => value[signal] !== null) : flagSignals;
     const disabled = Object.entries(thresholds).filter(([signal]) => !signals.includes(signal));
-    if (signals.length === 0 || disabled.length === 0 || (merges && isObject(value))) return [];
+    if (signals.length === 0 || disabled.length === 0 || (mergesDefaults && isObject(value))) return [];
     return [problem('check.merge-eviction', { path, defaults: disabled.map(([signal, limit]) => `${signal}: ${limit}`) })];
   });
 }
 
-const servingCertificates = (spec: ClusterSpec): Problem[] =>
+const checkServingCertificates = (spec: ClusterSpec): Problem[] =>
   kubeletSetting(spec, 'serverTLSBootstrap', 'rotate-server-certificates')
     .filter(({ value }) => value === true || value === 'true')
     .map(({ path }) => problem('check.merge-serving-certificates', { path }));
 
-function maxPods(spec: ClusterSpec): Problem[] {
+function checkMaxPods(spec: ClusterSpec): Problem[] {
   // Calico gives a node more blocks as it needs them
   if (spec.network.plugin.kind === 'calico') return [];
   const flags = new Map(entriesAt(spec, 'cluster.controllerManager.extraArgs'));
@@ -60,7 +60,7 @@ function maxPods(spec: ClusterSpec): Problem[] {
     .map(({ path, value }) => problem('check.merge-max-pods', { path, pods: Number(value), prefix, addresses }));
 }
 
-/** What kubeadm mounts into the API server and the controller manager, where the host has it. */
+/** The directories that kubeadm mounts into the API server and the controller manager, if they exist on the host. */
 const certificateDirectories = [
   layout.kubernetesPki,
   '/etc/ssl/certs',
@@ -70,7 +70,7 @@ const certificateDirectories = [
   '/usr/local/share/ca-certificates',
 ];
 
-function unmountedFiles(spec: ClusterSpec): Problem[] {
+function checkUnmountedFiles(spec: ClusterSpec): Problem[] {
   const etcdDirectories = spec.etcd.topology === 'external' ? [etcdFiles(spec).directory] : [];
   const mounted = {
     apiServer: [...certificateDirectories, ...etcdDirectories, ...apiServerVolumes(spec).map(({ mountPath }) => mountPath)],

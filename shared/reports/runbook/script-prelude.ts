@@ -41,7 +41,7 @@ const messages = {
 } as const;
 
 /**
- * The head of the script: usage notes, and a shell function for each kind of resource. The less obvious ones:
+ * The head of the manual installation script: usage notes, and a shell function for each kind of resource. The less obvious ones:
  * - `say` prints a line; `already` reports that a command is skipped because its work is done.
  * - `need` fails unless the named files exist in $VALUES; `late` prints one of them (a secret, or another deferred value).
  * - `put` writes a file atomically, and saves the original once as PATH.before; `put_block` replaces a marked block in a file.

@@ -9,8 +9,8 @@ import { normalizeInput } from './normalize.ts';
 const autoRenew = formField('certificates.autoRenew');
 
 /**
- * Creates the draft of a new cluster, with backups and automatic renewal enabled. As spec defaults they would change existing
- * clusters.
+ * Creates the draft (the wizard's form values) of a new cluster, with backups and automatic certificate renewal enabled. These
+ * are not defaults of the spec, because that would change existing clusters.
  */
 export const newDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
   ...withChecked(emptyDraft(name, purpose), autoRenew, true),

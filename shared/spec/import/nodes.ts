@@ -38,7 +38,7 @@ export function importText(text: string, existingRows: readonly NodeDraft[] = []
 export const listTooLarge = (size: number): Problem =>
   problem('import.too-large', { size, limit: limits.fileBytes, what: 'file' });
 
-/** Drops the passwords that pasting or `stripPasteArtifacts` may have changed: a wrong one may lock the account. */
+/** Drops the passwords that pasting or `stripPasteArtifacts` may have changed: a wrong password may lock the account. */
 function withoutPastedSecrets(imported: Imported, text: string): Imported {
   const isChanged = ({ value }: FoundSecret): boolean =>
     !value.includes('-----BEGIN ') &&
@@ -92,8 +92,8 @@ export function detectForeignFormat(text: string): FileKind | undefined {
 }
 
 /**
- * Removes what chats, web pages and Excel add to a text: byte-order mark, code fences, odd spaces, invisible characters, a terminal's colours, `sep=;`. Line numbers
- * stay the same.
+ * Removes what chats, web pages and Excel add to a text: byte-order mark, code fences, odd spaces, invisible characters, a
+ * terminal's colours, `sep=;`. Line numbers stay the same.
  */
 const stripPasteArtifacts = (text: string): string =>
   withPlainSpaces(text)
@@ -109,9 +109,9 @@ function parseDocuments(text: string): { readonly all: readonly unknown[] } | { 
   const [first] = lines;
   if (first === undefined || !(isMostlyYaml || looksLikeYaml(first))) return { all: [] };
   const read = readDocuments(text);
-  // `m1: 192.0.2.11` is a list of hosts, one a line
+  // `m1: 192.0.2.11` is a list of hosts, one per line
   if ('documents' in read && read.documents.length === 1 && isListOfHosts(read.documents[0])) return { all: [] };
-  // most lines of a document may be a key or a long list; but `Nodes:` may also be the heading of a table
+  // a text with few YAML-like lines (a PEM key, a long list) counts only if it is nested: `Nodes:` may be a table's heading
   if ('documents' in read) return { all: read.documents.some(isMostlyYaml ? isStructured : isNested) ? read.documents : [] };
   // `masters:` may be the heading of each section of a table
   if (!isMostlyYaml || /^\s*\d{1,3}(\.\d{1,3}){3}\s+\w/m.test(text)) return { all: [] };
@@ -134,7 +134,7 @@ function readText(text: string): Recognised {
   return { kind: format?.kind ?? 'table', read: format?.read?.(text) };
 }
 
-/** Reads every usable document, and lists the others. */
+/** Reads every usable document, and reports the others as skipped. */
 function readEachDocument(documents: readonly unknown[]): Recognised {
   const all = documents.map((document) => {
     const format = documentFormats.find(({ recognises }) => recognises(document));

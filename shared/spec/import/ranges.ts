@@ -11,8 +11,8 @@ const toNumber = (address: string): number | undefined => {
 };
 
 /**
- * Expands a range: `10.0.0.11-13`, `10.0.0.11-10.0.1.4`, `node[01-20]`, `node01~20`, `r[1-2]n[1:3]`, or several of them separated by commas.
- * Text without a range stays as it is. Leading zeros are kept. `limit` is the largest number of results.
+ * Expands a range: `10.0.0.11-13`, `10.0.0.11-10.0.1.4`, `node[01-20]`, `node01~20`, `r[1-2]n[1:3]`, or several of them
+ * separated by commas. Text without a range stays as it is. Leading zeros are kept. `limit` is the largest number of results.
  */
 export function expandRange(input: string, limit: number): ExpandedRange {
   const all: string[] = [];

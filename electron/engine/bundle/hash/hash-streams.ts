@@ -13,7 +13,7 @@ export interface HashStreams {
   readonly width: number;
   /**
    * The digest of the bytes at these positions, in order. At most `width` calls may run in parallel.
-   * @throws {Error} with a `code` such as EIO if they cannot be read; without one after the streams were closed
+   * @throws {Error} with a `code` such as EIO if the bytes cannot be read; without a `code` after `end` was called
    */
   readonly digestOf: (extents: readonly Extent[], onBytes: (bytes: number) => void) => Promise<string>;
   /** Ends the threads; resolves when no file is being read any more. */
@@ -50,7 +50,7 @@ export function openHashStreams(blobs: number, total: number, signal: AbortSigna
     width,
     digestOf: async (extents, onBytes) => {
       const thread = idle.pop();
-      if (!thread) throw new Error('more concurrent hashes than streams');
+      if (!thread) throw new Error('no idle hash thread: digestOf was called more than `width` times in parallel');
       try {
         return await thread.digestOf(extents, onBytes);
       } finally {

@@ -9,7 +9,7 @@ const signatureTags = { rsa: 268, dsa: 267, rsaWithPayload: 1002, dsaWithPayload
 const tags = { name: 1000, payloadSha256: 5092 } as const;
 
 interface Header {
-  /** Where it ends in the file. */
+  /** The offset of the header's end in the file. */
   readonly end: number;
   readonly bytes: (tag: number) => Buffer | undefined;
   readonly text: (tag: number) => string | undefined;
@@ -18,13 +18,13 @@ interface Header {
 /** A header is a list of entries (tag, type, offset, count), followed by their values. */
 function parseHeader(rpm: Buffer, start: number): Header | undefined {
   if (rpm.length < start + 16 || rpm.readUInt32BE(start) !== 0x8eade801) return undefined;
-  const first = start + 16 + 16 * rpm.readUInt32BE(start + 8);
-  const end = first + rpm.readUInt32BE(start + 12);
+  const valuesStart = start + 16 + 16 * rpm.readUInt32BE(start + 8);
+  const end = valuesStart + rpm.readUInt32BE(start + 12);
   if (end > rpm.length) return undefined;
   const entry = (tag: number): { value: Buffer; count: number } | undefined => {
-    for (let at = start + 16; at < first; at += 16)
+    for (let at = start + 16; at < valuesStart; at += 16)
       if (rpm.readUInt32BE(at) === tag)
-        return { value: rpm.subarray(first + rpm.readUInt32BE(at + 8), end), count: rpm.readUInt32BE(at + 12) };
+        return { value: rpm.subarray(valuesStart + rpm.readUInt32BE(at + 8), end), count: rpm.readUInt32BE(at + 12) };
     return undefined;
   };
   return {

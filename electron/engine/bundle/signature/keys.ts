@@ -40,7 +40,7 @@ export async function createSigningKeys(
   for (const file of files) {
     const existing = await open(file, 'r').catch(() => undefined);
     await existing?.close();
-    if (existing) throw unusable(file, 'EEXIST');
+    if (existing) throw keyError(file, 'EEXIST');
   }
   await writeDurably(files[0], privateKey.export({ type: 'pkcs8', format: 'pem' }), 0o600);
   await writeDurably(files[1], `${publicKey} ${name.replace(/^.*[\\/]/, '')}\n`, 0o644);
@@ -53,11 +53,11 @@ export async function readPrivateKey(path: string): Promise<KeyObject> {
     const file = await open(path, 'r');
     try {
       const stats = await file.stat();
-      if (!stats.isFile() || stats.size > maxFileBytes) throw unusable(path, 'not a key');
+      if (!stats.isFile() || stats.size > maxFileBytes) throw keyError(path, 'not a key');
       requireOwnerOnly(path, stats);
       const key = createPrivateKey(await file.readFile('utf8'));
       if (key.asymmetricKeyType !== 'ed25519')
-        throw unusable(path, `unsupported key type: ${key.asymmetricKeyType ?? 'unknown'}`);
+        throw keyError(path, `unsupported key type: ${key.asymmetricKeyType ?? 'unknown'}`);
       return key;
     } finally {
       await file.close();
@@ -65,14 +65,14 @@ export async function readPrivateKey(path: string): Promise<KeyObject> {
   } catch (error) {
     if (error instanceof ProblemError) throw error;
     // the parser's message could contain parts of the file
-    throw unusable(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'not a private key');
+    throw keyError(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'not a private key');
   }
 }
 
 /** The public keys in a file: one on each line, optionally followed by a name; `#` begins a comment. @throws {ProblemError} */
 export async function readPublicKeys(path: string): Promise<PublicKey[]> {
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
-    throw unusable(path, fsErrorReason(error));
+    throw keyError(path, fsErrorReason(error));
   });
   return parsePublicKeys(text, path);
 }
@@ -86,9 +86,9 @@ export function parsePublicKeys(text: string, path: string): PublicKey[] {
     .flatMap((line, at) => {
       if (line === '' || line.startsWith('#')) return [];
       const [key = ''] = line.split(/\s+/);
-      if (!isPublicKey(key)) throw unusable(path, `line ${at + 1} is not a public key`);
+      if (!isPublicKey(key)) throw keyError(path, `line ${at + 1} is not a public key`);
       return [key];
     });
 }
 
-const unusable = (path: string, reason: string) => new ProblemError(problem('bundle.key-unusable', { path, reason }));
+const keyError = (path: string, reason: string) => new ProblemError(problem('bundle.key-unusable', { path, reason }));

@@ -20,7 +20,7 @@ export function summarizeCertificates(spec: ClusterSpec, certificates: Readonly<
     )
     .map(([name, pem]) => {
       const [leaf, ...others] = leaves.filter((one) => one.names.certificate === name);
-      // `on` is where it is installed; one on several masters (etcd's client) belongs to no single host
+      // `on` is where the certificate is installed; a certificate on several masters (etcd's client) has no single host
       return { name, ...(leaf?.on !== undefined && others.length === 0 ? { host: leaf.on.host } : {}), ...summarize(name, pem) };
     });
 }

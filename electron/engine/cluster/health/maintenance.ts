@@ -14,6 +14,8 @@ import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
 
+// Health checks for the maintenance of a master. Their names (`stands-aside`, `follows`, `serves`) are stored ids.
+
 /** Checks that all of these servers report ready. */
 export function serversReady(
   node: Node,
@@ -75,13 +77,13 @@ export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name:
 }
 
 /** kubectl's errors when the server refuses the user. They mean that the server's certificate was accepted. */
-const refusal = /You must be logged in to the server|Unauthorized|Forbidden/;
+const authErrorPattern = /You must be logged in to the server|Unauthorized|Forbidden/;
 
-/** Checks that a server presents the one certificate that the request trusts. */
+/** Checks that a server presents the expected certificate: `query` is a kubectl command that trusts only that certificate. */
 export const servesCertificate =
   (node: Node, { certificate, query }: Extract<HealthCheck, { name: 'serves' }>): HealthProbe =>
   async (signal) => {
     const [{ status, errors }] = await node.request([run(10, query)], signal);
-    if (status === 0 || refusal.test(errors)) return [];
+    if (status === 0 || authErrorPattern.test(errors)) return [];
     return [unmet('not-served', `${certificate}: ${extractEvidence(errors, 1)[0] ?? `status ${status}`}`)];
   };

@@ -15,7 +15,10 @@ import type { HealthProbe, Nodes } from './probe.ts';
 import { type Diagnose, diagnosePods } from './diagnose.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-/** Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. */
+/**
+ * Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. `proof` in their
+ * names is the stored name for a health check.
+ */
 export function podNetwork(
   node: Node,
   { nodes, image, dnsDomain }: Extract<HealthCheck, { name: 'pod-network' }>,

@@ -18,12 +18,12 @@ export async function readTemplate(path: string, signal: AbortSignal): Promise<C
 }
 
 async function readRegularFile(path: string, signal: AbortSignal): Promise<Buffer> {
-  const unusable = (reason: string) => new ProblemError(problem('document.template', { path, reasons: [reason] }));
+  const templateError = (reason: string) => new ProblemError(problem('document.template', { path, reasons: [reason] }));
   const stats = await stat(path).catch(() => undefined);
-  if (!stats?.isFile()) throw unusable(stats === undefined ? 'ENOENT' : 'EISDIR');
-  if (stats.size > maxTemplateBytes) throw unusable(`the file is too large (${stats.size} bytes)`);
+  if (!stats?.isFile()) throw templateError(stats === undefined ? 'ENOENT' : 'EISDIR');
+  if (stats.size > maxTemplateBytes) throw templateError(`the file is too large (${stats.size} bytes)`);
   return readFile(path, { signal }).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw unusable(fsErrorReason(error));
+    throw templateError(fsErrorReason(error));
   });
 }

@@ -9,6 +9,8 @@ import type { Etcd, EtcdMember } from '../cluster/etcd.ts';
 import { type EtcdSettings, readPodSettings, readUnitSettings } from './settings.ts';
 import { removedMessage, startEtcd } from './start.ts';
 
+// Simulates etcd's members. An `Etcd` is one etcd cluster; `cluster.touch()` marks the simulator's shared state as changed.
+
 /** A running member. */
 export interface RunningMember {
   readonly machine: Machine;
@@ -37,7 +39,7 @@ export function reconcileEtcd(cluster: PracticeCluster): void {
 /** `etcd.is` is the outcome of the process's start: a member identity or a failure. */
 const isMember = ({ etcd }: Machine): boolean => etcd !== undefined && 'member' in etcd.is;
 
-/** The etcd process that a machine should have: a systemd unit or a static pod's container. */
+/** The etcd process that a machine should have: a systemd unit, or a static pod's `container`, identified by its start time. */
 function findDesiredProcess(
   machine: Machine,
 ): { container: number | undefined; settings: () => EtcdSettings | undefined } | undefined {
@@ -154,19 +156,19 @@ export const uptimeMs = ({ machine }: RunningMember): number => machine.clock.no
 export const syncProgress = (running: RunningMember): number =>
   running.member.learner ? Math.min(1, uptimeMs(running) / durations.learnerCatchUp) : 1;
 
-/** The running members of an etcd. */
+/** The running members of an etcd cluster. */
 export function listRunningMembers(cluster: PracticeCluster, etcd: Etcd): RunningMember[] {
   reconcileEtcd(cluster);
   return listUpMembers(cluster, etcd);
 }
 
-/** The etcd of this machine's member, if that member runs and the cluster has quorum. The member may be a learner. */
+/** The etcd cluster of this machine's member, if that member runs and the cluster has quorum. The member may be a learner. */
 export function findEtcdWithLeader(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
   const local = findRunningMember(cluster, machine);
   return local && hasQuorum(cluster, local.etcd) ? local.etcd : undefined;
 }
 
-/** The etcd of this machine's member, if that member is a voter and the cluster has quorum. */
+/** The etcd cluster of this machine's member, if that member is a voter and the cluster has quorum. */
 export const findServingEtcd = (cluster: PracticeCluster, machine: Machine): Etcd | undefined =>
   findRunningMember(cluster, machine)?.member.learner === false ? findEtcdWithLeader(cluster, machine) : undefined;
 

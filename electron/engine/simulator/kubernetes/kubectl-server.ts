@@ -12,7 +12,7 @@ import { parseYaml } from '../program/yaml.ts';
 
 const unauthorized = 'error: You must be logged in to the server (Unauthorized)';
 
-/** The API server for a kubeconfig, or the one that is given instead; or the error that kubectl prints if it does not answer. */
+/** Connects the simulated kubectl to the API server of `--server` or the kubeconfig; on failure, returns kubectl's error. */
 export function connectToServer({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, args: KubectlArgs): ApiConnection {
   const path = args.option('--kubeconfig') ?? '/root/.kube/config';
   const text = machine.files.text(path);
@@ -35,7 +35,7 @@ export function connectToServer({ machine, cluster }: Pick<Call, 'machine' | 'cl
   return !byToken && hasExpired(connection.machine, readClientExpiry(machine, text ?? '')) ? { error: unauthorized } : connection;
 }
 
-const user = z.object({
+const kubeconfigUsers = z.object({
   users: z.tuple([
     z.object({
       user: z.object({ 'client-certificate-data': z.base64().optional(), 'client-certificate': z.string().optional() }),
@@ -45,7 +45,7 @@ const user = z.object({
 
 /** Until when the client certificate in a kubeconfig is valid. */
 function readClientExpiry(machine: Machine, text: string): number | undefined {
-  const [first] = user.safeParse(parseYaml(text)).data?.users ?? [];
+  const [first] = kubeconfigUsers.safeParse(parseYaml(text)).data?.users ?? [];
   const { 'client-certificate-data': data, 'client-certificate': path } = first?.user ?? {};
   if (data !== undefined) return parseExpiry(Buffer.from(data, 'base64').toString());
   return path === undefined ? undefined : readExpiry(machine, path);
@@ -57,8 +57,7 @@ const healthPorts = ['10248', '10257', '10259'];
 const etcdPeerPort = '2380';
 
 /**
- * Whether a server other than an API server answers: a component's health port, or an etcd member's peer port; undefined for all
- * others.
+ * Whether `--server` answers, if it is a component's health port or an etcd member's peer port; undefined for any other port.
  */
 export function probeComponent({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, args: KubectlArgs): boolean | undefined {
   const [, address = '', port = ''] = /^https?:\/\/([^:/]+):(\d+)/.exec(args.option('--server') ?? '') ?? [];
@@ -69,7 +68,7 @@ export function probeComponent({ machine, cluster }: Pick<Call, 'machine' | 'clu
   return peer !== undefined && acceptsTraffic(peer, machine, 'tcp', port) && (active === 'active' || active === 'activating');
 }
 
-/** No client of the kubelet has a valid token. */
+/** kubectl's error for a request to the kubelet's port. It always fails, because no simulated client has a valid token. */
 const kubeletError = (cluster: PracticeCluster, address: string): string =>
   cluster.findByAddress(address)?.isActive(layout.kubeletUnit)
     ? unauthorized

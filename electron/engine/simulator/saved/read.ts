@@ -17,14 +17,17 @@ import {
   practiceFile,
 } from './format.ts';
 
-/** The saved state in a directory. `v1` is the shared state in format v1, which still has to be converted. */
+/**
+ * The saved state of a simulated (practice) cluster: `practice` is the cluster-wide part. `v1` is that part in format v1, which
+ * still has to be converted.
+ */
 export interface Saved {
   readonly practice: SavedPractice;
   readonly hosts: ReadonlyMap<string, SavedHost>;
   readonly v1?: PracticeV1;
 }
 
-const anySchema = z.object({ schema: z.string().regex(/^barque-practice\/v\d+$/) });
+const versionHeader = z.object({ schema: z.string().regex(/^barque-practice\/v\d+$/) });
 
 /**
  * Reads the saved state in a directory; undefined if it is missing or incomplete. Before an earlier format is converted, a copy
@@ -32,17 +35,17 @@ const anySchema = z.object({ schema: z.string().regex(/^barque-practice\/v\d+$/)
  * @throws {ProblemError} `engine.practice-newer` for the format of a newer version
  */
 export async function readSaved(dir: string): Promise<Saved | undefined> {
-  const text = await readJson(practiceFile(dir));
-  const schema = anySchema.safeParse(text).data?.schema;
-  if (schema === practiceV1.shape.schema.value) return readV1(dir, text);
+  const json = await readJson(practiceFile(dir));
+  const schema = versionHeader.safeParse(json).data?.schema;
+  if (schema === practiceV1.shape.schema.value) return readV1(dir, json);
   if (schema !== undefined && schema !== practiceSchema)
     throw new ProblemError(problem('engine.practice-newer', { schema, known: practiceSchema }));
-  const practice = savedPractice.safeParse(text).data;
+  const practice = savedPractice.safeParse(json).data;
   return practice && { practice, hosts: await readHosts(dir, savedHost) };
 }
 
-async function readV1(dir: string, text: unknown): Promise<Saved | undefined> {
-  const v1 = practiceV1.safeParse(text).data;
+async function readV1(dir: string, json: unknown): Promise<Saved | undefined> {
+  const v1 = practiceV1.safeParse(json).data;
   if (!v1) return undefined;
   const v1Hosts = await readHosts(dir, hostV1);
   for (const path of [practiceFile(dir), ...[...v1Hosts.keys()].map((name) => hostFile(dir, name))])

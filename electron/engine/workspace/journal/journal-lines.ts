@@ -2,7 +2,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { unusablePathError } from '../../util/durable-file.ts';
 import { openRegularFile } from '../../util/owned-file.ts';
 
-/** Complete lines of a journal, unchanged. */
+/** Consecutive complete lines of a run's journal, unparsed. `offset` and `bytes` are their position and length in the file. */
 export interface Block {
   readonly offset: number;
   readonly bytes: number;
@@ -37,7 +37,7 @@ export class LineTailer {
         this.#offset += bytesRead;
         const read = chunk.subarray(0, bytesRead);
         const end = read.lastIndexOf('\n');
-        if (end >= 0) return this.#block(read, end);
+        if (end >= 0) return this.#completeBlock(read, end);
         this.#partialLine.push(read);
       }
       return undefined;
@@ -51,7 +51,7 @@ export class LineTailer {
     this.#file = undefined;
   }
 
-  #block(read: Buffer, end: number): Block {
+  #completeBlock(read: Buffer, end: number): Block {
     const bytes = Buffer.concat([...this.#partialLine, read.subarray(0, end + 1)]);
     this.#partialLine = end + 1 < read.length ? [read.subarray(end + 1)] : [];
     const lines = linesOf(bytes);

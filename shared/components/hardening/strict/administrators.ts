@@ -23,7 +23,7 @@ const rulesByGroup = {
     readsRoles,
     rule(write, rbac, 'rolebindings'),
     { ...rule(['bind'], rbac, 'clusterroles'), resourceNames: ['admin', 'edit', 'view'] },
-    // their labels choose the level of pod security
+    // a namespace's labels set its Pod Security level
     rule(['create', 'update', 'patch'], '', 'namespaces'),
     rule(write, 'networking.k8s.io', 'networkpolicies'),
   ],

@@ -5,13 +5,14 @@ import type { FileResource } from '../../../plan/resources/file.ts';
 
 // Sources: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/. The first provider writes; all of them read.
 
-/** The API server's flag that names the file. */
+/** The API server's flag that names the EncryptionConfiguration file. */
 export const encryptionFlag = 'encryption-provider-config';
 
 /** The prefix of values in etcd that are encrypted with Barque's key. */
 export const encryptedPrefix = 'secretbox:v1:barque-1';
 
 const identityProvider = '      - identity: {}\n';
+/** An EncryptionConfiguration file. `before` and `after` are the providers that are listed around secretbox. */
 const configuration = (path: string, before: string, after: string): FileResource => ({
   kind: 'file',
   path,
@@ -31,8 +32,8 @@ ${after}`,
 /** Encrypts Secrets in etcd with a key that Barque generates and stores in the vault. */
 export const encryptionConfig = configuration('/etc/kubernetes/hardening/encryption.yaml', '', identityProvider);
 
-/** Reads encrypted Secrets and writes plain ones. It is in the one directory that every API server has mounted. */
+/** Reads encrypted Secrets and writes plaintext. The file is in the PKI directory, which every API server has mounted. */
 export const decryptionConfig = configuration(`${layout.kubernetesPki}/decryption.yaml`, identityProvider, '');
 
-/** Finds the key in either file. */
+/** Captures the encryption key in `encryptionConfig` or `decryptionConfig`. */
 export const keyPattern = /^ +secret: ([A-Za-z0-9+/]{43}=)$/m;

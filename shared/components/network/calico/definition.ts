@@ -19,7 +19,7 @@ const podNetwork: StepKind = {
 const configuration = '10-calico.conflist';
 const defaultPort = 4789;
 
-/** Also Canal's requirements, since it has the same CRDs and images. */
+/** Also Canal's requirements, since Canal has the same CRDs and images. */
 export const calicoRequirements: Requirements = {
   // a CRD has a rule with isCIDR(), which older API servers reject
   kubernetes: { min: '1.31', outside: 'fails' },
@@ -92,7 +92,7 @@ export const calico = network({
           variables: {
             CALICO_IPV4POOL_CIDR: context.podSubnet,
             CALICO_IPV4POOL_VXLAN: vxlan === 'always' ? 'Always' : 'CrossSubnet',
-            // the address that the kubelet has, also on masters with the VIP and on hosts with several NICs
+            // the node's InternalIP, also on masters with the VIP and on hosts with several NICs
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
             ...mtuPatternVariable(context),
             ...(port !== defaultPort && { FELIX_VXLANPORT: String(port) }),
@@ -107,7 +107,10 @@ export const calico = network({
 export const keepCniPlugins = (daemonSet: string): ManifestChange =>
   withContainer(daemonSet, 'install-cni', { variables: { SKIP_CNI_BINARIES: 'bandwidth,host-local,loopback,portmap,tuning' } });
 
-/** The traces that Calico's agent leaves on a host. In clusters of earlier releases, its installer has also replaced common CNI plugins. */
+/**
+ * What calico-node leaves on a host, to be removed when the host leaves the cluster. In clusters of earlier Barque releases,
+ * Calico's installer has also replaced common CNI plugins.
+ */
 export const calicoTraces: readonly ClearedResource[] = [
   // Calico's iptables chains, and its commented rules in other chains
   { kind: 'cleared', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
@@ -137,7 +140,7 @@ export const addApiEndpointConfig = ({ endpoint }: Pick<ComponentContext, 'endpo
 /** The NICs from which Calico detects the MTU by default, and others that servers often have. */
 const commonNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
 
-/** The NICs whose MTU counts, also on nodes that join later: without this, Calico would overlook bond0. */
+/** The pattern of the NICs from which Felix detects the MTU, also on nodes that join later. Its default would overlook bond0. */
 export function mtuPatternVariable({ nodes }: Pick<ComponentContext, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
   const names = new Set(nodes.flatMap(({ nic }) => nic?.name ?? []));
   const others = [...names].filter((name) => !new RegExp(`^(${commonNics})$`).test(name)).sort();

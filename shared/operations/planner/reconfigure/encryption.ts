@@ -7,8 +7,10 @@ import { switchesEncryption } from '../hardening.ts';
 import { controlPlaneConfigPath } from './kubeadm-manifests.ts';
 
 /**
- * The site with the transitional settings for the first rolling update. An API server without the key cannot list Secrets once a
- * single one is encrypted. So when encryption is turned on or off, all API servers first read both forms and write plaintext.
+ * Adds the transitional encryption-at-rest settings for the first rolling update to the planner's input (`Site`).
+ *
+ * An API server without the key cannot list Secrets once a single Secret is encrypted. So when encryption is turned on or off,
+ * all API servers first read both forms and write plaintext.
  * That is compatible with every other configuration, so an interrupted run can restart from here, in either direction.
  */
 export const withTransitionalEncryption = (site: Site): Site =>
@@ -16,7 +18,7 @@ export const withTransitionalEncryption = (site: Site): Site =>
     ? { ...site, spec: withClusterSettings(site.spec, { apiServer: { extraArgs: { [encryptionFlag]: decryptionConfig.path } } }) }
     : site;
 
-const marker = `${layout.state}/secrets-rewritten`;
+const markerFile = `${layout.state}/secrets-rewritten`;
 
 /**
  * Sends a no-op patch to each Secret. The API server then rewrites it if its stored form is outdated (`stale` in
@@ -26,14 +28,15 @@ export const rewriteSecretsCommand: CommandResource = {
   kind: 'command',
   unit: 'rewrite-secrets',
   argv: [
-    ...['sh', '-c', '"$@" && touch "$0"', marker],
+    ...['sh', '-c', '"$@" && touch "$0"', markerFile],
     ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf],
     ...['annotate', 'secrets', '--all', '--all-namespaces', 'barque/none-'],
   ],
-  done: ['find', marker, '-newer', controlPlaneConfigPath],
-  donePrints: marker,
+  // the command is skipped if the marker file is newer than the control plane's configuration
+  done: ['find', markerFile, '-newer', controlPlaneConfigPath],
+  donePrints: markerFile,
   watch: [controlPlaneConfigPath],
-  // a Secret that was deleted meanwhile; this failure is retried
+  // a transient failure, which is retried: a Secret was deleted meanwhile
   passing: { text: '(NotFound)', times: 5, pauseSeconds: 1 },
   timeoutSeconds: 7200,
   undo: 'none-needed',

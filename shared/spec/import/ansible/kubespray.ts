@@ -6,6 +6,7 @@ export const kubespray: AnsibleTool = {
   groups: /^(kube[-_]control[-_]plane|kube-master|k8s[-_]cluster|calico[-_]rr)$/,
   variables:
     /^(kube_service_addresses|kube_pods_subnet|kube_network_plugin|loadbalancer_apiserver|etcd_member_name|kube_vip_\w+)$/,
+  // [Barque's field, kubespray's variable, the variable that enables the setting]
   settings: [
     ['kubernetes', 'kube_version'],
     ['endpointAddress', 'loadbalancer_apiserver.address'],

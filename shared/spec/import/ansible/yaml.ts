@@ -19,11 +19,12 @@ export const ansibleYaml: DocumentFormat = {
     ),
   read: (document) => {
     const inventory = new Inventory();
-    // with aliases, a small text could repeat the same groups very often
-    let budget = 4 * limits.nodes;
+    // limits the number of groups that are read: with YAML aliases, a small text could repeat the same groups very often
+    let remainingGroups = 4 * limits.nodes;
     const skipped: SkippedItem[] = [];
+    // `at` is a group's path in the document
     const queue = mapEntries(document).map(([name, group]) => ({ name, group, at: name }));
-    for (let next = queue.shift(); next !== undefined && budget > 0; next = queue.shift(), budget--) {
+    for (let next = queue.shift(); next !== undefined && remainingGroups > 0; next = queue.shift(), remainingGroups--) {
       const { name, group, at } = next;
       const target = inventory.group(name);
       if (!Array.isArray(group)) skipped.push(...findUnknownGroupKeys(group, at));
