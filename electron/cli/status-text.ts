@@ -151,6 +151,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, formatBinarySize(quota), Math.floor((100 * dbSize) / quota));
     return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse)))];
   });
+  // `said`: the output of the hosts that explains an abnormal state
   const hostOutput = 'said' in state ? state.said : [];
   const formatDisk = ({ usage }: HostStatus): string =>
     usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
@@ -173,6 +174,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     msg.apiServers,
     ...apiServers.map((api) => row(api.host, msg.apis[api.state])),
     ...(vip === undefined ? [] : [msg.vip, row(vip.address, vip.holders.join(', ') || msg.noHolder)]),
+    // endpoint hosts are dedicated load balancers, which are not nodes
     ...endpointHostStatuses(status).flatMap((one, index) => {
       const { plural, status: describeHost } = declarationOfHost(one.host).labels;
       return [...(index === 0 ? [plural[language]] : []), row(one.host, describeHost(one)[language])];

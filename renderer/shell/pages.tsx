@@ -3,7 +3,10 @@ import { Welcome } from '../features/welcome/welcome.tsx';
 import { buildBundlePage, type PageName } from '../router/route.ts';
 import { lazyScreen } from '../components/lazy-screen.tsx';
 
-/** Pages without a cluster. Only the first page is part of the initial script. */
+/**
+ * The pages that need no open cluster; all but the welcome page are lazy-loaded. `practice` starts simulated hosts, and `survey`
+ * probes real hosts before there is a bundle.
+ */
 export const pages: Readonly<Record<'welcome' | PageName, ComponentType>> = {
   welcome: Welcome,
   practice: lazyScreen(async () => (await import('../features/welcome/practice.tsx')).Practice),

@@ -16,7 +16,8 @@ const looksLikeObject = (value: unknown): boolean =>
   ['metadata', 'spec', 'data', 'items'].some((key) => key in value);
 
 /**
- * Validates an object's pod spec. With an invalid one it would be bundled without its images, and the API server would reject it.
+ * Parses a Kubernetes object and validates its pod spec. An object with an invalid pod spec would be bundled without its images,
+ * and the API server would reject it.
  */
 function parseObject(entry: Entry): KubernetesObject {
   const object = toKubernetesObject(entry);
@@ -35,7 +36,7 @@ const pasteArtifacts: readonly (readonly [RegExp, string])[] = [
 
 function explainPasteError(error: ManifestError, text: string): ManifestError {
   const lines = text.split(/\r\n?|\n/);
-  // within a few lines: further away it may be part of a value
+  // search only near the error: a match further away may be part of a valid value
   for (let index = Math.max(error.line - 4, 0); index < error.line + 3; index++) {
     const [, reason] = pasteArtifacts.find(([pattern]) => pattern.test(lines[index] ?? '')) ?? [];
     if (reason !== undefined) return new ManifestError(index + 1, reason);

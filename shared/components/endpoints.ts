@@ -1,4 +1,4 @@
-// The available endpoints: one line each, with the name that the spec uses.
+// The ways to provide the control plane endpoint (a VIP or a load balancer), each exported under its name in the spec.
 export { keepalived } from './endpoint/keepalived/definition.ts';
 export { external } from './endpoint/external/definition.ts';
 export { nodeLocal as 'node-local' } from './endpoint/node-local/definition.ts';

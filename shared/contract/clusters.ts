@@ -11,8 +11,8 @@ import { healthReport } from '../cluster/health-report.ts';
 import { pendingChange, permanentSetting } from '../cluster/pending.ts';
 
 /**
- * The result of a cluster's latest run. `survey`: its hosts were only probed. After `interrupted` and `failed` the run can be
- * resumed.
+ * The state of a cluster's latest run. `survey`: its hosts were only probed. `draft`: no run has started. After `interrupted` and
+ * `failed` the run can be resumed.
  */
 export const stage = z.enum(['survey', 'draft', 'running', 'interrupted', 'failed', 'finished']);
 export type Stage = z.infer<typeof stage>;
@@ -37,6 +37,7 @@ export const clusterSummary = z.strictObject({
   name: z.string(),
   /** ISO 8601. */
   created: z.string(),
+  /** Whether its hosts are simulated. */
   practice: z.boolean(),
   stage,
   /**
@@ -47,7 +48,7 @@ export const clusterSummary = z.strictObject({
   condition: clusterCondition.optional(),
   /** Absent if the cluster was never checked from this workspace. Stale if a run came after it (`isBeforeRun`). */
   health: lastCheck.extend({ isBeforeRun: z.boolean() }).optional(),
-  /** Whether the masters of the deployed cluster have a registry. */
+  /** Whether the masters of the deployed cluster run an image registry. */
   ownRegistry: z.literal(true).optional(),
   /** The latest run; `paused` if it is running but starts no new steps. */
   run: z
@@ -111,7 +112,7 @@ export const clusters = {
   ),
   /** Opens a workspace, which may come from another machine, and adds it to the list. */
   'clusters.open': call(z.strictObject({ dir: path }), clusterSummary),
-  /** Removes it from the list; the workspace stays. */
+  /** Removes a cluster from the list; its workspace stays on disk. */
   'clusters.forget': call(z.strictObject({ dir: path }), nothing),
   /** The cluster's record of nodes and settings; absent before the first deployment. */
   'clusters.record': call(z.strictObject({ dir: path }), z.strictObject({ record: clusterRecord.optional() })),

@@ -14,6 +14,7 @@ export const statusEvent = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('status'), status: clusterStatus }),
 ]);
 
+/** The result of the CIS benchmark scan. */
 export const scanResultEvent = z.strictObject({
   type: z.literal('scan'),
   /** How many settings were compared, and how many of them are as recommended. */
@@ -43,6 +44,6 @@ export const status = {
     z.strictObject({ dir: path, node: host, service: z.enum(serviceLogs) }),
     z.discriminatedUnion('type', [questionEvent, z.strictObject({ type: z.literal('log'), lines: z.array(z.string()) })]),
   ),
-  /** Runs the CIS scan on the nodes, and stores the result for the report. Changes nothing on them. */
+  /** Runs the CIS scan on the nodes, and stores the result for the report. Changes nothing on the nodes. */
   'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [questionEvent, scanResultEvent])),
 };

@@ -10,6 +10,7 @@ import { networkNamespace, findWorkloadPods, type Workloads } from './workloads.
 
 export const coreDns = 'deployment/coredns';
 
+/** What the health check observed about the add-ons: CoreDNS, kube-proxy and the CNI. */
 export interface AddOnEvidence {
   readonly spec: ClusterSpec;
   readonly workloads: Workloads | undefined;
@@ -18,7 +19,7 @@ export interface AddOnEvidence {
   readonly working: ReadonlyMap<string, string>;
 }
 
-/** Whether the site has replaced Barque's CNI. It may have replaced kube-proxy too, so neither is restored. */
+/** Whether an administrator has replaced Barque's CNI. The new CNI may replace kube-proxy too, so neither is restored. */
 export function hasReplacedCni({ spec, nodes }: Pick<AddOnEvidence, 'spec' | 'nodes'>): boolean {
   const { configuration } = resolveNetwork(spec.network.plugin);
   const firstCniConfig = ({ node }: ExaminedNode): string | undefined =>
@@ -83,6 +84,7 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {
   const { spec, nodes, working } = evidence;
+  // `resolves`: whether the cluster DNS answered a query from the node
   const unanswered = nodes.filter(({ node, inspection }) => inspection.resolves === false && working.has(node.hostname));
   if (!workloads.objects.has(coreDns)) return [missingAddOn(coreDns)];
   if (workloads.objects.get(coreDns) === 0)

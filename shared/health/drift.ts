@@ -8,9 +8,13 @@ import { diagnosticLines } from '../causes/diagnostic-lines.ts';
 import { problem } from '../problems/problem.ts';
 import { type BaselineEntry, updateBaseline } from './baseline.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
-import { type ExaminedNode, type Inspection, isFailing, markers } from './inspection.ts';
+import { type ExaminedNode, type Inspection, isFailing, markers as markerFiles } from './inspection.ts';
 import type { TrackedResources, TrackedFile } from './tracked.ts';
 
+// Drift is what differs from a node's baseline: its files as Barque and kubeadm left them. The first argument of a finding is its
+// category: whether the cluster `works` now, whether it survives a `reboot`, or routine `upkeep`.
+
+/** `tracked` lists the files and units that a node should have; `inspection` is what the health check read on the node. */
 type DriftInput = Pick<ExaminedNode, 'tracked'> & { readonly inspection: Pick<Inspection, 'baseline' | 'files'> };
 
 /** The baseline entries that a node is compared with. Changes by a run that was killed do not count as drift. */
@@ -75,7 +79,7 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
     const damage = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
     if (damage === undefined || (damage === 'missing' && !required && !(path in entries))) return [];
     // a paused upgrade has moved the manifest, and restores it
-    if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markers.upgrade)) return [];
+    if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markerFiles.upgrade)) return [];
     // `user`: the unit or static pod that cannot start without the file
     const found = problem('drift.file-lost', { path, how: damage, user: isMinor ? '' : consumer });
     const fix = { kind: 'file', file, reason: 'lost' } as const;
@@ -152,7 +156,7 @@ function unitFindings(examined: ExaminedNode): Diagnosis[] {
           outlastsReboot: true,
         }),
       ),
-      // without its unit file it has no state, and the missing file is reported instead
+      // a unit without a unit file has no state, and the missing file is reported instead
       ...when(enabled !== 'enabled' && (inspection.files.get(unitPath(unit))?.size ?? 0) > 0, () =>
         warning('reboot', problem('drift.unit-disabled', { unit, state: enabled }), { fix: { kind: 'enable', unit } }),
       ),

@@ -22,7 +22,7 @@ export const listener = z.strictObject({ protocol: z.enum(['tcp', 'udp']), addre
 const resolvers = ['/run/systemd/resolve/resolv.conf', '/etc/resolv.conf'] as const;
 
 /**
- * The result of testing the site's registry from a host, by pushing a small image and pulling it back. `served`: it worked.
+ * The result of testing the external registry from a host, by pushing a small image and pulling it back. `served`: it worked.
  * `unreachable`, or `untrusted` TLS; the `login` was refused; the `project` does not exist; pushing was `denied`; the content came back
  * `corrupt`. `not-asked`: the host allows no port forwarding. `no-secret`: the password is missing.
  */
@@ -34,8 +34,8 @@ export const registryAnswer = z.strictObject({
 export type RegistryAnswer = z.infer<typeof registryAnswer>;
 
 /**
- * The facts about a host, gathered in one round trip. The host reports them itself, so they are not trusted for anything but that
- * host.
+ * The facts about a host, gathered by one probe over SSH. The host reports them itself, so they are not trusted for anything but
+ * that host. "Queried" binaries, paths and so on are those that the preflight checks asked the probe to look for.
  */
 export const hostFacts = z.strictObject({
   hostname: text,
@@ -63,7 +63,7 @@ export const hostFacts = z.strictObject({
   selinux: z.enum(['absent', 'disabled', 'permissive', 'enforcing']),
   /** The running firewall services, by their names in shared/components/firewalls.ts. */
   firewalls: z.array(text),
-  /** The NICs. */
+  /** The network interfaces. */
   cards: z.array(nic),
   /**
    * The resolv.conf that pods would inherit, and its nameservers that a pod can reach. `loopback`: it also lists loopback
@@ -131,7 +131,7 @@ export const hostFacts = z.strictObject({
   missingKernelOptions: z.array(text).optional(),
   /** The product names of the running security agents. */
   securityAgents: z.array(text).optional(),
-  /** `hiddenDrops`: the number of dropping rules and policies in the other back end, which this iptables does not show. */
+  /** `hiddenDrops`: the number of dropping rules and policies in the back end that the host's iptables does not use. */
   iptables: z.strictObject({ version: text, backEnd: z.enum(['legacy', 'nft']), hiddenDrops: count }).optional(),
   /** The queried users whose password or account expires, with the days left; 0 if it has expired. */
   expiring: z.array(z.strictObject({ user: text, days: count })).optional(),
@@ -139,7 +139,7 @@ export const hostFacts = z.strictObject({
   syncMs: z.number().min(0).optional(),
   /** The uid of the Barque cluster that this host belongs to (written by the first step), if there is one. */
   cluster: text.optional(),
-  /** The result of testing the site's registry, if the spec has one. */
+  /** The result of testing the external registry, if the spec has one. */
   registry: registryAnswer.optional(),
   /** The result of the connectivity check from this host; absent if it did not run. */
   neighbours: connectivityResult.optional(),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** The schema of a `HandoverRecord`. */
+/** The audit record of a handover, in which a copy of the cluster's keys is written for the customer. */
 export const handoverRecord = z.strictObject({
   /** ISO 8601. */
   at: z.string(),

@@ -27,11 +27,12 @@ const cleared = (what: ClearedResource['what'], ...targets: string[]): ClearedRe
 });
 const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
 
+/** The cluster that a host is removed from; `cluster` is its uid. */
 type CleanupTarget = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
 
 const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => cleared('tree', ...paths));
 
-/** Barque cleans a host only if it has this cluster's marker, whatever else is on it. */
+/** Barque cleans only hosts whose marker file has this cluster's uid. */
 const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
 
 /**
@@ -72,11 +73,12 @@ export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: re
 /** Stops services and pods, and releases their mounts, NICs, routes and firewall rules. */
 function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resource[] {
   return [
-    // first, because it would restart the stopped pods
+    // the kubelet first, because it would restart the stopped pods
     noService(layout.kubeletUnit),
     cleared('pods', layout.containerdSocket),
     // the iptables rules with these prefixes
     cleared('rules', 'KUBE-|CNI-', layout.containerdSocket),
+    // what the CNI leaves on a host
     ...resolveNetwork(network.plugin).traces,
     // `cards` are network interfaces
     cleared('cards', 'kube-ipvs0'),
@@ -84,7 +86,7 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
     ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
     ...['barque-time.service', resolveRuntime(runtime).unit].map(noService),
-    // the operator may have other mounts next to these
+    // only these subdirectories: an administrator may have mounted other file systems next to them
     ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map(
       (directory) => cleared('mounts', directory),
     ),

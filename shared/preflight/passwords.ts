@@ -1,7 +1,7 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** Warn if fewer days than this remain. */
+/** A password that expires in fewer days than this causes a warning. */
 const minDays = 14;
 
 /** Warns if the password of the SSH user or of root is about to expire. */

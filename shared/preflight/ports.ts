@@ -2,7 +2,10 @@ import { listeningPorts } from '../spec/ports.ts';
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, refusal } from './check.ts';
 
-/** Every port that a component will use is free, except on hosts that belong to this cluster already. */
+/**
+ * Checks that every port that a component will use is free, except on hosts that belong to this cluster already. A port in use is
+ * a `refusal`: a blocker that the operator cannot override.
+ */
 export const ports: HostCheck = {
   id: 'ports',
   name: { en: 'Ports', zh: '端口' },

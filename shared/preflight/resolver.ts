@@ -2,8 +2,8 @@ import { podResolvConf, hasUsableNameservers } from '../templates/resolver.ts';
 import type { HostCheck } from './check.ts';
 
 /**
- * CoreDNS does not start on a host without nameservers that pods can reach. The deployment writes a separate resolv.conf for pods
- * there.
+ * CoreDNS does not start on a host without nameservers that pods can reach. This check never fails: it only announces that the
+ * deployment will write a separate resolv.conf for pods on such a host.
  */
 export const resolver: HostCheck = {
   id: 'resolver',

@@ -2,7 +2,7 @@ import type { CommanderError } from 'commander';
 import type { Language } from '../../../shared/model/language.ts';
 import { version } from '../version.ts';
 
-/** The messages of the command line parser. */
+/** The messages of the command line parser. `words` is a command's path, such as `etcd defrag`. */
 export const programMessages = {
   en: {
     version,

@@ -12,11 +12,12 @@ import type { EngineState } from './engine-state.ts';
 import { discardPending, listPendingChanges } from '../use-cases/pending.ts';
 import { listBackupSummaries } from '../workspace/backups/backups.ts';
 
+/** API handlers for clusters and their workspaces (local directories). The application file stores the list of recent ones. */
 export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof clusters> => {
-  const { file, clusters: workspaces, runs } = engine;
+  const { file: applicationFile, clusters: workspaces, runs } = engine;
   return {
     'clusters.list': async () => {
-      const entries = await Promise.all((await file.recent()).map((dir) => summariseRecent(engine, dir)));
+      const entries = await Promise.all((await applicationFile.recent()).map((dir) => summariseRecent(engine, dir)));
       const clusters = entries.flatMap((entry) => ('problems' in entry ? [] : [entry]));
       clusters.sort((a, b) => b.created.localeCompare(a.created));
       return { clusters, unusable: entries.filter((entry) => 'problems' in entry) };
@@ -25,17 +26,17 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       clusterSummary(await createCluster(engine, { ...newDraft(name, purpose), bundle }, dir), runs),
     'clusters.open': async ({ dir }) => {
       const workspace = await workspaces.reopen(dir);
-      await file.remember(workspace.dir);
+      await applicationFile.remember(workspace.dir);
       return clusterSummary(workspace, runs);
     },
     // removes the cluster from the recent list; its workspace stays on disk
     'clusters.forget': async ({ dir }) => {
-      await file.forget(dir);
+      await applicationFile.forget(dir);
       return {};
     },
     'clusters.record': async ({ dir }) => ({ record: await readRecord((await workspaces.get(dir)).dir) }),
     'clusters.draft': async ({ dir }) => {
-      // a directory that was moved has no draft either, but must not be shown as an empty cluster
+      // reopen, so that a workspace that was moved away fails instead of appearing as an empty draft
       return currentDraft(await workspaces.reopen(dir));
     },
     'clusters.saveDraft': async ({ dir, draft }) => {
@@ -69,14 +70,14 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
 
 /** Creates the workspace of a new cluster and adds it to the list. */
 export async function createCluster(
-  { home, file, clusters }: EngineState,
+  { home, file: applicationFile, clusters }: EngineState,
   draft: Draft,
   dir?: string,
   practice = false,
 ): Promise<Workspace> {
   const workspace = await createDraftWorkspace(draft, { home, dir, practice });
   clusters.add(workspace);
-  await file.remember(workspace.dir);
+  await applicationFile.remember(workspace.dir);
   return workspace;
 }
 

@@ -15,6 +15,7 @@ export class Feed<T> implements AsyncIterable<T> {
     return new Feed<T>((pending, next) => void pending.splice(0, pending.length, next));
   }
 
+  /** Enqueues an item and wakes the consumer. */
   readonly put = (item: T): void => {
     this.#enqueue(this.#items, item);
     this.#wake();
@@ -51,7 +52,7 @@ export class Feed<T> implements AsyncIterable<T> {
 
 /** Turns work that reports progress into a stream. Closing the stream aborts the work and waits for it to end. */
 export async function* progressStream<T>(
-  work: (put: (item: T) => void, signal: AbortSignal) => Promise<void>,
+  work: (emit: (item: T) => void, signal: AbortSignal) => Promise<void>,
   signal: AbortSignal,
   feed = new Feed<T>(),
 ): AsyncGenerator<T, undefined> {

@@ -4,6 +4,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { eraseKeys, handOverKeys, vaultStatus } from '../use-cases/vault.ts';
 import type { EngineState } from './engine-state.ts';
 
+/** API handlers for the vault, the file with a cluster's secrets. `systemProtector` returns the operating system's keyring. */
 export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Calls<AbortSignal>, keyof typeof vault> => ({
   'vault.status': async ({ dir }) => {
     const { protectors, handedOver, erased, ...status } = await vaultStatus(await clusters.get(dir));

@@ -15,7 +15,10 @@ export interface VerifyProgress {
   readonly total: number;
 }
 
-/** A bundle on disk: a directory, one file, or several parts. Opening it reads only its documents; `verify` checks the blobs. */
+/**
+ * An offline bundle of binaries and images on disk: a directory, one file, or several parts. Opening it reads only its documents
+ * (the manifest, its signatures and the OCI index); `verify` checks the blobs.
+ */
 export interface Bundle {
   /** The absolute path that was opened. */
   readonly path: string;
@@ -71,7 +74,7 @@ export async function withBundle<T>(path: string, signal: AbortSignal, work: (bu
   }
 }
 
-/** Opens a bundle together with its store, and the bytes of the manifest that the bundle was read from. The bundle closes the store. */
+/** Opens a bundle, and also returns its underlying file store and its raw manifest. Closing the bundle closes the store. */
 export async function openBundleWithStore(
   path: string,
   signal: AbortSignal,

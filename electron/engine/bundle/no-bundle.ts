@@ -4,7 +4,7 @@ const noBlob = (digest: string): never => {
   throw new Error(`blob ${digest} was requested by an operation that has no bundle`);
 };
 
-/** The bundle of an operation that needs no binaries or images. */
+/** An empty placeholder for the offline bundle, for operations that need no binaries or images. */
 export const noBundle: Bundle = {
   path: '',
   manifest: { schema: 'barque-bundle/v1', kubernetes: '', parts: [] },

@@ -1,11 +1,11 @@
 /**
- * Encodes an argument of a request for the helper's `decode`. Special characters are written in octal, so that no shell
- * interprets them. Most arguments need no encoding and are decoded without starting a process.
- * @throws {TypeError} if it contains NUL, which an argument cannot
+ * Encodes a request argument for `decode` in the node helper, Barque's shell script on a host. Special characters are written in
+ * octal, so that no shell interprets them. Most arguments need no encoding and are decoded without starting a process.
+ * @throws {TypeError} if the text contains NUL, which a process argument cannot hold
  */
 export function encodeToken(text: string): string {
   if (text === '') return '%';
-  if (text.includes('\0')) throw new TypeError('an argument cannot hold a NUL');
+  if (text.includes('\0')) throw new TypeError('a request argument contains a NUL character');
   return text.replace(/[^A-Za-z0-9_./:=@,+-]+/g, (run) =>
     [...Buffer.from(run, 'utf8')].map((byte) => `\\0${byte.toString(8).padStart(3, '0')}`).join(''),
   );

@@ -26,7 +26,10 @@ function diffRevision(resource: ReloadResource, activeRevision: string | undefin
   );
 }
 
-/** Reloads a container's configuration. `noted` is the file in which the container records its active revision. */
+/**
+ * Reloads a container's configuration. `noted` is the file in which the container records its active revision. As a `SlowKind`,
+ * it is applied on its own instead of being batched with other resources.
+ */
 export const reload: SlowKind<ReloadResource> = {
   probes: ({ noted: revisionFile }) => ({ files: [revisionFile] }),
   differences: (resource, { observed }) => diffRevision(resource, parseRevision(observed.files.get(resource.noted))),

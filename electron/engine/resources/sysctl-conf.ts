@@ -1,10 +1,11 @@
 import { disabledLinePrefix } from '../../../shared/model/layout.ts';
 import { assignmentPattern, type SysctlConfResource } from '../../../shared/plan/resources/sysctl-conf.ts';
-import { put } from '../node/verbs.ts';
+import { put as writeFile } from '../node/verbs.ts';
 import { classifyOwnership, sha256 } from './documents.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Whether a line sets one of the required sysctls to another value. */
 const conflicts = ({ settings }: SysctlConfResource, line: string): boolean =>
   settings.some(({ key, value }) => {
     const start = new RegExp(assignmentPattern(key)).exec(line)?.[0];
@@ -15,6 +16,7 @@ const conflicts = ({ settings }: SysctlConfResource, line: string): boolean =>
 const readLines = ({ path }: SysctlConfResource, current: DiffInput): string[] =>
   observedPath(current, path).type === 'file' ? (current.observed.files.get(path)?.toString('latin1').split('\n') ?? []) : [];
 
+/** Comments out the conflicting lines of a sysctl file. As a `QuickKind`, its write is batched with other resources. */
 export const sysctlConf: QuickKind<SysctlConfResource> = {
   probes: ({ path }) => ({ paths: [path], files: [path] }),
   differences: (resource, current) => {
@@ -27,6 +29,6 @@ export const sysctlConf: QuickKind<SysctlConfResource> = {
     const before = current.observed.files.get(path);
     if (state.type !== 'file' || before === undefined) return [];
     const lines = readLines(resource, current).map((line) => (conflicts(resource, line) ? disabledLinePrefix + line : line));
-    return [put(path, state.mode, Buffer.from(lines.join('\n'), 'latin1'), classifyOwnership(path), sha256(before))];
+    return [writeFile(path, state.mode, Buffer.from(lines.join('\n'), 'latin1'), classifyOwnership(path), sha256(before))];
   },
 };

@@ -76,8 +76,8 @@ const ONE_TIME = /one.?time|otp|code|token|verif|验证码|动态|令牌/i;
 const PASSWORD = /passw|密码|口令/i;
 
 /**
- * The state of one login: chooses the next method, reports to the credential gate, and answers prompts from secrets or by asking
- * the user.
+ * The state of one SSH login: chooses the next method, and answers prompts from secrets or by asking the user. It reports to the
+ * credential gate, which prevents account lockouts by trying a password on one host before the others.
  */
 export class Authentication {
   readonly #login: Login;
@@ -87,7 +87,7 @@ export class Authentication {
   #attempt: Attempt | undefined;
   #passwordSent = false;
   #rounds = 0;
-  /** Whether it is waiting for another host's attempt with the same credential. */
+  /** Whether this login is waiting for another host's attempt with the same credential. */
   waiting = false;
   /** Whether a credential was sent and the host has not answered yet. */
   sent = false;
@@ -177,7 +177,7 @@ export class Authentication {
 
   #wantsPassword(prompt: Prompt): boolean {
     if (this.#passwordSent || prompt.echo) return false;
-    // A host that accepts passwords only in this way may use any text for its single hidden prompt, but not one for a code.
+    // Hosts word the password prompt freely, so a password login answers any hidden prompt that is not for a one-time code.
     return isPasswordPrompt(prompt) || (this.#login.method.kind === 'password' && !ONE_TIME.test(prompt.prompt));
   }
 

@@ -14,7 +14,7 @@ export interface SupportTarget {
   readonly connectOptions: ConnectOptions;
 }
 
-/** The spec in a text; undefined if the text cannot be read. @throws {ProblemError} `spec.*` */
+/** Parses a spec file's content; undefined if reading the file fails. @throws {ProblemError} `spec.*` */
 export const optionalSpec = (text: Promise<string>): Promise<ClusterSpec | undefined> =>
   text.then(parseSpecOrThrow, () => undefined);
 
@@ -35,6 +35,7 @@ export function createSupportBundle(
   signal: AbortSignal,
 ): Promise<SupportBundle> {
   if (spec === undefined) return writeSupportBundle(workspace, undefined, undefined, request, signal);
+  // connects to the nodes and the endpoint hosts (dedicated load balancers)
   return withFleet(withEndpointHosts(spec), connectOptions, signal, (fleet) =>
     writeSupportBundle(workspace, spec, fleet, request, signal),
   );

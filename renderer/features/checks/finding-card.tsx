@@ -9,15 +9,16 @@ import { useAccepted } from '../../store/accepted.ts';
 import { useEdit } from '../../store/use-cluster.tsx';
 import { type IdenticalFindings, mergeFindingProblems, effectiveSeverity } from './group-findings.ts';
 
-/** A finding on one or several hosts, with its actions: copy commands, check again, or accept it. */
+/** A preflight finding on one or several hosts, with its actions: copy commands, check again, or accept it. */
 export function FindingCard({
   group,
-  surveying,
-  survey,
+  surveying: isChecking,
+  survey: checkHosts,
   accept,
 }: {
   readonly group: IdenticalFindings;
   readonly surveying: boolean;
+  /** Probes these hosts again and repeats their preflight checks. */
   readonly survey: (only: readonly string[]) => void;
   readonly accept?: (group: IdenticalFindings) => void;
 }) {
@@ -34,7 +35,7 @@ export function FindingCard({
     <ProblemCard problem={mergeFindingProblems(group)} hosts={hosts} severity={effectiveSeverity(finding, accepted)}>
       {commands.length > 0 && <Commands lines={commands} />}
       {hosts.length > 0 && (
-        <Button size="xs" variant="default" loading={surveying} onClick={() => survey(hosts)}>
+        <Button size="xs" variant="default" loading={isChecking} onClick={() => checkHosts(hosts)}>
           {messages.checkHost}
         </Button>
       )}

@@ -131,6 +131,7 @@ function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificat
                 </td>
                 <td>
                   {isMismatch ? <span className="chip bad">{messages.match[match]}</span> : messages.match[match]}
+                  {/* `length`: how the validity period compares with the spec's */}
                   {certificate !== undefined && certificate.length !== 'as-specified' && (
                     <span className="chip warn">{messages.length[certificate.length]}</span>
                   )}

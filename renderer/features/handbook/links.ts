@@ -6,8 +6,8 @@ export const sectionHref = (chapter: string, section = 0): string =>
   routeToHash({ page: 'handbook', chapter, section: section > 0 ? section : undefined });
 
 /**
- * Resolves a link in a chapter to a URL in the UI: a chapter, a section, or the troubleshooting page. The UI has no other
- * documents.
+ * Resolves a Markdown link in the handbook to a URL in the UI: a chapter, a section, or the troubleshooting page. Returns
+ * undefined for other documents, which the UI does not include.
  * @param from the name of the chapter that contains the link
  */
 export function resolveHandbookLink(chapters: readonly Chapter[], from: string, to: string): string | undefined {

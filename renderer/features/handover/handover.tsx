@@ -30,7 +30,7 @@ export function HandOver() {
   const titles = useMessages(shellMessages).steps;
   const { dir, stands: isDeployed } = useCluster((state) => state.summary);
   const overviewHref = routeToHash({ page: 'cluster', dir });
-  if (!isDeployed) return <NotYet />;
+  if (!isDeployed) return <NotDeployedYet />;
   return (
     <Screen
       title={titles['hand-over']}
@@ -46,8 +46,8 @@ export function HandOver() {
   );
 }
 
-/** Shown if there is nothing to hand over yet; if a run is in progress, it appears when the run ends. */
-function NotYet() {
+/** Shown until the cluster is deployed. If a deployment is running, the handover page replaces this when it succeeds. */
+function NotDeployedYet() {
   const messages = useMessages(handoverMessages);
   const titles = useMessages(shellMessages).steps;
   const dir = useCluster((state) => state.summary.dir);

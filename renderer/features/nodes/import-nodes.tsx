@@ -23,7 +23,7 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { ImportPreview } from './import-preview.tsx';
 
-/** The input of an import: editable text with the encoding of its file, a workbook's sheets, or an unsupported file. */
+/** The input of an import: editable text with the encoding of its file, a workbook's sheets, or an unsupported file's kind. */
 export type ImportSource =
   | { readonly text: string; readonly encoding?: string }
   | { readonly sheets: readonly WorkbookSheet[] }

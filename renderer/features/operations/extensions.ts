@@ -18,9 +18,9 @@ export type Dialogs = { readonly [K in CustomFlow]: ComponentType<DialogProps<K>
 
 /** What an operation adds to the page of its runs. */
 export interface RunExtension {
-  /** Below the summary of a successful run. */
+  /** Rendered below the summary of a successful run. */
   readonly Result?: ComponentType<{ readonly run: RunName }>;
-  /** One line for each thing that the run has measured so far. */
+  /** Formats the run's measurements so far, one line each. */
   readonly measurements?: (run: RunState, language: Language) => readonly string[];
   /** Replaces the link to the next page. */
   readonly SuccessActions?: ComponentType;

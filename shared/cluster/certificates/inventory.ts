@@ -47,7 +47,7 @@ function caLocations({ spec }: LeafCluster, { name: host, master, layout }: Name
   });
   const etcd = spec.etcd.topology === 'external' ? etcdFilesOn(spec, layout).ca : `${layout.kubernetesPki}/etcd/ca.crt`;
   return [
-    // a joining node trusts the CA of the kubeconfig that it joined with
+    // a node gets its CA from the kubeconfig that it joined with: under a company CA, a self-signed copy (`kubernetesAnchor`)
     location(`${layout.kubernetesPki}/ca.crt`, pkiNames.kubernetesAuthority.certificate, kubernetesAnchor),
     ...(master
       ? [
@@ -88,7 +88,7 @@ export interface InventoryEntry {
   readonly host?: string | undefined;
   /** The path on the node, or the name in the workspace. */
   readonly path: string;
-  /** The workspace's name for it, from which its purpose follows (cluster/certificates/purpose.ts). */
+  /** The certificate's name in the workspace, which determines its purpose (cluster/certificates/purpose.ts). */
   readonly name?: string | undefined;
   readonly group: CertificateLocation['group'];
   readonly certificate?: ParsedCertificate | undefined;

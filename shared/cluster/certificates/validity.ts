@@ -19,7 +19,7 @@ const presetIds = ['year-1', 'years-10', 'years-100'] as const satisfies readonl
 export const findValidityPreset = ({ authorities, leaves }: Validity): ValidityPreset | undefined =>
   presetIds.find((id) => validityPresets[id].authorities === authorities && validityPresets[id].leaves === leaves);
 
-/** A certificate's validity period, compared with the spec. */
+/** The possible results of comparing a certificate's validity period with the spec. */
 export const validityMatches = ['as-specified', 'shorter', 'longer'] as const;
 export type ValidityMatch = (typeof validityMatches)[number];
 
@@ -43,7 +43,7 @@ const DAY = 24 * HOUR;
 
 /**
  * Compares a certificate's validity period with the expected days. Any period matches if `days` is undefined.
- * @param signer the issuing CA, unless it is self-signed: a certificate may expire together with its CA
+ * @param signer the issuing CA, absent for a self-signed certificate: a certificate may expire early, together with its CA
  */
 export function compareValidity(
   { notBefore, notAfter }: ValidityPeriod,

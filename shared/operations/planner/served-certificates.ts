@@ -7,7 +7,7 @@ import type { HostLayout } from '../../model/host-layout.ts';
 
 type ServedCertificateCheck = Extract<HealthCheck, { name: 'serves' }>;
 
-/** The API server at a URL serves the certificate that is on its node. */
+/** Builds a health check that the API server at the URL `server` presents the certificate that is on its node's disk. */
 export function apiServerServes(layout: HostLayout, server: string): ServedCertificateCheck {
   const certificate = `${layout.kubernetesPki}/apiserver.crt`;
   return {
@@ -21,7 +21,7 @@ export function apiServerServes(layout: HostLayout, server: string): ServedCerti
   };
 }
 
-/** This host's etcd member serves this certificate, and accepts the client certificate. */
+/** Builds a health check that the host's etcd member presents `certificate`, and accepts the client certificate. */
 export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): ServedCertificateCheck => ({
   name: 'serves',
   certificate,
@@ -29,8 +29,8 @@ export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: 
 });
 
 /**
- * The kubelet at an address serves the certificate that is on its node. The token is invalid on purpose: the kubelet refuses it,
- * but the TLS connection has shown the certificate. Without a token kubectl would ask for a user name.
+ * Builds a health check that the kubelet presents the certificate that is on its node's disk. The token is invalid on purpose:
+ * the kubelet refuses it, but only after the TLS handshake. Without a token kubectl would ask for a user name.
  */
 export function kubeletServes(layout: HostLayout, address: string): ServedCertificateCheck {
   const certificate = `${layout.kubeletPki}/kubelet.crt`;

@@ -5,11 +5,11 @@ import { backupName } from '../../cluster/backups/backup.ts';
 export const restoreRequest = z.object({
   operation: z.literal('restore'),
   backup: backupName,
-  /** When it was requested, in the format of a backup's name. This distinguishes several restores of the same backup. */
+  /** When the restore was requested, in the format of a backup's name. It distinguishes several restores of the same backup. */
   ordered: backupName,
-  /** The cluster's name as typed by the user, because everything since the backup is lost. */
+  /** The cluster's name, which the user types to confirm that all changes since the backup will be lost. */
   cluster: z.string().max(300),
-  /** Skips the initial backup. */
+  /** Skips the backup of the current data that is otherwise taken before the restore. */
   skipBackup: z.boolean().optional(),
 });
 export type RestoreRequest = z.infer<typeof restoreRequest>;

@@ -1,6 +1,9 @@
 import type { ResourceKind } from './resource-kind.ts';
 
-/** The host has booted since the file `requested` was written. `pending` is a file on tmpfs, which disappears at boot. */
+/**
+ * Reboots a host once. Both paths are marker files that are written before the reboot: `requested` survives it, and `pending` is
+ * on tmpfs. So the reboot is done when only `requested` exists.
+ */
 export interface RebootedResource {
   readonly kind: 'rebooted';
   readonly requested: string;

@@ -1,10 +1,13 @@
 import type { StepKind } from '../step-kind.ts';
 
+// The steps of certificate renewal. A `title` is the step's id in stored plans and journals, so it never changes.
+
 export const renew: StepKind = {
   title: 'renew',
   label: { en: 'renew the control plane’s certificates', zh: '控制平面证书续期' },
 };
 
+/** After its restart, the master receives API requests again. */
 export const returnMasterToService: StepKind = {
   title: 'take-part',
   label: { en: 'return the master to service', zh: '恢复转发 API 请求' },

@@ -2,7 +2,7 @@
 // Source: https://kubernetes.io/docs/reference/config-api/. They are complete up to Kubernetes 1.34.
 
 export type Scalar = 'string' | 'boolean' | 'integer' | 'number' | 'duration' | 'arguments' | 'proxy-mode' | 'any';
-/** A list has the shape of its items; `*` stands for the keys of a map. */
+/** The type of a field. `[shape]` is a list of that shape, and `{ '*': shape }` is a map with arbitrary keys. */
 export type Shape = Scalar | readonly [Shape] | Fields;
 export interface Fields {
   readonly [name: string]: Shape;
@@ -194,7 +194,7 @@ export const addedFields: readonly (readonly [path: RegExp, minor: number])[] = 
   [/\.httpEndpoints$/, 35],
 ];
 
-/** Fields of v1beta3, which Barque writes up to Kubernetes 1.30, and what v1beta4 has for them. */
+/** Fields of v1beta3, which Barque writes up to Kubernetes 1.30, and their replacements in v1beta4. */
 export const replacedFields: ReadonlyMap<string, string> = new Map([
   ['cluster.apiServer.timeoutForControlPlane', 'init.timeouts.controlPlaneComponentHealthCheck'],
   ['join.discovery.timeout', 'join.timeouts.discovery'],

@@ -11,7 +11,7 @@ import { clusterDns, patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
 import { type Fault, mergePath, type MergeInput } from './fault.ts';
 
-/** A key whose value Barque manages. */
+/** A kubeadm or containerd configuration key that Barque manages, and that the spec's `merge` (raw overrides) should not set. */
 interface OwnedKey {
   readonly keys: readonly string[];
   /** The spec settings that determine it; none if it is fixed. */
@@ -20,7 +20,7 @@ interface OwnedKey {
   readonly equivalents: readonly (string | number | boolean | undefined)[];
   /** Whether a cluster may work with another value, which is then only a warning. */
   readonly mayWork?: boolean | ((value: Json) => boolean);
-  /** Whether deleting it with null is a fault too. */
+  /** Whether deleting the key with null is reported too. */
   readonly required?: boolean;
 }
 
@@ -131,7 +131,7 @@ function controlPlane({ spec }: MergeInput): OwnedKey[] {
   ];
 }
 
-/** A node-local cache has a link-local address, and a site that turns CoreDNS off brings its own DNS. */
+/** A node-local cache has a link-local address, and a cluster with CoreDNS disabled has its own DNS service. */
 function dnsAddress({ network, merge }: ClusterSpec): [string, OwnedKey['equivalents'], Partial<OwnedKey>] {
   const address = clusterDns(network.serviceSubnet);
   const { cluster, init } = merge.kubeadm;
@@ -177,7 +177,7 @@ function nodes(input: MergeInput): OwnedKey[] {
     ...registration(input, 'join'),
     kubeadm('init.localAPIEndpoint.advertiseAddress', 'nodes[].nodeAddress', [firstMaster.nodeAddress]),
     kubeadm('init.localAPIEndpoint.bindPort', 'endpoint.port', [apiPort(spec)]),
-    // it would make a master of every node
+    // setting `controlPlane` would join every node as a master
     kubeadm('join.controlPlane', 'nodes[].roles nodes[].nodeAddress', [], required),
     kubeadm('join.discovery.bootstrapToken', 'endpoint', []),
     kubeadm('join.discovery.file.kubeConfigPath', '', [layout.joinCredential], required),
@@ -195,7 +195,7 @@ function nodes(input: MergeInput): OwnedKey[] {
 }
 
 const runtime = ({ spec }: MergeInput): OwnedKey[] => [
-  // Barque's keys are those of version 3
+  // Barque writes containerd's configuration in version 3
   containerd(['version'], '', [3], { ...required, mayWork: (value) => typeof value === 'number' && value > 3 }),
   containerd(['root'], 'storage.containerd', commonDirectory(spec, 'containerd'), required),
   containerd(['state'], '', [`${layout.run}/containerd`], required),
@@ -231,7 +231,7 @@ export function ownedFaults(input: MergeInput): Fault[] {
 }
 
 function matchesManagedValue(value: Json, { equivalents, required: isRequired }: OwnedKey): boolean {
-  // printed defaults have empty values, which kubeadm fills in
+  // the output of `kubeadm config print` has empty values, which kubeadm fills in
   if (value === null || value === '' || toText(value) === '[]') return isRequired !== true;
   const texts = equivalents.map(String);
   return splitItems(value).every((item) => texts.includes(item.replace(/(?<=.)\/$/, '')));

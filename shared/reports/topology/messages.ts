@@ -13,6 +13,7 @@ interface TopologyMessages {
   readonly vipHolder: string;
 }
 
+/** The labels of the cluster topology diagram. */
 export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
   en: {
     title: (masters, workers, endpoint) =>

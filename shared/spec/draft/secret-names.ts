@@ -2,7 +2,7 @@ import type { JsonObject } from '../../model/merge.ts';
 import type { AccessDraft, BastionDraft, Draft } from './draft.ts';
 import type { FieldLocation } from './field-location.ts';
 
-/** A secret that a draft needs. */
+/** A secret that a draft (the wizard's form data) needs. */
 export interface NeededSecret {
   /** Its name in the vault. It does not change when rows are moved or renamed. */
   readonly name: string;
@@ -16,7 +16,7 @@ type Login = Pick<AccessDraft, 'auth' | 'passphrase' | 'secrets'>;
 /** The secret with the URL of the webhook for run notifications. Anyone who knows the URL can post to it. */
 export const webhookSecret = 'notify.webhook';
 
-/** The first parts of secret names, by owner. */
+/** The prefixes of secret names, by the login that they belong to; `via` is a jump host on the way to the bastion. */
 export const secretScopes = {
   common: 'ssh',
   bastion: 'bastion',

@@ -10,10 +10,14 @@ import type { Source } from './local-file.ts';
 /** The images that Kubernetes operators in the manifests are likely to start, and why some of them could not be resolved. */
 export interface MentionedImages {
   readonly images: readonly ResolvedImage[];
+  /** The error of each failed registry lookup, by image. */
   readonly refused: ReadonlyMap<string, Problem>;
 }
 
-/** Removes duplicate sources. @throws {ProblemError} `build.same-name`, because a spec could name only one of them */
+/**
+ * Removes duplicate sources (the manifests, charts and other files for a bundle).
+ * @throws {ProblemError} `build.same-name` if different sources share a name, because a spec could refer to only one of them
+ */
 export function dedupeSources(sources: readonly Source[]): Source[] {
   const findFirst = ({ part }: Source, isSame: (other: Source['part']) => boolean) =>
     sources.find(({ part: other }) => other.kind === part.kind && other.name === part.name && isSame(other));
@@ -40,18 +44,18 @@ export async function resolveMentioned(
 ): Promise<MentionedImages> {
   const likely = new Set(sources.flatMap(({ mentions }) => mentions.flatMap(({ image, isLikely }) => (isLikely ? [image] : []))));
   const hosts = new Set(needed.map((image) => parseImageReference(image)?.host));
-  const refused = new Map<string, Problem>();
-  const wanted = [...likely].filter((image) => !needed.includes(image));
-  const images = await concurrently(wanted, parallel, (image) =>
+  const lookupErrors = new Map<string, Problem>();
+  const candidates = [...likely].filter((image) => !needed.includes(image));
+  const images = await concurrently(candidates, parallel, (image) =>
     resolve(image).catch((error: unknown) => {
       const [first] = error instanceof ProblemError ? error.problems : [];
       const isTransient = first?.code === 'build.unreachable' || first?.code === 'build.corrupt';
       if (!first || (isTransient && hosts.has(parseImageReference(image)?.host))) throw error;
-      refused.set(image, first);
+      lookupErrors.set(image, first);
       return [];
     }),
   );
-  return { images: images.flat(), refused };
+  return { images: images.flat(), refused: lookupErrors };
 }
 
 const kindOf = ({ part }: Source): 'manifest' | 'chart' | 'file' =>
@@ -62,7 +66,7 @@ const listImages = ({ images, mentions }: Source, bundled: ReadonlySet<string>):
   ...new Set([...images, ...mentions.map(({ image }) => normalizeImageName(image)).filter((image) => bundled.has(image))]),
 ];
 
-/** A chart lists its images, because only Helm can read it; a manifest is read again at the site. */
+/** A chart lists its images, because only Helm can read it; a manifest is parsed again at deployment. */
 export const toBundlePart = (source: Source, bundled: ReadonlySet<string>): BundlePart =>
   // `unread` is the reason why a chart could not be rendered
   source.part.kind === 'chart' && source.unread === undefined
@@ -73,16 +77,17 @@ export const toBundlePart = (source: Source, bundled: ReadonlySet<string>): Bund
 export function summarizeSources(
   sources: readonly Source[],
   bundled: ReadonlySet<string>,
-  refused: MentionedImages['refused'],
+  lookupErrors: MentionedImages['refused'],
 ): Omit<BuildSummary, 'unpinned'> {
   const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(normalizeImageName(image)));
   const findWarnings = (source: Source): Problem[] => {
+    // `kinds`: the source's custom resource kinds that have an image field
     const { part, kinds = [], mentions } = source;
     if (kinds.length > 0 && mentions.length === 0) return [problem('build.operator-images', { source: part.name, kinds })];
     const all = missing(source);
     if (all.length === 0) return [];
     const evidence = all.flatMap(({ image }) => {
-      const { code, params } = refused.get(image) ?? {};
+      const { code, params } = lookupErrors.get(image) ?? {};
       const detail = params?.['status'] ?? params?.['reason'] ?? params?.['arch'];
       return code === undefined ? [] : [`${image}: ${code}${detail === undefined ? '' : ` (${String(detail)})`}`];
     });

@@ -14,24 +14,23 @@ export const certificateValidity =
   (nodes: Nodes, { places }: Extract<HealthCheck, { name: 'certificate-validity' }>): HealthProbe =>
   async (signal) => {
     const found = await concurrently([...nodes], Math.max(1, nodes.size), async ([host, node]) => {
-      const hostPlaces = places.filter((place) => place.host === host);
-      return findMismatches(hostPlaces, await readCertificateFiles(node, hostPlaces, signal));
+      const files = places.filter((place) => place.host === host);
+      return findMismatches(files, await readCertificateFiles(node, files, signal));
     });
     return truncateReasons(found.flat());
   };
 
 /** Reports a host's certificates that are missing or have the wrong validity period. */
-function findMismatches(places: readonly CertificatePlace[], texts: readonly (string | undefined)[]): string[] {
-  const certificates = texts.map(tryParsePem);
+function findMismatches(files: readonly CertificatePlace[], pems: readonly (string | undefined)[]): string[] {
+  const certificates = pems.map(tryParsePem);
   const authorities = certificates.flatMap((one) => (one?.ca === true ? [one] : []));
-  return places.flatMap(({ host, path, days }, i) => {
+  return files.flatMap(({ host, path, days }, i) => {
     const certificate = certificates[i];
     const location = `${host} ${path}`;
     if (certificate === undefined) return [unmet('no-certificate', location)];
     const signer = authorities.find((one) => one !== certificate && certificate.checkIssued(one));
-    // how the validity period compares with the spec's
-    const length = compareValidity(validityPeriod(certificate), days, signer && validityPeriod(signer));
-    return length === 'as-specified'
+    const comparison = compareValidity(validityPeriod(certificate), days, signer && validityPeriod(signer));
+    return comparison === 'as-specified'
       ? []
       : [unmet('certificate-validity', `${location} ${validityPeriod(certificate).notAfter.slice(0, 10)}`)];
   });

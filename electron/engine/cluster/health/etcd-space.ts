@@ -23,7 +23,8 @@ export const hasNospace = async (node: Node, pki: EtcdClientPki, signal: AbortSi
 
 /**
  * Compacts etcd up to its current revision. Each member frees the space at its own pace. A physical compaction returns once the
- * addressed member has finished, even if it rejects the revision as already compacted, so the request is repeated to wait for it.
+ * addressed member has finished, even if it rejects the revision as already compacted, so each member is sent the same request.
+ * Like every health probe, this one returns the conditions that are still unmet, and is polled until there are none.
  */
 export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<HealthCheck, { name: 'etcd-compacted' }>): HealthProbe {
   let revision: string | undefined;
@@ -43,7 +44,7 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Health
   };
 }
 
-/** Disarms NOSPACE. @throws {ProblemError} `etcd.still-full` if the next write would raise it again */
+/** Disarms etcd's NOSPACE alarm. @throws {ProblemError} `etcd.still-full` if the next write would raise the alarm again */
 export const etcdDisarmed =
   (node: Node, { pki, quota }: Extract<HealthCheck, { name: 'etcd-disarmed' }>): HealthProbe =>
   async (signal, report) => {

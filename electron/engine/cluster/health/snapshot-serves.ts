@@ -22,20 +22,20 @@ export function snapshotServes(
 ): { probe: HealthProbe; cleanUp: (signal: AbortSignal) => Promise<void> } {
   const etcdctlGet = [node.layout.etcdctl, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
   const readUid = run(10, [...etcdctlGet, '/registry/namespaces/kube-system', '--print-value-only']);
-  let isFirst = true;
+  let isFirstPoll = true;
   return {
     probe: async (signal) => {
       // a member left over from an interrupted backup would serve that backup's snapshot
-      if (isFirst) await node.request([stopCommand(unit)], signal);
-      isFirst = false;
+      if (isFirstPoll) await node.request([stopCommand(unit)], signal);
+      isFirstPoll = false;
       const binary = pod === undefined ? node.layout.etcd : await findEtcdBinary(node, pod, signal);
       if (binary === undefined) return [unmet('not-running', 'etcd')];
       const [, found] = await node.request(
         [startCommand(unit, 'backup', [...lowPriorityPrefix(seconds), binary, ...options]), readUid],
         signal,
       );
-      if (found.status !== 0) return [unmet('etcd-silent')]; // it does not answer yet
-      // `kubeSystem` is the uid of that namespace; `other-data`: the snapshot does not have it
+      if (found.status !== 0) return [unmet('etcd-silent')]; // the temporary member does not answer yet
+      // `kubeSystem` is the uid of the kube-system namespace; `other-data`: the snapshot lacks that uid
       return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [unmet('other-data')];
     },
     cleanUp: async (signal) => {

@@ -8,7 +8,7 @@ import { initialClusterWith } from '../../../../shared/cluster/health/etcd-membe
 import type { Node } from '../../node/node.ts';
 import { queryEtcdMembership } from '../../resources/etcd-member.ts';
 
-/** The sources of deferred values, which a plan refers to only by name. */
+/** The sources of deferred values: the secrets, certificates and etcd member lists that a plan refers to only by name. */
 export interface DeferredValueSources {
   readonly pki: () => ClusterPki;
   /** Signs the join credential of a node, by its name in the spec; absent if no node joins. */
@@ -29,9 +29,9 @@ export const createDeferredResolver =
 
 async function resolveValue(
   part: DeferredValue,
-  { pki, signJoinCredential, membersWith }: DeferredValueSources,
+  { pki, signJoinCredential, membersWith: initialClusterFor }: DeferredValueSources,
 ): Promise<string | undefined> {
-  if ('membersWith' in part) return membersWith?.(part.membersWith);
+  if ('membersWith' in part) return initialClusterFor?.(part.membersWith);
   return 'secret' in part ? resolveSecret(part.secret, pki(), signJoinCredential) : pki().certificates[part.certificate];
 }
 
@@ -45,8 +45,8 @@ async function resolveSecret(
 }
 
 /**
- * Builds a joining etcd member's `initial-cluster` value from the current members, queried on a master that already has one.
- * @throws {ProblemError} `cluster.silent` if it has no quorum
+ * Builds a joining etcd member's `initial-cluster` value from the current member list, queried on a master that runs etcd.
+ * @throws {ProblemError} `cluster.silent` if etcd has no quorum
  */
 export async function membersWith(
   member: EtcdMemberName,

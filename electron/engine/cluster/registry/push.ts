@@ -69,7 +69,7 @@ export async function pushImages(
   );
   const totals = { sent: 0, present: 0, total: 0 };
   for (const image of images) totals.total += layersOf(image).reduce((sum, layer) => sum + bundle.size(layer), image.size);
-  const count = (what: 'sent' | 'present', bytes: number) => {
+  const countBytes = (what: 'sent' | 'present', bytes: number) => {
     totals[what] += bytes;
     onProgress({ done: totals.sent + totals.present, total: totals.total });
   };
@@ -90,7 +90,7 @@ export async function pushImages(
         client: withOverloadErrors(createRegistryClient(options), () => (link.hasResponded = true)),
         link,
         repository,
-        count,
+        countBytes,
       };
       const tag = tagOf(name);
       const existing = await withRetry(target)(() => listTaggedImages(target.client, repository, tag));
@@ -136,15 +136,17 @@ const withOverloadErrors =
 
 const tagOf = (name: string): string => name.slice(name.lastIndexOf(':') + 1);
 
+/** The repository that an image is pushed to. */
 interface Target extends PushOptions {
   readonly client: RegistryClient;
+  /** State that all repositories of a push share, because they use the same network link. */
   readonly link: {
     /** Whether the registry has ever responded. If not, the address may be wrong, and nothing is retried. */
     readonly hasResponded: boolean;
     readonly slotForLarge: ReturnType<typeof createSemaphore>;
   };
   readonly repository: string;
-  readonly count: (what: 'sent' | 'present', bytes: number) => void;
+  readonly countBytes: (what: 'sent' | 'present', bytes: number) => void;
 }
 
 async function pushBlob(
@@ -153,21 +155,21 @@ async function pushBlob(
   mountFrom: string | undefined,
   target: Target,
 ): Promise<void> {
-  const { client, repository, count } = target;
+  const { client, repository, countBytes } = target;
   const size = bundle.size(digest);
   const path = `/v2/${repository}/blobs`;
   const retry = withRetry(target);
   const head = await retry(() => client({ method: 'HEAD' }, `${path}/${digest}`));
   // 307: the blob exists in object storage
   if (head.status === 200 || head.status === 307) {
-    count('present', size);
+    countBytes('present', size);
     return;
   }
   const mount = mountFrom === undefined ? '' : `?${new URLSearchParams({ mount: digest, from: mountFrom }).toString()}`;
   const startUpload = (queryString = '') => client({ method: 'POST' }, `${path}/uploads/${queryString}`);
   const started = await retry(() => startUpload(mount));
   if (started.status === 201) {
-    count('present', size);
+    countBytes('present', size);
     return;
   }
   if (started.status !== 202) throw toRegistryError(started);
@@ -189,29 +191,29 @@ async function pushBlob(
     uploadPath = parseUploadPath(restarted);
     return 0;
   };
-  const moveTo = (progress: number) => {
-    count('sent', progress - offset);
+  const setOffset = (progress: number) => {
+    countBytes('sent', progress - offset);
     offset = progress;
   };
   const releaseSlot = size > largeLayerBytes ? await target.link.slotForLarge() : undefined;
   await retry(
     async () => {
       const from = offset === 0 ? 0 : await findResumeOffset();
-      moveTo(from);
+      setOffset(from);
       const read = async function* () {
         // the body is sent again after an authentication challenge
-        moveTo(from);
+        setOffset(from);
         for await (const chunk of skipBytes(bundle.open(digest), from)) {
-          moveTo(offset + chunk.length);
+          setOffset(offset + chunk.length);
           yield chunk;
         }
       };
       if (from === size) return;
       const headers = { 'content-range': `${from}-${size - 1}` };
       const body = { length: size - from, read };
-      const put = await client({ method: 'PATCH', body, type: 'application/octet-stream', headers }, uploadPath);
-      if (put.status !== 202) throw toRegistryError(put);
-      uploadPath = parseUploadPath(put, uploadPath);
+      const response = await client({ method: 'PATCH', body, type: 'application/octet-stream', headers }, uploadPath);
+      if (response.status !== 202) throw toRegistryError(response);
+      uploadPath = parseUploadPath(response, uploadPath);
     },
     () => offset,
   ).finally(releaseSlot);
@@ -278,12 +280,12 @@ async function putManifest(body: Buffer, type: string, reference: string, target
   const head = await withRetry(target)(() => target.client({ method: 'HEAD', headers: { accept: type } }, path));
   const digest = `sha256:${createHash('sha256').update(body).digest('hex')}`;
   if (head.status === 200 && head.headers['docker-content-digest'] === digest) {
-    target.count('present', body.length);
+    target.countBytes('present', body.length);
     return;
   }
   const put = await withRetry(target)(() => target.client({ method: 'PUT', body, type }, path));
   if (put.status !== 201) throw toRegistryError(put);
-  target.count('sent', body.length);
+  target.countBytes('sent', body.length);
 }
 
 /**

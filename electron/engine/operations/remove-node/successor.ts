@@ -43,7 +43,7 @@ export const prepareRemoval: Prepare<RemoveNodeRequest> = async (request, contex
 };
 
 /**
- * Runs preflight on the replacement hosts before the lost nodes are removed, while those could still come back.
+ * Runs preflight on the replacement hosts first, because the removal of the lost (permanently failed) nodes cannot be undone.
  * @throws {ProblemError} whatever would block their join, and `leave.successor-unfit`
  */
 async function checkSuccessor(
@@ -85,8 +85,8 @@ async function checkSuccessor(
   }
 }
 
-/** The refusals of an apply that remain after the lost nodes are removed. */
-const persistentRefusals: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
+/** The problem codes that would still block the apply after the lost nodes are removed. */
+const persistentBlockers: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
 
 async function preflightSuccessors(
   { wanted, record, atLostAddress, accepted, allowUnsigned = false }: PendingJoin,
@@ -97,24 +97,26 @@ async function preflightSuccessors(
 ): Promise<void> {
   const { uid, practice = false } = workspace.cluster;
   const joining = listJoiningNodes(wanted, record);
-  stage('survey');
+  stage('survey'); // reports that the hosts are being probed
   const [{ facts, observed }, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(wanted), (hosts) =>
     observeForPreflight(wanted, hosts, signal),
   );
+  // a lost host is back, and still has this cluster's marker file and node files
   const isOldHost = observed.hosts.some(
-    ({ host, mark: marker, signs: traces }) =>
-      marker === uid && traces.length > 0 && atLostAddress.some(({ name }) => name === host),
+    ({ host, mark: marker, signs: nodeFiles }) =>
+      marker === uid && nodeFiles.length > 0 && atLostAddress.some(({ name }) => name === host),
   );
-  // the removal's planner refuses both cases with a better message
+  // the removal's planner has better messages for a host that is back, and for a cluster without a reachable master
   if (isOldHost || !record.nodes.some(({ name, master }) => master && facts.has(name))) return;
   throwAll(fleet.unreachable.filter(({ host = '' }) => joining.includes(host)));
 
   stage('check');
   // plan as if the cluster were running normally (`standing`)
-  const { scope, refused } = changesBetween({ spec: wanted, record, state: { kind: 'standing' }, observed });
+  const { scope, refused: blockers } = changesBetween({ spec: wanted, record, state: { kind: 'standing' }, observed });
+  // the input of the preflight checks: spec, host facts and bundle
   const site = assembleSite(wanted, uid, facts, bundle.manifest, { record, scope, first: pickMasterToQuery(observed, record) });
   await refuseVersionMismatch({ ...site, spec: record.spec }, fleet, signal);
-  throwAll(refused.filter(({ code }) => persistentRefusals.includes(code)));
+  throwAll(blockers.filter(({ code }) => persistentBlockers.includes(code)));
   const findings = [
     ...(await signatureFindings(bundle, practice)),
     ...runChecks(site).filter((finding) => finding.check === 'bundle' || joining.includes(finding.problem.host ?? '')),

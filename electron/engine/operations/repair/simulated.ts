@@ -4,6 +4,7 @@ import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
 import type { KubectlArgs } from '../../simulator/kubernetes/kubectl-args.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 
+/** The simulator's implementation of the commands that only a repair runs. */
 export const repairCommands: readonly SimulatedCommand[] = [
   { program: 'kubectl', matches: (argv) => argv.includes('scale') && argv.includes('deployment'), run: withApiServer(scale) },
 ];

@@ -15,7 +15,7 @@ export interface StoredPair {
 
 /** The CAs of a cluster: its roots of trust. They are created once, before anything is deployed, and never replaced. */
 export interface Authorities {
-  /** The masters do not have the key for an external etcd, so a recovered workspace does not have it either. */
+  /** The CA key of an external etcd is not on the masters, so a workspace that was recovered from them lacks the key. */
   readonly etcd: Pick<Authority, 'certificate'> & Partial<Pick<Authority, 'key'>>;
   readonly kubernetes: Authority;
   readonly 'front-proxy': Authority;
@@ -45,23 +45,23 @@ export interface Policy {
 }
 export const defaultPolicy: Policy = { algorithm: 'rsa-2048', validity: { authorities: 3650, leaves: 365 } };
 
-/** Creates all CAs, signed by `parent` if there is one, and valid from `clock`, the earliest clock of all hosts. */
+/** Creates all CAs, signed by `parent` if there is one, and valid from `clock`, the earliest time on any host. */
 export async function createAuthorities(clock: Date, policy = defaultPolicy, parent?: Authority): Promise<Authorities> {
   const { algorithm } = policy;
   const validity = validFor(policy.validity.authorities * DAY, clock);
   const authority = (commonName: string) => createAuthority({ commonName, validity, algorithm }, parent);
-  const [etcd, kubernetes, frontProxy, tokens] = await Promise.all([
+  const [etcd, kubernetes, frontProxy, tokenKeys] = await Promise.all([
     authority('etcd-ca'),
     authority('kubernetes'),
     authority('front-proxy-ca'),
     newKeyPair(algorithm),
   ]);
-  const serviceAccount = { certificate: publicPem(tokens.publicKey), key: privatePem(tokens.privateKey) };
+  const serviceAccount = { certificate: publicPem(tokenKeys.publicKey), key: privatePem(tokenKeys.privateKey) };
   return { etcd, kubernetes, 'front-proxy': frontProxy, serviceAccount };
 }
 
 /**
- * The CAs of an existing cluster; undefined if it has none at all. A damaged or expired CA is a `ProblemError` and never
+ * Loads the CAs of an existing cluster; undefined if none is stored. A damaged or expired CA is a `ProblemError` and never
  * replaced, since that would lock out the existing cluster.
  */
 export function loadAuthorities(stored: (names: PairNames) => StoredPair, clock: Date): Authorities | undefined {

@@ -18,9 +18,9 @@ export interface InitialMember {
   readonly url: string;
 }
 
-/** The saved state of an etcd, besides its members and its data. */
+/** The saved state of a simulated etcd cluster, besides its members and its data. The keys are stored names. */
 export interface EtcdState {
-  /** Distinguishes it from every other etcd of these hosts, even from one with the same members and token. */
+  /** Unique to this etcd cluster, unlike `id`, which is the same for clusters with the same initial members and token. */
   readonly key: string;
   /** The cluster id that etcd itself reports, hexadecimal. */
   readonly id: string;
@@ -33,7 +33,7 @@ export interface EtcdState {
   readonly term: number;
 }
 
-/** An etcd with its members and its data. The data directory of each member refers to it (see `etcd/data-directory.ts`). */
+/** A simulated etcd cluster with its members and data. Each member's data directory refers to it (`etcd/data-directory.ts`). */
 export class Etcd {
   readonly key: string;
   readonly id: string;

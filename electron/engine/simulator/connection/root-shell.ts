@@ -4,7 +4,7 @@ import { serveHelper } from '../helper/serve.ts';
 import type { ConnectedHost } from '../helper/helper.ts';
 import { Input } from '../helper/wire.ts';
 
-/** A process that was requested over SSH: its command line, its streams, and the host's data about the user. */
+/** A process that was requested over SSH: its command line, its streams, and the user's name and password on the host. */
 export interface Login {
   readonly command: string;
   readonly user: string;
@@ -19,7 +19,7 @@ const write = (stream: Writable, text: string): Promise<void> =>
 
 /**
  * Simulates the user's shell for the commands that Barque sends: becomes root (become.ts builds the command line) and runs the
- * helper's loader. Resolves to the exit status.
+ * loader of the node helper, the shell script that serves Barque's requests. Resolves to the exit status.
  */
 export async function runLogin(login: Login, host: ConnectedHost): Promise<number> {
   const { command, user, stdin, stdout, stderr } = login;

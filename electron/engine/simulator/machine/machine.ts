@@ -4,7 +4,7 @@ import type { Clock } from './clock.ts';
 import { FileTree } from './file-tree.ts';
 import { z } from 'zod';
 
-/** The fixed properties of a practice host. */
+/** The fixed properties of a practice host: a simulated host, on which Barque can be tried without servers. */
 export interface MachineConfig {
   /** The host's name, also in the spec. */
   readonly name: string;
@@ -23,7 +23,7 @@ export interface MachineConfig {
 export interface Unit {
   readonly active: 'active' | 'activating' | 'inactive' | 'failed';
   readonly enabled: boolean;
-  /** When it entered this state: in practice time, and in seconds since the epoch. */
+  /** When the unit entered this state: `since` in practice time (the simulator's clock), `entered` in seconds since the epoch. */
   readonly since: number;
   readonly entered: number;
   /** The ExecStart command line that it was started with. */
@@ -39,13 +39,13 @@ export interface Image {
   readonly pinned: boolean;
 }
 
-/** The identity in a member's data: the etcd (its key) and the member (its id). */
+/** The identity in an etcd data directory: the key of the simulated etcd cluster, and the member ID. */
 export const memberData = z.strictObject({ etcd: z.string(), member: z.string() });
 export type MemberData = z.infer<typeof memberData>;
 
 /** The etcd process on a machine, with its settings. */
 export interface EtcdProcess {
-  /** Since when its container runs, in practice time; undefined for a unit. A new container is a new process. */
+  /** The start time of etcd's container, in practice time; undefined for a systemd unit. A new container is a new process. */
   readonly container?: number | undefined;
   /** When the member started, in practice time. */
   readonly since?: number | undefined;
@@ -58,12 +58,12 @@ export interface EtcdProcess {
   readonly is: { readonly member: MemberData } | { readonly failure: string };
 }
 
-/** An operator's connection to a host. The lease ends when it closes. */
+/** An operator's SSH connection to a host. Closing it releases the host's lease. */
 export interface Link {
   readonly open: boolean;
 }
 
-/** The holder of a host's lease. */
+/** The holder of a host's lease: the lock that keeps two runs from changing the host at once. */
 export interface Lease {
   readonly owner: string;
   readonly run: string;
@@ -94,7 +94,7 @@ export class Machine {
   readonly stamps = new Map<string, string>();
   /** The output of failed units, by unit. */
   readonly journals = new Map<string, string>();
-  /** By the file name of their manifest, without its extension. */
+  /** The static pods' containers, by the manifest's file name without its extension. */
   readonly containers = new Map<string, Container>();
   readonly images = new Map<string, Image>();
   /** The digests in containerd's content store. */
@@ -220,7 +220,7 @@ export class Machine {
     return this.units.get(unit)?.active === 'active';
   }
 
-  /** To be called after a change of the host. */
+  /** Marks the host as changed, so that its state is saved. */
   touch(): void {
     this.changes += 1;
   }
@@ -251,5 +251,5 @@ export class Machine {
 /** The offset of a skewed clock, in ms. */
 const skewMs = 600_000;
 
-/** The key for a helper's data about a unit, in one of its directories. */
+/** The map key for what the node helper (Barque's shell script on a host) stores about a unit in a directory. */
 export const unitKey = (directory: string, unit: string): string => `${directory} ${unit}`;

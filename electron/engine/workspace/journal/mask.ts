@@ -27,12 +27,12 @@ export function mask(secrets: Iterable<string>): Mask {
   const fragments = new Map<string, number>();
   for (const secret of secrets) {
     if (secret.length < minSecretLength) continue;
-    for (const text of new Set([secret, secret.trim(), ...keyLines(secret)].filter(isLong))) {
+    for (const text of new Set([secret, secret.trim(), ...secretLines(secret)].filter(isMaskable))) {
       for (const { source, length } of escapedForms(text)) forms.set(source, length);
       // the lines of a PEM are added separately, and its headers are not secret
       if (!text.startsWith('-----')) fragments.set(text, minFragmentLength.plain);
     }
-    for (const text of base64Forms(secret).filter(isLong)) {
+    for (const text of base64Forms(secret).filter(isMaskable)) {
       forms.set(escapeRegExp(text), text.length);
       fragments.set(text, minFragmentLength.base64);
     }
@@ -50,11 +50,11 @@ export function mask(secrets: Iterable<string>): Mask {
       .join('\n');
 }
 
-const isLong = (form: string): boolean => form.length >= minSecretLength;
+const isMaskable = (form: string): boolean => form.length >= minSecretLength;
 
 /**
  * Like `mask`, for a set to which values can be added later. Private keys, and texts that contain them (kubeconfigs), are masked
- * by fragments, but not the headers of a PEM.
+ * wherever a fragment of the key appears. PEM headers stay visible.
  */
 export function createLiveMask(secrets: ReadonlySet<string>): Mask {
   const keys = new KeyFragments();
@@ -64,7 +64,7 @@ export function createLiveMask(secrets: ReadonlySet<string>): Mask {
   return (text) => {
     if (secrets.size !== knownCount) {
       const before = others.length;
-      // A set keeps the order in which its values were added.
+      // A set keeps insertion order, so the new secrets are last. `keys.add` returns false if a secret has no private key.
       others.push(...[...secrets].slice(knownCount).filter((secret) => !keys.add(secret)));
       if (others.length !== before) applyMask = mask(others);
       knownCount = secrets.size;
@@ -117,7 +117,8 @@ export function maskError(error: unknown, applyMask: Mask): unknown {
   return new ProblemError(maskProblem(first, applyMask), ...more.map((one) => maskProblem(one, applyMask)));
 }
 
-const keyLines = (secret: string): string[] =>
+/** The lines of a multi-line secret that are masked on their own. */
+const secretLines = (secret: string): string[] =>
   secret
     .split('\n')
     .map((line) => line.trim())

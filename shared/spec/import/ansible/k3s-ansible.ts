@@ -2,7 +2,7 @@ import { parseK3sFlags, readK3s } from '../installers/k3s.ts';
 import { isMap, readDocuments } from '../yaml.ts';
 import type { AnsibleTool } from './tools.ts';
 
-/** k3s-ansible: groups `server` and `agent`; in earlier versions `master` and `node`. */
+/** Imports k3s-ansible inventories. Their hosts are in the groups `server` and `agent`, or formerly `master` and `node`. */
 export const k3sAnsible: AnsibleTool = {
   kind: 'k3s-ansible',
   groups: /^(k3s_cluster|k3s[-_](servers?|agents?))$/,

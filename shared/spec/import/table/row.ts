@@ -1,7 +1,7 @@
 import { normalizeInput } from '../../draft/normalize.ts';
 import type { Column } from './columns.ts';
 
-/** A row of a table. `at` names a cell for the user: by its line, or as `B7`. */
+/** A row of an imported table of hosts. `at` formats a cell's position for the user: its line, or a reference such as `B7`. */
 export interface Row {
   readonly cells: readonly string[];
   readonly at: (column: number) => string;
@@ -16,7 +16,7 @@ export interface Cell {
 export interface MappedRow {
   readonly cells: ReadonlyMap<Column, Cell>;
   readonly unknown: readonly string[];
-  /** The texts that were not read. They may say what the host is for. */
+  /** The texts of cells outside the recognised columns. They may say what the host is for. */
   readonly remarks: readonly string[];
 }
 

@@ -29,11 +29,11 @@ export function readDescriptor(sector: Buffer): Descriptor {
   return { kind: type === 1 ? 'primary' : 'joliet', root: root.range };
 }
 
-/** An entry of a directory in its original form. */
+/** An ISO 9660 directory record, with its name and its system use area still undecoded. */
 export interface DirectoryRecord {
   readonly range: ByteRange;
   readonly isDirectory: boolean;
-  /** Associated and hidden files are ignored. */
+  /** Whether this is an associated file (such as a resource fork), which is ignored. */
   readonly isHidden: boolean;
   /** The next record has more of the same file. */
   readonly isMultiExtent: boolean;
@@ -110,7 +110,8 @@ const limits = { areas: 32, name: 1024 };
 
 /**
  * Parses a system use area and its continuations.
- * @param read reads a part of the image @throws {IsoFormatError} if the continuations never end
+ * @param read reads a part of the image
+ * @throws {IsoFormatError} if the continuations never end
  */
 export async function readRockRidge(area: Buffer, read: (range: ByteRange) => Promise<Buffer>): Promise<RockRidge> {
   const name: Buffer[] = [];
