@@ -21,7 +21,7 @@ export const releasePending: KnownCause = {
   commands: () => ['/opt/barque/bin/helm list --kubeconfig /etc/kubernetes/admin.conf --all-namespaces --pending'],
 };
 
-/** Helm does not take over objects that were created without it. https://helm.sh/docs/helm/helm_install/ (--take-ownership) */
+/** Helm does not take over objects that it did not create. https://helm.sh/docs/helm/helm_install/ (--take-ownership) */
 export const objectNotOwnedByRelease: KnownCause = {
   id: 'not-of-release',
   source: 'Helm',

@@ -93,7 +93,7 @@ export interface Eviction {
   readonly dns: readonly string[];
   /** Disruption budgets that allow no eviction now. */
   readonly budgets: readonly string[];
-  /** Pods that several budgets select, each with these in parentheses. The Eviction API refuses them, whatever the budgets allow. */
+  /** Pods that several budgets select, each with the budgets' names in parentheses. The Eviction API always refuses them. */
   readonly overlapping: readonly string[];
 }
 
@@ -139,7 +139,7 @@ export function analyzeEviction(podsJson: string, budgetsJson: string, only?: Re
   if (podList === undefined || budgetList === undefined) return undefined;
   const evictablePods = podList.items.filter((pod) => !isDaemonOrStaticPod(pod) && only?.has(toEvictablePod(pod).uid) !== false);
   const running = evictablePods.filter((pod) => !hasCompleted(pod));
-  const guarded = running.filter(needsBudget);
+  const podsSubjectToBudgets = running.filter(needsBudget);
   const matchingBudgets = (pod: Pod): Budget[] => budgetList.items.filter((budget) => selects(budget, pod));
   return {
     evictablePods: evictablePods.map(toEvictablePod),
@@ -152,22 +152,22 @@ export function analyzeEviction(podsJson: string, budgetsJson: string, only?: Re
       .filter((pod) => matchingBudgets(pod).length === 0)
       .map(({ metadata: { name } }) => name),
     budgets: budgetList.items
-      .filter((budget) => guarded.some((pod) => selects(budget, pod) && blocksEviction(budget, pod)))
+      .filter((budget) => podsSubjectToBudgets.some((pod) => selects(budget, pod) && blocksEviction(budget, pod)))
       .map(fullName),
-    overlapping: guarded.flatMap((pod) => {
+    overlapping: podsSubjectToBudgets.flatMap((pod) => {
       const names = matchingBudgets(pod).map(({ metadata: { name } }) => name);
       return names.length > 1 ? [`${fullName(pod)} (${names.join(', ')})`] : [];
     }),
   };
 }
 
-/** A kubelet needs a moment after the grace period, and clocks differ. In ms. */
-const overdueAfter = 60_000;
+/** How long after its grace period a pod counts as stuck: the kubelet needs a moment, and clocks differ. */
+const stuckAfterMs = 60_000;
 
 /** The pods that should have terminated by `now`, each with its finalizers in parentheses. */
 export const stuckPods = ({ evictablePods }: Eviction, now: number): string[] =>
   evictablePods
-    .filter(({ endsAt }) => endsAt !== undefined && endsAt + overdueAfter < now)
+    .filter(({ endsAt }) => endsAt !== undefined && endsAt + stuckAfterMs < now)
     .map(({ name, finalizers }) => (finalizers.length > 0 ? `${name} (${finalizers.join(', ')})` : name));
 
 /** The pods whose grace period is as long as the drain timeout or longer, each with that period. */

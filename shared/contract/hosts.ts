@@ -4,7 +4,7 @@ import { call, stream } from './define.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { host, nothing, path } from './scalars.ts';
 
-/** A question that only the operator can answer. The survey or run waits for the answer. */
+/** A question that only the operator can answer. The run or survey (a read-only probe of hosts) waits for the answer. */
 export const question = z.strictObject({
   id: z.string(),
   host,
@@ -49,6 +49,6 @@ export const hosts = {
   'hosts.seen': call(z.strictObject({ dir: path }), z.array(probedHostSchema)),
   /** Answers a question; `null` declines. */
   'questions.answer': call(z.strictObject({ id: z.string(), answers: z.array(z.string()).nullable() }), nothing),
-  /** Removes the stored host key of an address, after the operator has found out why it changed. */
+  /** Removes the stored host key of an address, after the operator has found out why the key changed. */
   'hosts.forgetKey': call(z.strictObject({ dir: path, address: z.string(), port: z.number() }), nothing),
 };

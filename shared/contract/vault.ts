@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { call } from './define.ts';
 import { path } from './scalars.ts';
 
-/** Operations on a cluster's vault, except locking and unlocking (clusters.ts). */
+/** Operations on a cluster's vault (its file of secrets), except locking and unlocking (clusters.ts). */
 export const vault = {
   /** The state of the vault, and whether its keys were handed over or erased. Needs no passphrase. */
   'vault.status': call(
@@ -26,7 +26,7 @@ export const vault = {
    * unlocked.
    */
   'vault.trustSystem': call(z.strictObject({ dir: path, trusted: z.boolean() }), z.strictObject({})),
-  /** Unlocks the vault with the operating system's keyring; false if that does not have its key. */
+  /** Unlocks the vault with the operating system's keyring; `opened` is false if the keyring lacks the vault's key. */
   'vault.unlockBySystem': call(z.strictObject({ dir: path }), z.strictObject({ opened: z.boolean() })),
   /**
    * Copies the workspace for a recipient, with the vault under their passphrase; `to` must be empty or not exist. Erases nothing.

@@ -15,8 +15,9 @@ export interface UnitStatus {
 
 /** What the health check reads on a node, besides the facts. */
 export interface Inspection {
-  /** The tracked files and `markers` that exist. */
+  /** The files tracked for drift, and the state marker files, that exist. */
   readonly files: FileStates;
+  /** The node's files as Barque and kubeadm left them. */
   readonly baseline: Baseline | undefined;
   /** The names in the static pod directory. */
   readonly manifests: readonly string[];
@@ -43,7 +44,7 @@ export interface Inspection {
   readonly resolves: boolean | undefined;
 }
 
-/** A node with everything that was observed on it. */
+/** The input of the health check for one node: its expected state, and everything that was observed on it. */
 export interface ExaminedNode {
   readonly spec: ClusterSpec;
   readonly node: SiteNode;
@@ -59,9 +60,9 @@ export const hostnameFile = '/etc/hostname';
 export const markers = {
   container: '/run/systemd/container',
   restore: `${barqueFiles.stoppedManifests}/barque-restore-kube-apiserver.yaml`,
-  /** Where an upgrade keeps the API server's manifest while it restarts a stacked member. */
+  /** Where an upgrade keeps the API server's manifest while it restarts a stacked etcd member. */
   upgrade: `${barqueFiles.state}/upgrade/stopped.yaml`,
-  /** Where a repair keeps the manifest of a stacked member while it rebuilds it. */
+  /** Where a repair keeps the manifest of a stacked etcd member while the member is rebuilt. */
   repair: `${barqueFiles.stoppedManifests}/barque-repair-etcd.yaml`,
 } as const;
 

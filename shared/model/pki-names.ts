@@ -33,6 +33,7 @@ export const pkiNames = {
   masterAdmin: (master: string) => credential(`pki.admin.${master}`),
   /** The registry on the masters. */
   registry: (master: string) => pair(`pki.registry.${master}`),
+  /** The kubeconfig with which a node joins the cluster. */
   join: (node: string) => credential(`join.${node}`),
 } as const;
 

@@ -7,6 +7,7 @@ import { typicalStepMs } from './step-kinds.ts';
 const defaultStepMs = 5_000;
 /** Phases in which few steps run in parallel, because hosts receive data from the operator's machine. */
 const transferPhases: ReadonlySet<Phase> = new Set(['packages', 'images']);
+/** How many steps run at once: in a transfer phase (`sending`), in any other phase (`others`), and on one `host`. */
 const parallelism = { sending: 4, others: 64, host: 3 };
 /** After this much observed work, in ms, the observed pace has the same weight as the typical durations. */
 const priorWeightMs = 20_000;
@@ -64,7 +65,10 @@ export function estimateTimeLeft(state: RunState, now: number): number | undefin
   return totalDuration(pending) * pace;
 }
 
-/** Transfers report their own progress. A step that has exceeded its usual time is expected to need a little longer. */
+/**
+ * Estimates a step's remaining time. Transfers report their own progress; an overdue step is expected to need a little longer.
+ * @param speed how many times faster than real hosts a simulated run is
+ */
 function remainingMs(step: StepState, speed: number, now: number): number {
   const fullMs = typicalMs(step) / speed;
   if (step.status === 'waiting') return fullMs;

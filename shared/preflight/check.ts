@@ -18,7 +18,7 @@ export interface Finding {
   readonly problem: Problem;
 }
 
-/** A change to the draft that resolves a finding. */
+/** A change to the draft (the settings typed into the wizard) that resolves a finding. */
 export interface DraftFix {
   readonly what: 'hostname' | 'podSubnet' | 'serviceSubnet' | 'time' | 'firewall' | 'cgroupV1';
   /** The node that it is about, by its name in the spec. */
@@ -37,7 +37,10 @@ export interface AutoFix {
   readonly to: string;
 }
 
-/** A preflight check. It uses only facts that were already probed, and may offer fixes for its findings. */
+/**
+ * A preflight check of a site (the spec, the hosts' facts and the bundle). It uses only facts that were already probed, and may
+ * offer fixes for its findings.
+ */
 export interface Check<SiteType extends SurveyedSite = Site> {
   readonly id: string;
   /** The label on the checks screen. */

@@ -20,7 +20,7 @@ export function modulesFromPackage(spec: ClusterSpec, facts: HostFacts): string 
   return packagesForHost(spec.packages, facts).find((name) => name === modulesPackage);
 }
 
-/** The kernel has every module that the cluster needs, or gets them: some distributions leave them to a separate package. */
+/** Checks that each host has the required kernel modules, or will install the separate OS package that contains them. */
 export const modules: HostCheck = {
   id: 'modules',
   name: { en: 'Kernel modules', zh: '内核模块' },

@@ -6,7 +6,7 @@ import { type Check, refusal } from './check.ts';
 /** The packages that contain the time daemons, by their names on Debian and Red Hat. */
 const packageNames: Readonly<Record<string, string>> = { [timesyncd]: 'systemd-timesyncd', [chronyd]: 'chrony' };
 
-/** If the spec sets a time source, the hosts have a time daemon for it or get one from the bundle. */
+/** If the spec sets a time source, checks that each host has the required time daemon or will install it from the bundle. */
 export const time: Check = {
   id: 'time',
   name: { en: 'Time service', zh: '时间服务' },
@@ -28,9 +28,9 @@ export const time: Check = {
         .filter(({ node, program }) => {
           const requested = selectOsPackages(bundle, spec.packages, node.facts);
           // on Debian chrony conflicts with timesyncd, and Barque never removes a package to install another
-          const replaces =
+          const conflictsWithTimesyncd =
             program === chronyd && /^(debian|ubuntu)$/.test(node.facts.os.id) && node.facts.present.includes(timesyncd);
-          return replaces || !requested.some(({ name }) => name === packageNames[program]);
+          return conflictsWithTimesyncd || !requested.some(({ name }) => name === packageNames[program]);
         })
         .map(({ node, program }) => refusal(problem('check.time-program', { program, source }, { host: node.name })))
     );

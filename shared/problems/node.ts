@@ -7,7 +7,7 @@ const holderStatesZh = { alive: '仍在连接中', busy: '已断开，但其命�
 const describeHolder = <V>(labels: Readonly<Record<keyof typeof holderStates, V>>, key: string): V =>
   key === 'alive' || key === 'busy' ? labels[key] : labels.gone;
 
-/** Problems with a host that the node helper reports. */
+/** Problems reported by the node helper, the script through which Barque runs commands on a host. */
 export const nodeProblems = {
   'node.not-root': kind<{ uid: string }>({
     retry: false,

@@ -43,12 +43,12 @@ export interface Erasure {
   readonly erased: readonly string[];
 }
 
-/** The content of the report. */
+/** The content of a cluster's handover report. */
 export interface Report {
   readonly generatedAt: DocumentTime;
   readonly health: CurrentHealth;
   readonly cluster: { readonly name: string; readonly kubernetes: string; readonly etcd: string; readonly endpoint: string };
-  /** Whether the nodes are practice nodes, so that the cluster is simulated. */
+  /** Whether the cluster is simulated (practice mode). */
   readonly practice?: boolean;
   readonly networks: {
     readonly pods: string;
@@ -59,7 +59,7 @@ export interface Report {
   readonly project?: Project;
   /** The nodes, with their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
-  /** The endpoint's own hosts, which the documents list after the nodes. */
+  /** The dedicated load balancers of the API endpoint, which the documents list after the nodes. */
   readonly endpointHosts?: readonly ReportedNode[];
   /** Programs and images by name, with their versions. */
   readonly versions: readonly { readonly name: string; readonly version: string }[];
@@ -78,7 +78,7 @@ export interface Report {
   /** The person responsible for renewing the certificates. */
   readonly owner?: string;
   readonly erasure?: Erasure | undefined;
-  /** The latest comparison with the benchmark. */
+  /** The latest comparison with the CIS benchmark. */
   readonly scan?: Scan | undefined;
 }
 
@@ -89,7 +89,7 @@ export function reportText(report: Report, language: Language, reader: FrontEnd 
   const { generatedAt, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
   const findings = findingRows(health, language, reader);
-  const openPoints = [
+  const openIssueTables = [
     ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),
     ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.pointColumns, acceptedFindingRows(accepted, language))]),
   ];
@@ -118,7 +118,7 @@ export function reportText(report: Report, language: Language, reader: FrontEnd 
       ),
     ),
     section(msg.nodes, tableFromRows(recordMsg.nodeColumns, hostRows(report))),
-    section(recordMsg.openPoints, ...(openPoints.length === 0 ? [msg.noneAccepted] : openPoints)),
+    section(recordMsg.openPoints, ...(openIssueTables.length === 0 ? [msg.noneAccepted] : openIssueTables)),
     section(recordMsg.renewals, tableFromRows(recordMsg.renewalColumns, renewalRows(certificates, owner, generatedAt, language))),
     ...recordSections(report, language),
     ...latestRunReports(runs).map(({ report: { messages, content }, run }) =>

@@ -17,8 +17,8 @@ export const endpointHostsSetting = (hosts: readonly EndpointHostSpec[]): HostsS
   hosts.length === 0 ? {} : { [endpointHostsKey]: [...hosts] };
 
 /**
- * The declaration that a spec's endpoint hosts are validated against: that of its endpoint, or else of the first kind of endpoint
- * that has hosts.
+ * The limits and labels that a spec's endpoint hosts are validated against. If this kind of endpoint has no hosts, falls back to
+ * the first kind that does.
  */
 export const declarationFor = ({ kind }: { readonly kind: EndpointId }): DeclaredHosts =>
   findDeclaredHosts(kind) ?? declaredHosts[0];
@@ -38,7 +38,7 @@ export const endpointHostName = (kind: EndpointId, address: string): string => `
 export const declarationOfHost = (name: string): DeclaredHosts =>
   declaredHosts.find(({ kind }) => name.startsWith(`${kind}-`)) ?? declaredHosts[0];
 
-/** The endpoint hosts of these specs as hosts without a role. The first spec that has one says how it is reached. */
+/** The endpoint hosts of these specs as node specs without roles. If several specs list a host, the first spec's entry wins. */
 export const endpointHostRows = (...specs: readonly WithHosts[]): NodeSpec[] =>
   specs
     .flatMap((spec) =>

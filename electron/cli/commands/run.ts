@@ -48,8 +48,10 @@ export const promptClusterName = async (
 ): Promise<string> => (args.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
 
 interface TerminalOptions {
+  /** For a simulated cluster: how many times faster than real hosts it runs. */
   readonly speed?: number;
   readonly skipped?: readonly Skip[];
+  /** After this time no irreversible step is started. */
   readonly until?: Date | undefined;
   /** Whether the command has further runs after this one, which `resume` would not start. */
   readonly hasMoreRuns?: boolean;

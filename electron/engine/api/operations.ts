@@ -20,7 +20,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /**
  * The YAML of the applied spec, plus the draft's nodes that a request concerns. An upgrade also takes the draft's `merge`
- * settings.
+ * settings (custom overrides for generated configuration files).
  */
 async function buildSpecText(workspace: Workspace, request: OperationRequest): Promise<string> {
   const text = await readCurrentSpec(workspace, (await clusterOperationOf(request).planner()).targetNodes?.(request));
@@ -33,18 +33,18 @@ async function buildSpecText(workspace: Workspace, request: OperationRequest): P
 
 export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
   'operations.preview': ({ dir, order: request }, signal) =>
-    progressStream<OperationPreview>(async (put, abort) => {
+    progressStream<OperationPreview>(async (emit, abort) => {
       const workspace = await engine.clusters.get(dir);
       const yaml = await buildSpecText(workspace, request);
       const options = {
-        ...(await prepareConnections(engine, workspace, put, abort)),
+        ...(await prepareConnections(engine, workspace, emit, abort)),
         workspace,
         spec: parseSpecOrThrow(yaml),
         yaml,
         request,
       };
-      const { steps, warnings, notes } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
-      put({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
+      const { steps, warnings, notes } = await planRun(options, { stage: (what) => emit({ type: 'doing', what }) }, abort);
+      emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
     }, signal),
   'operations.begin': async ({ dir, order: request }) => {
     const workspace = await engine.clusters.get(dir);
@@ -72,8 +72,8 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
     );
   },
   'operations.rollBack': ({ dir, bundle, ...restoreFields }, signal) =>
-    progressStream(async (put, abort) => {
-      const access = await openClusterAccess(engine, dir, put, abort);
+    progressStream(async (emit, abort) => {
+      const access = await openClusterAccess(engine, dir, emit, abort);
       // stored in the request as `ordered`
       const requestedAt = formatBackupName(new Date());
       const { runs } = await planRollback(
@@ -91,6 +91,6 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
           { afterSuccess: () => begin(rest) },
         );
       const started = await begin(runs);
-      if (started) put({ type: 'started', ...started });
+      if (started) emit({ type: 'started', ...started });
     }, signal),
 });

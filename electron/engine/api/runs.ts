@@ -16,7 +16,7 @@ import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
 import { listPreviouslyFinishedSteps, addFinishedSteps } from '../workspace/journal/earlier-attempts.ts';
 
-/** How many log indexes are cached. One for a journal with millions of lines takes a few MB, and users view one or two runs. */
+/** How many log indexes are cached. The index of a journal with millions of lines takes a few MB; users view one or two runs. */
 const maxCachedLogs = 4;
 
 /** The logs of runs that are being viewed; the least recently used one is dropped. */
@@ -59,7 +59,10 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
   };
   const findLiveRun = async (dir: string, run: string): Promise<LiveRun | undefined> =>
     live.find((await clusters.get(dir)).dir, run);
-  /** Undefined if the run has ended. @throws {ProblemError} `workspace.held` if another process runs it, which cannot be controlled from here */
+  /**
+   * Finds a run of this process; undefined if the run has ended.
+   * @throws {ProblemError} `workspace.held` if the run belongs to another process
+   */
   const findControllableRun = async (dir: string, run: string): Promise<LiveRun | undefined> => {
     const localRun = await findLiveRun(dir, run);
     if (localRun === undefined && (await isInProgress(dir, run))) await refuseIfLocked(dir);

@@ -21,8 +21,8 @@ import {
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /**
- * Answers the requests of one page until its port closes; then open requests are aborted, but runs continue. Every request and
- * every answer is validated. An invalid message closes the port.
+ * Serves the engine's API to one UI page until the message port closes; then open requests are aborted, but runs continue. Every
+ * request and every answer is validated. An invalid message closes the port.
  */
 export function serve(api: EngineApi<AbortSignal>, port: Port): void {
   const open = new Map<number, PendingRequest>();

@@ -9,13 +9,13 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 export async function openPlainFile(path: string): Promise<{ file: FileHandle; size: number } | undefined> {
   try {
     const before = await lstat(path);
-    if (!before.isFile()) throw unsafe(path, before);
-    // The flags also protect if somebody replaces the file with a link or a pipe after the check. Windows does not have them.
+    if (!before.isFile()) throw unsafeFileError(path, before);
+    // These flags guard against the file being replaced with a symlink or a FIFO after the lstat. Windows has neither flag.
     const noFollow = process.platform === 'win32' ? 0 : constants.O_NOFOLLOW | constants.O_NONBLOCK;
     const file = await open(path, constants.O_RDONLY | noFollow);
     try {
       const stats = await file.stat();
-      if (!stats.isFile()) throw unsafe(path, stats);
+      if (!stats.isFile()) throw unsafeFileError(path, stats);
       return { file, size: stats.size };
     } catch (error) {
       await file.close();
@@ -34,7 +34,7 @@ export async function openPlainFile(path: string): Promise<{ file: FileHandle; s
 export async function requirePlainDirectory(path: string): Promise<void> {
   try {
     const stats = await lstat(path);
-    if (!stats.isDirectory()) throw unsafe(path, stats);
+    if (!stats.isDirectory()) throw unsafeFileError(path, stats);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
       throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'nothing-there', document: '' }));
@@ -50,13 +50,13 @@ export function unreadable(path: string, error: unknown): ProblemError {
   return new ProblemError(problem('bundle.unreadable', { path, reason }));
 }
 
-interface Kind {
+interface FileTypeStats {
   isSymbolicLink(): boolean;
   isDirectory(): boolean;
   isFile(): boolean;
 }
 
-function unsafe(path: string, stats: Kind): ProblemError {
-  const plain = stats.isDirectory() ? 'directory' : stats.isFile() ? 'file' : 'other';
-  return new ProblemError(problem('bundle.unsafe', { path, found: stats.isSymbolicLink() ? 'link' : plain }));
+function unsafeFileError(path: string, stats: FileTypeStats): ProblemError {
+  const fileType = stats.isDirectory() ? 'directory' : stats.isFile() ? 'file' : 'other';
+  return new ProblemError(problem('bundle.unsafe', { path, found: stats.isSymbolicLink() ? 'link' : fileType }));
 }

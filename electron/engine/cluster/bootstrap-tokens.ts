@@ -90,7 +90,7 @@ export async function deleteToken(fleet: Fleet, id: string, signal: AbortSignal)
 
 /**
  * Builds a worker's `kubeadm join` command from the endpoint, the token and the hash of the CA's public key. If the endpoint's
- * name resolves only on the nodes, the command first adds it to /etc/hosts.
+ * DNS name resolves only on the nodes, the command first adds that name to /etc/hosts.
  */
 export function joinCommand(spec: ClusterSpec, secretToken: string, caCertHash: string): string {
   const { address, port } = spec.endpoint;

@@ -37,9 +37,11 @@ export async function createClusterObserver(
       forget([...addresses].filter(([name, address]) => currentAddresses.get(name) !== address).map(([name]) => name));
       for (const [name, address] of currentAddresses) addresses.set(name, address);
       const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
-      const rows = hosts.filter(({ name }) => !known.has(name));
+      const untried = hosts.filter(({ name }) => !known.has(name));
       try {
-        await concurrently(rows, maxParallelHandshakes(spec), async (row) => void nodes.set(row.name, await open(row, signal)));
+        await concurrently(untried, maxParallelHandshakes(spec), async (row) => {
+          nodes.set(row.name, await open(row, signal));
+        });
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
         unreachable = [...unreachable, ...error.problems];

@@ -22,10 +22,13 @@ export interface FailedQuery {
   readonly failed: CommandResult;
 }
 
-/** Queries a master for existing objects with the same names as these. Changes nothing, and needs no file on the host. */
+/**
+ * Queries a master for existing objects with the same names as the desired ones, and for the existing StorageClasses or
+ * IngressClasses if a desired one is to be the default. Changes nothing, and needs no file on the host.
+ */
 export async function queryExistingObjects(
   node: Node,
-  wanted: readonly KubernetesObject[],
+  desired: readonly KubernetesObject[],
   signal: AbortSignal,
 ): Promise<Existing | FailedQuery> {
   const runQuery = async (query: readonly string[]): Promise<{ result: CommandResult; found: ExistingObject[] | undefined }> => {
@@ -33,7 +36,8 @@ export async function queryExistingObjects(
     return { result, found: result.status === 0 ? parseExistingObjects(result.output) : undefined };
   };
   const objects: ExistingObject[] = [];
-  const exclusive = wanted.filter((object) => !isShared(object));
+  // shared objects (namespaces, and what kubeadm creates) may be changed whoever owns them
+  const exclusive = desired.filter((object) => !isShared(object));
   const batches = splitIntoBatches(exclusive, ({ metadata }) => metadata.namespace ?? '');
   for (let batch = batches.shift(); batch !== undefined; batch = batches.shift()) {
     const { result, found } = await runQuery(objectsQuery(batch));
@@ -46,7 +50,7 @@ export async function queryExistingObjects(
     if (parts.length > 1) batches.push(...parts);
   }
   const classes: ExistingObject[] = [];
-  for (const type of new Set(wanted.filter(isDefaultClass).map(kubectlResourceType))) {
+  for (const type of new Set(desired.filter(isDefaultClass).map(kubectlResourceType))) {
     const { result, found } = await runQuery(classesQuery(type));
     if (!found) return { failed: result };
     classes.push(...found);
@@ -60,9 +64,9 @@ function splitIntoBatches(
   keyOf: (object: KubernetesObject) => string,
 ): KubernetesObject[][] {
   return [...new Set(objects.map(keyOf))].flatMap((key) => {
-    const same = objects.filter((object) => keyOf(object) === key);
-    return Array.from({ length: Math.ceil(same.length / BATCH_SIZE) }, (_, i) =>
-      same.slice(i * BATCH_SIZE, (i + 1) * BATCH_SIZE),
+    const group = objects.filter((object) => keyOf(object) === key);
+    return Array.from({ length: Math.ceil(group.length / BATCH_SIZE) }, (_, i) =>
+      group.slice(i * BATCH_SIZE, (i + 1) * BATCH_SIZE),
     );
   });
 }

@@ -2,7 +2,7 @@ import type { NoCommandResource } from '../../../shared/plan/resources/no-comman
 import { stopCommand } from '../node/command-verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
-/** Ensures that a supervised command is not running. */
+/** Ensures that a supervised command (one that Barque started in its own unit on the host) is not running. */
 export const noCommand: QuickKind<NoCommandResource> = {
   probes: ({ unit }) => ({ commands: [unit] }),
   differences: ({ unit }, { observed }) =>

@@ -34,7 +34,7 @@ export interface Probes {
   readonly commands?: readonly string[];
   /** Read-only commands to run. */
   readonly runs?: readonly ResourceQuery[];
-  /** containerd's socket. */
+  /** The containerd sockets whose images to list. */
   readonly images?: readonly string[];
   /** Leftovers of a cluster to search for. */
   readonly leftovers?: readonly LeftoverQuery[];

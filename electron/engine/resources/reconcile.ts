@@ -14,8 +14,8 @@ import { withResourceName } from './with-resource-name.ts';
 import { Progress } from './progress.ts';
 
 /**
- * Applies a step's resources in order: those that differ are changed and then observed again. Adjacent quick resources share a
- * round trip.
+ * Applies a step's resources in order: those that differ are changed and then observed again. Adjacent quick resources (whose
+ * change is only a few requests to the host) share a round trip.
  * @throws {ProblemError} `resource.*`, `service.*`, `command.*`, `manifest.*`, `node.*`, `ssh.*`, `root.*`, `bundle.*`, `proof.*`
  */
 export async function reconcile(resources: readonly Resource[], context: ResourceContext): Promise<'satisfied' | 'changed'> {

@@ -22,19 +22,19 @@ export interface FaultInjector {
   readonly removeFile: (path: string) => void;
   readonly disableUnit: (unit: string) => void;
   readonly readFile: (path: string) => string | undefined;
-  /** The content of its disks, one line for each path with the beginning of the file. Temporary file systems are not included. */
+  /** The content of the host's disks, one line for each path with the beginning of the file. Omits temporary file systems. */
   readonly listDiskContents: () => string[];
   /** Starts a firewall that lets nothing in but SSH, by its name in shared/components/firewalls.ts. */
   readonly enableFirewall: (id: string) => void;
   /** The firewall rules that Barque has added, one line each. */
   readonly firewallRules: () => readonly string[];
-  /** Makes its kubelet report this address as the node's. */
+  /** Makes the kubelet report this address as the node's. */
   readonly reportAddress: (address: string) => void;
-  /** Stops or resumes its kubelet's status updates. Meanwhile the API shows the last reported status. */
+  /** Stops or resumes the kubelet's status updates. Meanwhile the API shows the last reported status. */
   readonly muteKubelet: (isMuted: boolean) => void;
-  /** Gives it another host name until its next start. */
+  /** Changes the host name until the next boot. */
   readonly rename: (hostname: string) => void;
-  /** The names of its images. */
+  /** The names of the host's container images. */
   readonly images: () => string[];
   readonly importImage: (name: string) => void;
   /** Joins the cluster without Barque, with the kubelet, the credentials and the images of a worker. */
@@ -47,7 +47,7 @@ export interface FaultInjector {
   readonly stopUnit: (unit: string) => void;
   /** Restarts a unit, without waiting until etcd has quorum. */
   readonly startUnit: (unit: string) => Promise<void>;
-  /** Replaces the host's etcd with another one that is empty and has only this member. @throws {RangeError} if it has none */
+  /** Replaces the host's etcd with a new, empty single-member cluster. @throws {RangeError} if the host has no etcd */
   readonly replaceEtcd: () => void;
   /**
    * Fills the host's etcd with current values and old revisions, each as a fraction of its quota. A sum of 1 or more raises

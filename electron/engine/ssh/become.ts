@@ -20,7 +20,7 @@ const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\'
 
 /** The command line that becomes root and runs the script, for the shell of the user who is logged in. */
 export function rootCommand(become: Become, script: RootScript, terminal: boolean): string {
-  if (script.text.includes("'")) throw new TypeError('a root script must not contain a single quote');
+  if (script.text.includes("'")) throw new TypeError('cannot run the script as root: it contains a single quote');
   // sudo may have created its own terminal, and a profile may have changed the settings.
   const asRoot = `${CLEAN_ENV} /bin/sh -c ${quoted(terminal ? `${RAW_MODE}\n${script.text}` : script.text)}`;
   const onTerminal = (command: string) => `${RAW_MODE} && printf %s ${TERMINAL_IS_RAW} && exec ${ENGLISH_LOCALE} ${command}`;
@@ -66,6 +66,7 @@ export class RootShell {
     const password = await readOneLineSecret(become.secret, secrets, host);
     const credential = { use: 'become', user, kind: become.kind, secret: become.secret } as const;
     let attempt = await gate.enter(credential, host, signal);
+    // sudo did not prompt on another host, so try without the password first
     if (attempt.tryWithout) {
       try {
         return await this.#escalate(script, { kind: 'sudo' }, undefined, signal);
@@ -111,7 +112,7 @@ export class RootShell {
         return await this.#escalate(script, become, password, signal, attempt);
       }
       if (become.kind === 'su' && terminal && problemCode(error) === 'ssh.request-refused') {
-        // No password was sent yet, and the su of util-linux reads it from any input.
+        // No password was sent yet, and util-linux su also reads the password without a terminal.
         this.#terminal = false;
         return await this.#escalate(script, become, password, signal, attempt);
       }

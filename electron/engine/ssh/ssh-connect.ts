@@ -14,7 +14,7 @@ export interface Target extends Endpoint {
   readonly access: Access;
 }
 
-/** What connecting needs; `gate`, `bastions` and `hostKeys` are shared by all hosts of a run. */
+/** The dependencies of `connect`. All hosts of a run share `gate` (which limits login attempts), `bastions` and `hostKeys`. */
 export interface ConnectDeps extends LoginDeps {
   readonly secrets: Secrets;
   readonly bastions: Bastions;

@@ -21,18 +21,18 @@ import type { Workspace } from './workspaces.ts';
 export { readInventory } from '../bundle/inventory-file.ts';
 
 /**
- * Collects the host inventory for building a bundle, and writes it to `to` if that is set. Changes nothing on the hosts.
+ * Collects the host inventory for building a bundle, and writes it to `outputPath` if set. Changes nothing on the hosts.
  * @throws {ProblemError} `ssh.*` and `root.*`, for every unreachable host
  */
 export async function probeHosts(
   { spec, connectOptions }: ClusterAccess,
-  to: string | undefined,
+  outputPath: string | undefined,
   signal: AbortSignal,
 ): Promise<Inventory> {
   const fleet = await openFleet(spec, connectOptions, signal);
   try {
     const inventory = buildInventory(spec, await survey(spec, fleet, signal));
-    if (to !== undefined) await writeDurably(to, formatInventory(inventory), 0o644);
+    if (outputPath !== undefined) await writeDurably(outputPath, formatInventory(inventory), 0o644);
     return inventory;
   } finally {
     await fleet.close();
@@ -52,6 +52,7 @@ export async function diagnoseBundle(
   };
 }
 
+/** The hosts to survey: to probe read-only for their facts, before there is a bundle. */
 export interface SurveyRequest {
   /** The text of a spec, of which only the hosts must be complete; empty for the saved draft. */
   readonly spec: string;

@@ -6,7 +6,8 @@ import { problem, type Problem, throwAll } from '../../../shared/problems/proble
 import { errnoCode, makeDirectory, parseJson, unusablePathError } from './durable-file.ts';
 
 /**
- * Windows has no such flags, so there only the preceding lstat detects symlinks. O_NONBLOCK keeps opening a FIFO from blocking.
+ * Flags for open(2) that reject a symlink and do not block on a FIFO. Windows has neither, so there only the preceding lstat
+ * detects symlinks.
  */
 export const noFollow = process.platform === 'win32' ? 0 : constants.O_NOFOLLOW | constants.O_NONBLOCK;
 

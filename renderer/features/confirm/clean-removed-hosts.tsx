@@ -4,7 +4,7 @@ import { useLanguage } from '../../locales/language.tsx';
 import { operationDialogText } from '../../locales/operations.ts';
 import { useOpenDialog } from '../../store/use-cluster.tsx';
 
-/** Offers to clean hosts that came back online after their nodes were removed. Renders nothing if no problem names one. */
+/** Offers to clean hosts that came back online after their nodes were removed. Renders nothing if there are no such hosts. */
 export function CleanRemovedHostsButton({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
   const openDialog = useOpenDialog();

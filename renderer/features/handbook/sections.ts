@@ -21,7 +21,7 @@ export interface Chapter {
   /** The name of its file, which is the same in all languages. */
   readonly name: string;
   readonly title: string;
-  /** The first one is the beginning of the chapter. */
+  /** The first section has the chapter's title and introduction. */
   readonly sections: readonly Section[];
 }
 

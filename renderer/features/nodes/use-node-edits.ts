@@ -39,7 +39,7 @@ export function useNodeEdits(): NodeEdits {
     if (changed.length > 0) forgetHosts(changed);
     forceRender((n) => n + 1);
   };
-  const step = (from: Nodes[], into: Nodes[]) => () => {
+  const moveInHistory = (from: Nodes[], into: Nodes[]) => () => {
     const to = from.pop();
     if (to === undefined) return;
     into.push(store.getState().draft.nodes);
@@ -55,7 +55,7 @@ export function useNodeEdits(): NodeEdits {
       redoStack.current = [];
       setNodes(after);
     },
-    undo: undoStack.current.length === 0 ? undefined : step(undoStack.current, redoStack.current),
-    redo: redoStack.current.length === 0 ? undefined : step(redoStack.current, undoStack.current),
+    undo: undoStack.current.length === 0 ? undefined : moveInHistory(undoStack.current, redoStack.current),
+    redo: redoStack.current.length === 0 ? undefined : moveInHistory(redoStack.current, undoStack.current),
   };
 }

@@ -6,7 +6,7 @@ import { listUnappliedChanges } from '../../store/pending.ts';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { RequestedChanges } from '../confirm/requested-changes.tsx';
 
-/** Shows the pending changes, and reverts the draft. */
+/** Shows the pending changes, and discards them by reverting the draft (the settings edited in the UI). */
 export function DiscardDialog({ close }: { readonly close: () => void }) {
   const messages = useMessages(consoleMessages).pending;
   const store = useClusterStore();

@@ -28,7 +28,7 @@ export function validateRows(draft: Draft, keys: readonly string[], language: La
 
 const toNewHost = ({ address, port, nodeAddress }: PracticeHost): NewHost => ({ address, port: String(port), nodeAddress });
 
-/** The address fields of a new host. In practice mode it is one of the spare hosts. */
+/** The address fields of a new host. In practice mode (a simulated cluster), the user picks a spare simulated host. */
 export function HostFields({
   host,
   change,
@@ -38,7 +38,7 @@ export function HostFields({
   readonly host: NewHost;
   readonly change: (to: NewHost) => void;
   readonly errors: RowErrors;
-  /** Below the address. */
+  /** Shown below the address field. */
   readonly hint: string;
 }) {
   const messages = useMessages(consoleMessages).newHost;

@@ -24,7 +24,7 @@ export interface RepositoryPackage {
   readonly provides: readonly Capability[];
   /** Each dependency is a list of alternatives, of which one is enough. */
   readonly requires: readonly (readonly Capability[])[];
-  /** Whether every installation of the system has it. */
+  /** Whether every installation of the distribution has this package. */
   readonly essential: boolean;
 }
 

@@ -23,8 +23,8 @@ export const parseBackupTime = (name: string): number =>
   );
 
 /**
- * The metadata of a backup (`backup.json`), readable without its key. The encrypted snapshot is in the same folder. Its key and
- * the cluster's keys are only in the vault.
+ * The metadata of a backup (`backup.json`), which is not encrypted. The encrypted snapshot is in the same folder. The
+ * snapshot's key and the cluster's keys are only in the vault.
  */
 export const backup = z.strictObject({
   /** v1 has no `tested` and `encryption`; v2 has no `kubernetes`. */

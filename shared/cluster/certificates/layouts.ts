@@ -53,7 +53,7 @@ function leafFiles({ on: location, names }: Leaf): LayoutFile[] {
   );
 }
 
-/** The classic layout: etcd's certificates with the names that cfssl gives them. Only for an external etcd. */
+/** The cfssl layout: etcd's certificates with the names that cfssl gives them. Only for an external etcd. */
 export function cfsslLayout(cluster: LeafCluster): LayoutFile[] {
   if (cluster.spec.etcd.topology !== 'external') return [];
   const directory = `${layout.kubernetesPki}/etcd`;

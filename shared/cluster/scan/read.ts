@@ -19,7 +19,7 @@ export function parseManifestFlags(manifest: string): ReadonlyMap<string, string
   );
 }
 
-/** The same from etcd's environment: ETCD_CERT_FILE is --cert-file. */
+/** Parses etcd's flags from its environment file: ETCD_CERT_FILE is --cert-file. */
 export const parseEtcdEnvFlags = (text: string): ReadonlyMap<string, string> =>
   new Map(
     text.split('\n').flatMap((line) => {

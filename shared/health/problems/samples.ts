@@ -3,7 +3,7 @@ import type { ProblemSamples } from '../../problems/problem.ts';
 const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 const certificate = { path: '/etc/kubernetes/pki/apiserver.crt', until: '2027-01-31' };
 
-/** Samples of the findings of the health check, and of the problems of a repair. */
+/** Sample parameters for the findings of the health check and the problems of a repair. The codes are released names. */
 export const healthSamples = {
   // `user`: the unit or static pod that needs the file
   'drift.file-lost': [
@@ -43,7 +43,7 @@ export const healthSamples = {
   'health.mount-transient': [{ path: '/var/lib/etcd' }],
   'health.clock': [{ seconds: -600 }],
   'health.swap': [{ sources: ['/etc/fstab: /swap.img'] }],
-  'health.kernel-off': [{ names: ['net.ipv4.ip_forward'] }],
+  'health.kernel-off': [{ names: ['net.ipv4.ip_forward'] }], // kernel modules or sysctls are off
   'health.module-unavailable': [{ names: ['br_netfilter'] }],
   'health.sysctl-overridden': [{ path: '/etc/sysctl.conf', keys: ['net.ipv4.ip_forward'] }],
   'health.kubelet-flags': [{ flags: ['--pod-infra-container-image'] }],

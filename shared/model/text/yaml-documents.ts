@@ -62,7 +62,9 @@ export interface YamlDocument {
 
 /** The remaining parsing budget, in characters: a small input must not exhaust memory or take minutes. */
 interface Budget {
+  /** For the size of the values with their aliases expanded. */
   expanded: number;
+  /** For parsing a document again after its indentation was corrected. */
   reread: number;
 }
 const nodeCost = 8;
@@ -81,10 +83,10 @@ export function parseYamlDocuments(input: string): YamlDocument[] {
     .replace(/(^|\n)\uFEFF/g, '$1')
     .replace(/(^|\n)---#/g, '$1--- #');
   const parts = text.split(/^\s*\{\s*"/.test(text) ? /\n(?=---(?:\s|$))|(?<=\})\n(?=\{)/ : /\n(?=---(?:\s|$))/);
-  let first = 1;
+  let nextLine = 1;
   return parts.flatMap((part, i) => {
-    const start = first;
-    first += countLines(part);
+    const start = nextLine;
+    nextLine += countLines(part);
     // directives belong to the next document, and kubectl ignores them
     const { values, source } = load(
       `${part.replace(/(^|\n)%YAML .*/g, '$1')}${i === parts.length - 1 ? '' : '\n'}`,
@@ -116,8 +118,8 @@ function load(text: string, start: number, budget: Budget): { readonly values: u
       const { reason, mark } = error;
       const lines = source.split('\n');
       // js-yaml has no position for a mapping as a key, which is what a template's {{ … }} is
-      const braces = reason.includes('complex keys') ? lines.findIndex((line) => /^[ -]*([\w./-]+: +)?\{\{/.test(line)) : -1;
-      const at = braces >= 0 ? braces : Math.min(mark?.line ?? 0, lines.length - 1);
+      const bracesLine = reason.includes('complex keys') ? lines.findIndex((line) => /^[ -]*([\w./-]+: +)?\{\{/.test(line)) : -1;
+      const at = bracesLine >= 0 ? bracesLine : Math.min(mark?.line ?? 0, lines.length - 1);
       const isUnderIndented = reason === 'deficient indentation';
       if (isUnderIndented) openingLine ??= Math.max(at - 1, 0);
       budget.reread -= source.length;

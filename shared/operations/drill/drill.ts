@@ -32,7 +32,7 @@ import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 
-/** A fault lasts this much longer than the budget, so that an outage that ends only when the fault heals fails the drill. */
+/** A fault outlasts the outage budget by this much, so that an outage that ends only when the fault heals fails the drill. */
 const marginSeconds = 5;
 const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
@@ -43,14 +43,14 @@ const imagesQuery = ({ first }: FoundCluster): HostQuery => ({
   argv: ctr(first.layout, 'images', 'ls', '--quiet'),
 });
 
-/** Injects one fault after the other, each into a cluster that has just passed its health checks. */
+/** Plans a failover drill: injects one fault after the other, each into a cluster that has just passed its health checks. */
 export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup }> = {
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
   queries: (cluster) => [servicesQuery(cluster), imagesQuery(cluster), ...preflightQueries(cluster)],
-  plan: (cluster, request, answerTo) => {
+  plan: (cluster, request, queryResult) => {
     const { spec, first, nodes } = cluster;
-    const { nodes: dnsHostnames } = parseDnsPlacement(answerTo(dnsQuery(cluster)).output);
+    const { nodes: dnsHostnames } = parseDnsPlacement(queryResult(dnsQuery(cluster)).output);
     const worker = cluster.workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? cluster.workers[0];
     const endpointHosts = wantedEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
@@ -68,7 +68,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
         return node === undefined ? [] : [{ fault, hosts: [node] }];
       }),
     ];
-    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
+    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, queryResult);
     const senders = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
     const setup = buildSetup(
       cluster,
@@ -76,7 +76,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       senders,
       monitoring.probes.filter(({ kind }) => kind !== 'api'),
     );
-    const image = answerTo(imagesQuery(cluster))
+    const image = queryResult(imagesQuery(cluster))
       .output.split('\n')
       .find((name) => name.startsWith(`${repositories.busybox}:`) && /^[\w./:-]+$/.test(name));
 
@@ -107,15 +107,16 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       timeoutSeconds: 60,
     };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
-    const losesHost = request.reboot !== undefined || request.unplug !== undefined;
+    const stopsHost = request.reboot !== undefined || request.unplug !== undefined;
     return {
+      // the blockers that prevent the drill
       refused: first.facts.kernel.includes(practiceKernel)
         ? [problem('drill.practice', {})]
         : [
             ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
             ...checkFaultsSupported(request, supported, faults),
             ...unknownServices,
-            ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), answerTo),
+            ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), queryResult),
           ],
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
       steps,
@@ -127,7 +128,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       ],
       setup,
       notes: () => buildNotes(setup, faults, worker),
-      backup: losesHost ? 'if-possible' : 'none',
+      backup: stopsHost ? 'if-possible' : 'none',
       recordOnSuccess: (record) => record,
     };
   },

@@ -50,7 +50,7 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   handoverSteps,
 ];
 
-/** The plan for a site. Pure: the same site always gives the same plan. */
+/** Plans the deployment of a site (the spec, the hosts' facts and the bundle). Pure: the same site always gives the same plan. */
 export function planSite(site: Site): Plan {
   return buildPlan(
     site,

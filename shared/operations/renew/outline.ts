@@ -30,6 +30,7 @@ export function renewalOutline(cluster: LeafCluster, renewal: Renewal): RenewalH
   const groups = new Map<string, RenewalHostGroup>();
   const masters = cluster.nodes.filter((node) => node.master);
   const hosts = [...masters, ...cluster.nodes.filter((node) => !node.master)].map(({ name }) => name);
+  // undefined stands for the operator's own certificates, which are on no host
   for (const host of [...hosts, undefined]) {
     const hostLeaves = leaves.filter(({ on: location }) => location?.host === host);
     if (hostLeaves.length === 0) continue;

@@ -39,11 +39,12 @@ export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): L
 
 /**
  * Plans a renewal as a rolling update: one master at a time is taken out of service, receives its new certificates, restarts the
- * components that use them, passes its health checks, and returns to service. The kubelets follow. With `together`, all masters
- * are updated at once. Pure: an interrupted renewal is resumed by planning again and diffing against the hosts.
+ * components that use them, passes its health checks, and returns to service. The kubelets follow. That is the strategy
+ * `in-turns`; with `together`, all masters are updated at once (both are stored names). Pure: an interrupted renewal is resumed
+ * by planning again and diffing against the hosts.
  */
 export function planRenewal(site: RestartSite, renewal: Renewal, strategy: RenewalStrategy = 'in-turns'): Plan {
-  const { spec, nodes, masters, first } = site;
+  const { spec, nodes, masters, first: firstMaster } = site;
   const leaves = renewedLeaves(site, renewal);
   const affectedMasters = masters.filter(
     (node) => renewal.nodes.includes(node.name) && controlPlaneLeaves(leaves, node).length > 0,
@@ -80,6 +81,6 @@ export function planRenewal(site: RestartSite, renewal: Renewal, strategy: Renew
   return {
     cluster: spec.name,
     kubernetes: spec.kubernetes.version,
-    steps: drafts.map((draft) => step(draft, draft.node === first ? 2 : 1)),
+    steps: drafts.map((draft) => step(draft, draft.node === firstMaster ? 2 : 1)),
   };
 }

@@ -4,7 +4,7 @@ import { resetRequest } from './request.ts';
 
 export const resetOperation = clusterOperation(resetRequest, {
   planner: async () => (await import('./reset.ts')).reset,
-  // after an interrupted reset there is a record, but no cluster on the hosts
+  // after an interrupted reset the workspace still has the cluster's record, but the hosts have no cluster
   allowedIn: [
     states.absent,
     states.partlyDeployed,
@@ -13,7 +13,7 @@ export const resetOperation = clusterOperation(resetRequest, {
     states.credentialsRejected,
     states.unresponsive,
   ],
-  // if a reset was cancelled and the cluster was used afterwards, a resume must not delete it
+  // if a reset was cancelled and the cluster was used afterwards, a resume must not delete the cluster
   resumable: 'until-used',
   confirmByName: {
     prompt: (name) => ({

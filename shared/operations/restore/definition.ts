@@ -26,7 +26,7 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     zh: { name: '恢复', running: '正在恢复备份', success: '备份已恢复', failed: '恢复已停止' },
   },
   dialog: {
-    // only another restore could undo it
+    // only another restore could undo a restore
     isIrreversible: true,
     en: {
       buttonLabel: 'Restore…',

@@ -1,5 +1,7 @@
 import type { StepKind } from '../step-kind.ts';
 
+// The steps of a deployment. A `title` is stored in plans and journals and must not change; the `label` says what the step does.
+
 export const prepare: StepKind = {
   title: 'prepare',
   label: { en: 'prepare the host', zh: '准备主机' },

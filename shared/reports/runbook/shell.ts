@@ -10,7 +10,7 @@ import { comment, commandLine, quoted } from '../../model/text/shell-quoting.ts'
  * Renders the plan as one POSIX shell script for manual installation, run on each host with that host's name. It performs the
  * unsatisfied steps, and pauses where another host must go first. It refers to secrets by name and contains none.
  * @param planned the plan diffed against the hosts; without it, every step is included
- * @param practice whether the plan is a practice cluster's
+ * @param practice whether the plan is for a simulated cluster
  */
 export function runbookShell(plan: Plan, language: Language, planned: readonly PlannedStep[] = [], practice = false): string {
   const done = new Set(planned.filter(({ satisfied }) => satisfied).map(({ id }) => id));
@@ -47,7 +47,7 @@ function hostBody(steps: readonly Step[], host: string, language: Language): str
   return [...need, ...lines].join('\n');
 }
 
-/** The distinct names of the deferred values that these steps use. */
+/** The distinct names of the deferred values (those that a plan only names, such as secrets) that these steps use. */
 const listDeferredValues = (steps: readonly Step[]): string[] => {
   const resources = steps.flatMap((step) => step.resources);
   return [...new Set(resources.flatMap((resource) => kindOf(resource).deferredValues?.(resource) ?? []))].sort();

@@ -15,8 +15,9 @@ export interface ProbeResult {
   readonly problems?: readonly Problem[] | undefined;
 }
 
-/** The content of the survey document. */
+/** The content of the document about a survey: a read-only probe of the hosts before an installation. */
 export interface SurveyData {
+  /** The name in the document's title. */
   readonly site: string;
   /** The workspace's uid. */
   readonly cluster: string;

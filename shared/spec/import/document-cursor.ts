@@ -40,6 +40,7 @@ export class DocumentCursor {
     return this.scalar(isTemplated)?.trim();
   }
 
+  /** Reads a password or key: like `text`, but untrimmed, and only a complete placeholder counts as a template. */
   secret(): string | undefined {
     return this.scalar(isTemplatedSecret);
   }
@@ -72,7 +73,7 @@ export class DocumentCursor {
     return mapEntries(value).map(([name]) => [name, this.child(name, `${this.path}.*`)]);
   }
 
-  /** The settings at these positions. */
+  /** Reads several cluster settings. Each entry is a cluster field, followed by the keys that lead to its value. */
   settings(paths: readonly (readonly [ClusterField, ...string[]])[]): FoundSetting[] {
     return paths.flatMap(([field, ...keys]) => this.at(...keys).setting(field));
   }

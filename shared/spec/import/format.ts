@@ -5,7 +5,8 @@ import type { ImportResult } from './found.ts';
 export type FormatResult = ImportResult & { readonly kind?: FileKind };
 
 /**
- * A kind of YAML or JSON document. If it has no `read`, it contains no nodes, and the file is refused by the name of its kind.
+ * A YAML or JSON format that the import of nodes recognises. A format without `read` contains no nodes: such a file is rejected
+ * with an error that names the format.
  */
 export interface DocumentFormat {
   readonly kind: FileKind;

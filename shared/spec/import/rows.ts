@@ -20,7 +20,7 @@ import { uniqueSkipped, skippedItem, type SkippedItem, type SkipReason } from '.
 import { nonNodeRoleByName, isMasterByName } from './roles.ts';
 import { resolveImportedSettings } from './settings.ts';
 
-/** A secret from a list. It goes into the vault under this name, which the draft refers to. */
+/** A secret from an imported list of nodes. It goes into the vault under this name, which the draft refers to. */
 export interface FoundSecret {
   readonly name: string;
   readonly value: string;
@@ -152,12 +152,12 @@ function collectAssumptions(
   const roleless = new Set(skipped.flatMap(({ name, why: reason }) => (reason === 'role-empty' ? [name] : [])));
   const all = new Map<Assumption, string[]>();
   hosts.forEach(({ name = '', address = '', roles, assumed, isNumbered }, i) => {
-    const final = table[i]?.name ?? '';
-    const aboutRole = assumed ?? (roles === undefined && !roleless.has(name || address) ? 'worker' : undefined);
-    const aboutName =
-      normalizeName(name) === '' ? 'name' : isNumbered ? 'numbered' : final === name.trim() ? undefined : 'renamed';
-    for (const reason of [aboutRole, aboutName] as const)
-      if (reason !== undefined) all.set(reason, [...(all.get(reason) ?? []), final]);
+    const finalName = table[i]?.name ?? '';
+    const roleAssumption = assumed ?? (roles === undefined && !roleless.has(name || address) ? 'worker' : undefined);
+    const nameAssumption =
+      normalizeName(name) === '' ? 'name' : isNumbered ? 'numbered' : finalName === name.trim() ? undefined : 'renamed';
+    for (const reason of [roleAssumption, nameAssumption] as const)
+      if (reason !== undefined) all.set(reason, [...(all.get(reason) ?? []), finalName]);
   });
   return [...all].map(([reason, nodes]) => ({ why: reason, nodes }));
 }
@@ -257,7 +257,7 @@ function toAccessDraft(login: FoundLogin): AccessDraft {
   return { user: user.slice(0, 4096), auth, become, becomeSamePassword: usesLoginPassword };
 }
 
-/** If a list has no user for the bastion, it is the user of the nodes. */
+/** Builds the bastion's draft. If the list has no user for the bastion, the nodes' user is used. */
 function toBastionDraft({ address, port, login }: FoundBastion, common: FoundLogin | undefined): BastionDraft {
   const { user = common?.user ?? 'root' } = login ?? {};
   const { password, key, keyFile, agent = false } = login ?? {};

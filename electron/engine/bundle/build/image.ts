@@ -18,7 +18,7 @@ export interface ImageRequest {
   readonly licence?: string | undefined;
 }
 
-/** An image that was found: the blobs to download, and its entry in the manifest. */
+/** An image that was found: the blobs to download, and its entry (`part`) in the bundle's manifest. */
 export interface ResolvedImage {
   readonly part: ImagePart;
   readonly manifest: Buffer;
@@ -26,7 +26,7 @@ export interface ResolvedImage {
 }
 
 const config = z.object({ architecture: z.string(), os: z.string() });
-const largestConfig = 4 * 1024 * 1024;
+const maxConfigBytes = 4 * 1024 * 1024;
 
 /**
  * Finds an image for an architecture, through manifest lists, and checks that it really is for that architecture. Downloads no
@@ -51,10 +51,10 @@ export async function resolveImage(
       problem('build.malformed', { url: redactUrl(found.url), reason: `unsupported layer type ${foreign.mediaType}` }),
     );
 
-  const { bytes } = await client.document(blobUrl(location, image.config.digest), {}, largestConfig);
+  const { bytes } = await client.document(blobUrl(location, image.config.digest), {}, maxConfigBytes);
   const platform = config.safeParse(tryParseJson(bytes.toString())).data;
   if (platform?.architecture !== arch || platform.os !== 'linux')
-    throw noPlatform(formatImageReference(from), arch, [`${platform?.os ?? '?'}/${platform?.architecture ?? '?'}`]);
+    throw noPlatformError(formatImageReference(from), arch, [`${platform?.os ?? '?'}/${platform?.architecture ?? '?'}`]);
 
   const sizes = new Map([image.config, ...image.layers].map(({ digest, size }) => [digest, size]));
   const blobs = [...sizes].map(([digest, size]) => ({ digest, size }));
@@ -99,7 +99,7 @@ async function selectPlatform(
   const { manifests } = content.index;
   const chosen = manifests.find(({ platform }) => platform?.os === 'linux' && platform.architecture === arch);
   if (!chosen || depth > 1)
-    throw noPlatform(
+    throw noPlatformError(
       name,
       arch,
       manifests.flatMap(({ platform }) => (platform ? [`${platform.os}/${platform.architecture}`] : [])),
@@ -108,5 +108,5 @@ async function selectPlatform(
 }
 
 /** The error for an image that lacks an architecture; `held` lists the platforms that it has. */
-const noPlatform = (image: string, arch: string, available: readonly string[]) =>
+const noPlatformError = (image: string, arch: string, available: readonly string[]) =>
   new ProblemError(problem('build.no-platform', { image, arch, held: available.slice(0, 20) }));

@@ -8,7 +8,7 @@ import { queryEtcdMembership } from '../../resources/etcd-member.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { etcdHashQuery, checkEtcdHashes } from '../../../../shared/cluster/health/etcd-hash.ts';
 
-/** Checks that all etcd members are present and healthy. */
+/** Checks that all etcd members are present and healthy. With `despiteNospace`, a NOSPACE alarm is tolerated. */
 export const etcdQuorum =
   (node: Node, { members, pki, despiteNospace }: Extract<HealthCheck, { name: 'etcd-quorum' }>): HealthProbe =>
   async (signal, report) => {

@@ -46,10 +46,10 @@ const scanLocations = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): Scan
 async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<NodeScanData> {
   const { master } = resolveNode(spec, row);
   const { layout, etcdData, cni } = scanLocations(spec, row, node);
-  const wanted = [...scannedFiles(layout), etcdData, cni];
+  const paths = [...scannedFiles(layout), etcdData, cni];
   const [states, kubelet, environment, ...manifests] = await node.request(
     [
-      statPaths(wanted),
+      statPaths(paths),
       read(layout.kubeletConfig, MAX_FILE_BYTES),
       read(etcdFilesOn(spec, layout).environment, MAX_FILE_BYTES),
       ...components.map((name) => read(manifestPath(layout, name), MAX_FILE_BYTES)),
@@ -60,12 +60,12 @@ async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, si
     const componentFlags = parseManifestFlags(manifests[index]?.toString('utf8') ?? '');
     return componentFlags === undefined ? [] : [[name, componentFlags] as const];
   });
-  const external = master && environment ? [['etcd', parseEtcdEnvFlags(environment.toString('utf8'))] as const] : [];
+  const externalEtcdFlags = master && environment ? [['etcd', parseEtcdEnvFlags(environment.toString('utf8'))] as const] : [];
   return {
     host: row.name,
     master,
-    files: new Map(wanted.map((path, index) => [path, toFileStatus(states[index])])),
-    flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...external]),
+    files: new Map(paths.map((path, index) => [path, toFileStatus(states[index])])),
+    flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...externalEtcdFlags]),
     kubelet: parseKubeletConfiguration(kubelet?.toString('utf8') ?? ''),
   };
 }

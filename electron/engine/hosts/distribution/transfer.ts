@@ -9,7 +9,7 @@ import { type Hop, renderTransferList, renderKnownHosts, renderSshConfig } from 
 import { relay, type RelayResult } from './relay-verbs.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-/** A host that can be part of a relay chain. */
+/** A host that can be part of a relay chain, in which each host forwards bundle blobs to the next over SSH as they arrive. */
 export interface ChainMember extends Hop {
   readonly node: Node;
   /** The addresses from which it may connect to others. */
@@ -33,8 +33,8 @@ export interface ChainContext {
 const FAILURE_GRACE_MS = 2_000;
 
 /**
- * Runs a chain: every host gets its list, the name of the next host and the run's key, and becomes ready to receive; then all
- * start at the same time. When one fails, the others are stopped. Received data is kept, so another chain can resume.
+ * Runs a chain: every host gets its list of blobs, the next host's name and the run's SSH key, and becomes ready to receive;
+ * then all start at the same time. When one fails, the others are stopped. Received data is kept, so another chain can resume.
  */
 export async function runChain(chain: Chain, context: ChainContext, signal: AbortSignal): Promise<ChainResult> {
   const { links } = chain;
@@ -78,14 +78,14 @@ async function runRelay(
   const { members, key, token, blobs } = context;
   const link = chain.links[index];
   const [self, previous, next] = [index, index - 1, index + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
-  if (!link || !self) throw new Error(`the chain names ${link?.host ?? 'nobody'}, which is not a member`);
+  if (!link || !self) throw new Error(`relay chain host ${link?.host ?? 'nobody'} not found in the chain's members`);
   const directory = `${barqueFiles.run}/relay.${token}`;
   // `own`: a file of Barque, so no backup copy is kept
   const file = (name: string, text: string) => put(`${directory}/${name}`, 0o600, Buffer.from(text), 'own');
-  const hop = next
+  const nextHopFiles = next
     ? [file('key', key.private), file('known_hosts', renderKnownHosts(next)), file('config', renderSshConfig(next, directory))]
     : [];
-  await self.node.request([file('items', renderTransferList(link.items)), ...hop], signal);
+  await self.node.request([file('items', renderTransferList(link.items)), ...nextHopFiles], signal);
   const sender = previous && { user: self.user, from: previous.from, key: key.public.trim() };
   const size = 1 + (previous ? 0 : operatorBytes(chain));
   const payload: Payload = {

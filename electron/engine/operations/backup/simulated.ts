@@ -8,6 +8,7 @@ import { buildSnapshot } from '../../simulator/etcd/snapshot.ts';
 import { ls } from '../../simulator/host/system-programs.ts';
 import type { Call, Host, SimulatedCommand } from '../../simulator/program/program.ts';
 
+/** The simulator's implementations of the commands that backups run on a host. */
 export const backupCommands: readonly SimulatedCommand[] = [
   { program: 'etcdctl', matches: (argv) => argv.includes('snapshot') && argv.includes('save'), run: withMember(saveSnapshot) },
   { program: 'etcdctl', matches: (argv) => argv.includes('--print-value-only'), run: withTlsFiles(queryTestRestore) },

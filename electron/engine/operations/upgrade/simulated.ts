@@ -3,6 +3,7 @@ import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 import { etcdVersion } from '../../simulator/machine/versions.ts';
 
+/** The simulator's implementations of the commands that upgrades run on a host. */
 export const upgradeCommands: readonly SimulatedCommand[] = [
   {
     program: 'kubectl',

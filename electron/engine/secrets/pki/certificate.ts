@@ -37,8 +37,8 @@ export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
 /**
- * Starts a day before `clock`, the earliest clock of all hosts, so that the certificate is already valid everywhere; ends
- * `lifetime` ms after `clock`.
+ * A validity period that starts a day before `clock`, the earliest clock of all hosts, so that the certificate is already valid
+ * everywhere, and ends `lifetime` ms after `clock`.
  */
 export const validFor = (lifetime: number, clock: Date): Validity => ({
   notBefore: new Date(clock.getTime() - DAY),
@@ -125,7 +125,7 @@ export interface CertificateContent {
  */
 export function signCertificate(content: CertificateContent, issuerKey: KeyObject): string {
   const algorithm = signatureAlgorithmFor(issuerKey);
-  if (!algorithm) throw new TypeError('an authority has an RSA or ECDSA key');
+  if (!algorithm) throw new TypeError('unsupported issuer key: expected RSA, or ECDSA with a NIST curve');
   const toBeSigned = sequence(
     explicit(0, integer(Uint8Array.of(2))),
     integer(randomSerial()),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { kubeObjectSchema, KubeStore } from './kube-store.ts';
 
-/** Everything that Kubernetes has stored in an etcd, as JSON: in the saved state of practice hosts, and in snapshots. */
+/** Everything that Kubernetes has stored in an etcd, as JSON: in the saved state of simulated hosts, and in snapshots. */
 export const savedStore = z.strictObject({
   revision: z.number(),
   nodes: z.array(
@@ -17,7 +17,7 @@ export const savedStore = z.strictObject({
     }),
   ),
   objects: z.array(z.strictObject({ object: kubeObjectSchema, uid: z.string(), since: z.number() })),
-  /** The simulated database usage, which only tests set. */
+  /** The simulated database usage (`KubeStore.spaceUsage`, under its stored name), which only tests set. */
   filling: z
     .strictObject({
       live: z.number(),

@@ -8,7 +8,7 @@ import { KubeadmError } from './error.ts';
 import { type Attempt, listMissingImages, findPreflightErrors } from './preflight.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
 
-/** The preflight checks of a node. `ignored` are names in lower case. @throws {KubeadmError} with the errors */
+/** Simulates kubeadm's preflight checks. `ignored` lists check names in lower case. @throws {KubeadmError} with the errors */
 export function runPreflight(
   { machine, print }: Call,
   attempt: Attempt,
@@ -63,7 +63,7 @@ export function writeStaticPod({ machine }: Call, component: string, manifest: s
   if (!machine.files.at(path)) machine.files.write(path, 0o600, manifest);
 }
 
-/** The static pods of the control plane. */
+/** Writes the static pod manifests of the control plane. */
 export function writeControlPlane(call: Call, document: ClusterDocument): void {
   call.print(`[control-plane] Using manifest folder "${layout.staticPods}"\n`);
   for (const component of components) {
@@ -114,7 +114,7 @@ export async function waitForControlPlane(call: Call): Promise<void> {
   print(`[control-plane-check] kube-apiserver is healthy after ${durations.apiServer / 1000}.004s\n`);
 }
 
-/** The Node object, in the etcd of the API server that its kubelet uses. */
+/** Creates the Node object, in the etcd behind the API server that the node's kubelet uses. */
 export function registerNode(
   { machine, cluster }: Call,
   { store }: Etcd,

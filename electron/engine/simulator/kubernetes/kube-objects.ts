@@ -20,7 +20,7 @@ export const renderBudget = (stored: StoredObject): KubeObject & { readonly stat
   status: { disruptionsAllowed: disruptionsAllowed(stored) },
 });
 
-/** A DaemonSet, with the numbers of its pods. All of them are of its latest version. */
+/** A DaemonSet, with the pod counts in its status. Every pod counts as updated. */
 export function renderDaemonSet(view: KubeView, stored: StoredObject): KubeObject & { readonly status: unknown } {
   const object = renderObject(stored);
   const pods = listDaemonSetPods(view, view.nodes, stored);
@@ -70,7 +70,7 @@ export function renderNode(view: KubeView, node: KubeNode): KubeObject & { reado
   return {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { ...withLabels(node.name, undefined, labels), ...{ uid: node.uid, annotations: { ...node.annotations } } },
+    metadata: { ...buildMetadata(node.name, undefined, labels), ...{ uid: node.uid, annotations: { ...node.annotations } } },
     spec: {
       ...(node.taints.length > 0 ? { taints: node.taints } : {}),
       ...(isCordoned(node) ? { unschedulable: true } : {}),
@@ -115,7 +115,7 @@ export function renderPod(cluster: PracticeCluster, pod: Pod): KubeObject & { re
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...withLabels(pod.name, pod.namespace, pod.labels),
+      ...buildMetadata(pod.name, pod.namespace, pod.labels),
       ...{ ownerReferences: [{ kind: pod.owner, name: pod.ownerName, controller: true }] },
     },
     spec: { ...pod.spec, nodeName: pod.node },
@@ -133,8 +133,8 @@ const containerStatus = ({ id, started }: NonNullable<Pod['container']>, ready: 
   ready,
 });
 
-/** KubeObject has no labels, since only selectors need them. */
-const withLabels = (name: string, namespace: string | undefined, labels: Readonly<Record<string, string>>) => ({
+/** Builds object metadata with labels, which the KubeObject type omits because only selectors need them. */
+const buildMetadata = (name: string, namespace: string | undefined, labels: Readonly<Record<string, string>>) => ({
   name,
   ...(namespace === undefined ? {} : { namespace }),
   labels,

@@ -7,7 +7,7 @@ import type { KubeView } from './kube-view.ts';
 import type { KubectlArgs } from './kubectl-args.ts';
 import { cordonTaint, isCordoned } from './pods.ts';
 
-const operations = z.array(z.object({ op: z.string(), path: z.string(), value: z.unknown().optional() }));
+const jsonPatchSchema = z.array(z.object({ op: z.string(), path: z.string(), value: z.unknown().optional() }));
 const labelPath = '/metadata/labels/';
 
 /** `patch node NAME --type=json`, for cordons and labels; `patch daemonset|deployment NAME`, as a strategic merge patch. */
@@ -29,7 +29,7 @@ export function patch(
     if (!node) return refuse(`nodes "${name}" not found`);
     const labels = new Map(Object.entries(node.labels));
     let { taints } = node;
-    for (const { op, path, value } of operations.parse(body)) {
+    for (const { op, path, value } of jsonPatchSchema.parse(body)) {
       if (op === 'test') {
         if (isCordoned(node)) return refuse('the server rejected our request due to an error in our request');
       } else if (!path.startsWith(labelPath))

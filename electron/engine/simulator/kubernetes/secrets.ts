@@ -5,15 +5,15 @@ import { findRunningCommand } from '../machine/containers.ts';
 import { hexDigest } from '../machine/file-tree.ts';
 import type { Machine } from '../machine/machine.ts';
 
-// Encryption at rest. A Secret is not really encrypted: an annotation says with which key it would be.
+// Encryption at rest. A simulated Secret stays in plain text: an annotation records the key that would have encrypted it.
 
-const storedAs = 'practice/stored-as';
+const keyAnnotation = 'practice/stored-as';
 
 /** The encryption provider of a master's API server: the header of its ciphertext, and whether it encrypts new writes. */
 function readProvider(machine: Machine): { readonly header: string; readonly writes: boolean } | undefined {
-  const start = `--${encryptionFlag}=`;
-  const path = findRunningCommand(machine, 'kube-apiserver')?.find((word) => word.startsWith(start));
-  const text = machine.files.text(path?.slice(start.length) ?? '') ?? '';
+  const flagPrefix = `--${encryptionFlag}=`;
+  const path = findRunningCommand(machine, 'kube-apiserver')?.find((word) => word.startsWith(flagPrefix));
+  const text = machine.files.text(path?.slice(flagPrefix.length) ?? '') ?? '';
   const key = keyPattern.exec(text)?.[1];
   if (key === undefined) return undefined;
   const header = `k8s:enc:${encryptedPrefix}:${hexDigest(Buffer.from(key)).slice(0, 8)}`;
@@ -24,12 +24,12 @@ function readProvider(machine: Machine): { readonly header: string; readonly wri
 export function encryptAtRest<O extends KubeObject>(machine: Machine, object: O): O {
   if (object.kind !== 'Secret') return object;
   const provider = readProvider(machine);
-  const annotations = { ...object.metadata.annotations, [storedAs]: provider?.writes === true ? provider.header : '' };
+  const annotations = { ...object.metadata.annotations, [keyAnnotation]: provider?.writes === true ? provider.header : '' };
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** Whether this master's API server can list the Secrets: a single one that it cannot decrypt prevents that. */
+/** Whether this master's API server can list the Secrets: the list fails if any Secret cannot be decrypted. */
 export function canDecryptSecrets(machine: Machine, { store }: Etcd): boolean {
   const readable = ['', readProvider(machine)?.header];
-  return store.list('Secret').every(({ object }) => readable.includes(object.metadata.annotations?.[storedAs] ?? ''));
+  return store.list('Secret').every(({ object }) => readable.includes(object.metadata.annotations?.[keyAnnotation] ?? ''));
 }

@@ -23,6 +23,6 @@ export const formatExpiredError = (machine: Machine, expiry: number): string =>
 
 const rfc3339 = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
 
-/** Whether that time has passed by a host's clock. An unreadable certificate counts as valid. */
+/** Whether a certificate's expiry has passed by a host's clock. An unreadable certificate counts as valid. */
 export const hasExpired = (machine: Machine, expiry: number | undefined): expiry is number =>
   expiry !== undefined && machine.date() >= expiry;

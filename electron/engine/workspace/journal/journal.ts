@@ -38,7 +38,7 @@ export async function openJournal(path: string, mask: Mask): Promise<Journal> {
     await syncDirectory(dirname(path));
     return new FileJournal(path, file, mask);
   } catch (error) {
-    throw unwritable(path, error);
+    throw unwritableError(path, error);
   }
 }
 
@@ -104,7 +104,7 @@ class FileJournal implements Journal {
       }
     } catch (error) {
       this.#lines = [];
-      this.#failure.abort(unwritable(this.path, error));
+      this.#failure.abort(unwritableError(this.path, error));
     } finally {
       this.#writing = undefined;
     }
@@ -139,8 +139,8 @@ async function dropIncompleteLine(file: FileHandle): Promise<void> {
   if (size > 0) await file.truncate(0);
 }
 
-const unwritable = (path: string, error: unknown) => {
-  const known = error instanceof ProblemError ? error.problems[0].params['reason'] : undefined;
-  const reason = typeof known === 'string' ? known : fsErrorReason(error);
+const unwritableError = (path: string, error: unknown) => {
+  const problemReason = error instanceof ProblemError ? error.problems[0].params['reason'] : undefined;
+  const reason = typeof problemReason === 'string' ? problemReason : fsErrorReason(error);
   return new ProblemError(problem('run.journal-unwritable', { path, reason }));
 };

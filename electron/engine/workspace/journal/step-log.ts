@@ -9,7 +9,7 @@ export interface LogPage {
   readonly lines: readonly { readonly at: number; readonly line: string }[];
 }
 
-/** Which blocks of the journal have output of a step, and how many of its lines come before each block. */
+/** Which blocks (chunks of whole lines) of the journal have a step's output, and how many output lines precede each block. */
 interface StepIndex {
   readonly blocks: number[];
   readonly before: number[];

@@ -79,9 +79,9 @@ export const nodeLocal = endpoint({
           ...configResources,
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
           { kind: 'file', path: podFile, mode: 0o600, content: pod },
-          // a health check
+          // `proof` is the stored name for a health check
           { kind: 'proof', proof: apiHealthCheck(settings.port), timeoutSeconds: 60 },
-          // restart the kubelet: it joined directly through a master, and would stay connected to it
+          // restart the kubelet: it joined directly through a master, and would stay connected to that master
           { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [podFile] },
         ],
         // applied again when masters are added or removed

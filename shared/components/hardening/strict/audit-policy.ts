@@ -23,7 +23,7 @@ export const auditPolicy = yaml({
   omitStages: ['RequestReceived'],
   rules: [
     ...noise,
-    // their content must not be in a log
+    // the bodies of these resources may contain credentials, and must not be logged
     {
       level: 'Metadata',
       resources: [

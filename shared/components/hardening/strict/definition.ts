@@ -32,7 +32,7 @@ const admission = (namespaces: readonly string[]): string =>
     ],
   });
 
-/** For sites that are audited. It costs disk space and some write latency, and refuses privileged pods. */
+/** The hardening profile for audited clusters. It costs disk space and some write latency, and refuses privileged pods. */
 export const strict = hardening('strict', {
   ...standard,
   name: { en: 'Strict', zh: '严格' },
@@ -74,8 +74,9 @@ export const strict = hardening('strict', {
     };
   },
   roles: administratorRoles,
+  // ignore VRRP adverts from hosts that are not masters
   peersOnly: true,
-  // the kubelet would set them itself; with protectKernelDefaults it does not start where they differ
+  // with protectKernelDefaults the kubelet does not set these sysctls itself, and fails to start if they differ
   sysctls: [
     { key: 'vm.overcommit_memory', value: '1' },
     { key: 'vm.panic_on_oom', value: '0' },

@@ -16,8 +16,8 @@ const ports = z
   .refine((text) => parsePorts(text).every(({ port }) => port <= 65_535));
 
 /**
- * The bridges and tunnels of known CNIs. A leftover one keeps its address, so pods would not start once the host has another pod
- * CIDR.
+ * The bridges and tunnels of known CNIs. A leftover interface keeps its address, so pods would not start once the host has
+ * another pod CIDR.
  */
 const knownNics = ['cni0', 'flannel.1', 'vxlan.calico', 'weave', 'vxlan-6784', 'kube-bridge', 'cilium_vxlan', 'cilium_host'];
 
