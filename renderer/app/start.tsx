@@ -19,7 +19,7 @@ export function startUi(element: HTMLElement, engine: Engine, connection?: Conne
     // If a setting cannot be saved, that is not worth an error message.
     engine['application.saveSettings'](settings, signal).catch(() => undefined);
   };
-  // Without an engine the first screen reports that itself.
+  // If the engine is unreachable, fall back to the cache; the first screen reports the error.
   const saved = engine['application.info']({}, signal).then(({ settings }) => settings, readCachedSettings);
   void saved.then(cacheSettings);
   const preferences = createPreferences(readCachedSettings(), saveSettings, saved);

@@ -13,7 +13,7 @@ export function VaultLocked({ dir, screen }: { readonly dir: string; readonly sc
   const messages = useMessages(shellMessages);
   const [state, refetch] = useCall(`${dir} ${screen}`, (engine, signal) => engine['vault.state']({ dir }, signal));
   const store = useClusterStore();
-  // the secrets' names arrive when the vault is unlocked elsewhere on the page, so check its state again
+  // `storedSecrets` loads when another part of the page unlocks the vault, so query the vault's state again
   const storedSecrets = useCluster((state) => state.storedSecrets);
   useEffect(() => {
     if (storedSecrets !== undefined) refetch();

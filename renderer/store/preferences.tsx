@@ -53,6 +53,6 @@ export const PreferencesContext = createContext<StoreApi<Preferences> | undefine
 /** Returns the preferences of the nearest provider. */
 export function usePreferences(): Preferences {
   const store = useContext(PreferencesContext);
-  if (store === undefined) throw new Error('no PreferencesContext above');
+  if (store === undefined) throw new Error('usePreferences was called outside a PreferencesContext provider');
   return useStore(store);
 }

@@ -4,7 +4,7 @@ import { clusterSpec, nodeSpec, type SettingPath } from '../spec/cluster-spec.ts
 import type { Difference } from './spec-differences.ts';
 import { endpointHostsKey } from '../spec/endpoint-hosts.ts';
 
-/** A setting that an apply can change on an existing cluster, by its path in the spec or in a node. Each has its own steps. */
+/** The path, in the spec or in a node, of a setting that `barque apply` can change on an existing cluster. */
 export type MutableSetting = SettingPath;
 
 /**
@@ -26,6 +26,7 @@ const findRule = (path: string): Mutability | undefined => clusterRules.get(path
 
 export function isMutableSetting(path: string): path is MutableSetting {
   const mutability = findRule(path);
+  // applied by dedicated steps (`reconfigure`), by the regular deployment steps (`deploy`), or through the API alone (`api`)
   return mutability === 'reconfigure' || mutability === 'deploy' || mutability === 'api';
 }
 
@@ -36,8 +37,8 @@ export const mutableSettings: readonly MutableSetting[] = [...clusterRules.keys(
 export const isAppliedByDeployment = (setting: MutableSetting): boolean => findRule(setting) === 'deploy';
 
 /**
- * Whether changing a setting needs all nodes online. Endpoint hosts are exempt: if all are lost, no worker is Ready until they
- * are replaced.
+ * Whether changing a setting needs all nodes online. The list of endpoint hosts (dedicated load balancers) is exempt: if all of
+ * those hosts fail, no worker is Ready until they are replaced.
  */
 export const needsNodes = (setting: MutableSetting): boolean => findRule(setting) !== 'api' && setting !== endpointHostsKey;
 
@@ -52,7 +53,7 @@ export function findChangePolicy({ path, node }: Pick<Difference, 'path' | 'node
     if (mutability === 'operators-own' || mutability === 'not-yet' || mutability === 'never') return mutability;
     // `{ with }` names the setting whose steps apply this one
     const applied = typeof mutability === 'object' ? mutability.with : prefix;
-    if (!isMutableSetting(applied)) throw new Error(`${prefix} is applied with ${applied}, which no apply changes`);
+    if (!isMutableSetting(applied)) throw new Error(`the rule for ${prefix} refers to immutable setting ${applied}`);
     return applied;
   }
   return node === undefined ? 'not-yet' : 'rejoin';

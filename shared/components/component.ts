@@ -34,9 +34,9 @@ export interface Component<Id extends string = string, Schema extends z.ZodObjec
   readonly steps: readonly StepKind[];
 }
 
-/** An upstream manifest that a bundle gets for a component, with the images that it names. */
+/** A component's upstream manifest, which is downloaded into a bundle together with the images that it names. */
 export interface PublishedFile {
-  /** Its name in the bundle is the last part of this address. The catalogue has its digest. */
+  /** The last segment of this URL is the file's name in the bundle. Barque's version catalogue has the file's digest. */
   readonly url: string;
   /** SPDX identifier. */
   readonly licence: string;
@@ -97,8 +97,8 @@ export interface ComponentContext<Node extends ComponentNode = ComponentNode> {
   /** The first master of a new cluster; in an existing cluster, a master that answers. */
   readonly first: Node;
   /**
-   * The VRRP peers of a master: all masters, including those that are off or were removed while off. One that comes back and
-   * hears no peer would take the VIP from its holder.
+   * The VRRP peers of a master: all masters, including those that are powered off or were removed while off. A master that boots
+   * again and hears no peer would take the VIP from its holder.
    */
   readonly peers: readonly Peer[];
   /** Whether VRRP adverts from other hosts are ignored. */
@@ -110,7 +110,7 @@ export interface ComponentContext<Node extends ComponentNode = ComponentNode> {
   readonly podSubnet: string;
   /** The path of the self-signed cluster CA on the masters. With a parent CA, `ca.crt` is not self-signed. */
   readonly trustAnchor: string;
-  /** The spec's overrides, merged last into the document with that name. */
+  /** The spec's overrides for generated configuration files, merged in last. */
   readonly merge: { readonly containerd: JsonObject };
 }
 

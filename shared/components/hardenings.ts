@@ -1,3 +1,3 @@
-// The levels of hardening that can be chosen: a line each, by the name that the spec has for it.
+// The available hardening levels, each exported under its name in the spec.
 export { standard } from './hardening/standard/definition.ts';
 export { strict } from './hardening/strict/definition.ts';

@@ -7,13 +7,13 @@ import type { EtcdMemberName } from './etcd-member.ts';
 export type DeferredValue =
   | { readonly secret: string; readonly encoding: Encoding }
   | { readonly certificate: string; readonly encoding: Encoding }
-  /** The members for ETCD_INITIAL_CLUSTER of a joining member, including itself. */
+  /** The value of ETCD_INITIAL_CLUSTER for a joining etcd member: the current members plus the member `membersWith`. */
   | { readonly membersWith: EtcdMemberName; readonly encoding: Encoding };
 export type Encoding = 'utf8' | 'base64';
 
 export const etcdMembersWith = (member: EtcdMemberName): DeferredValue => ({ membersWith: member, encoding: 'utf8' });
 
-/** The name of a deferred value, which plans show instead of it. */
+/** The name that plans show in place of a deferred value. */
 export function deferredName(value: DeferredValue): string {
   if ('secret' in value) return value.secret;
   return 'certificate' in value ? value.certificate : 'etcd.members';

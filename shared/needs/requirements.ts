@@ -74,7 +74,7 @@ export function checkHostRequirements(
         : problem('check.application-kernel', { application: id, ...versions }, { host }),
     );
   }
-  // other architectures have no level
+  // `cpuLevel` is the x86-64 microarchitecture level; other architectures have none
   if (requires.cpuLevel !== undefined && cpuLevel !== undefined && cpuLevel < requires.cpuLevel)
     problems.push(problem('check.component-cpu', { group, component: id, found: cpuLevel, needs: requires.cpuLevel }, { host }));
   return problems;

@@ -9,8 +9,8 @@ import { isExistingNode } from './joined.ts';
 import { findNameConflict } from './taken-names.ts';
 
 /**
- * Kubernetes identifies nodes by host name: each must be valid and unique (kubeadm requires a "unique hostname"), and none may be
- * the name of something else. Existing nodes keep the name that they have in the cluster.
+ * Kubernetes identifies nodes by host name: each must be valid and unique (kubeadm requires a "unique hostname"), and none may
+ * shadow a name in use, such as localhost or an image registry. Existing nodes keep the name that they have in the cluster.
  */
 export const hostnames: HostCheck = {
   id: 'hostnames',
@@ -49,7 +49,7 @@ export const hostnames: HostCheck = {
     to === found.toLowerCase() ? undefined : { what: 'hostname', host, found, to },
 };
 
-/** Sets the host name to the node's name, unless another host has it. */
+/** Offers to set the host name to the node's name in the spec, unless another host already has that host name. */
 function renameToNodeName({ host }: Problem, { nodes }: Draft, facts: ReadonlyMap<string, HostFacts>): DraftFix[] {
   const taken = [...facts].some(([name, fact]) => name !== host && fact.hostname.toLowerCase() === host);
   if (host === undefined || taken || !nodes.some(({ name }) => name === host)) return [];

@@ -5,7 +5,7 @@ import { ignoresVerification } from '../spec/system-verification.ts';
 /** kubeadm writes this file on every node. */
 export const kubeletConf = '/etc/kubernetes/kubelet.conf';
 
-/** Whether the cluster's record has the node. Only such nodes have a recorded identity. */
+/** Whether the workspace's record of the cluster already lists the node; only then does it have an `identity`. */
 export const isExistingNode = ({ identity }: Pick<SiteNode, 'identity'>): boolean => identity !== undefined;
 
 /** Whether a host is a node of this cluster already, so that kubeadm's preflight checks will not run on it again. */

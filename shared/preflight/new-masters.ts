@@ -2,7 +2,7 @@ import { resolveEndpoint } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import { type Check, warning } from './check.ts';
 
-/** Warns when masters join: of etcd's two-member phase, and that an external load balancer must be updated. */
+/** When masters join, warns if etcd will pass through two members, and if an external load balancer must be updated. */
 export const newMasters: Check = {
   id: 'new-masters',
   name: { en: 'Joining masters', zh: '新加入的 master' },

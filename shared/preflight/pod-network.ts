@@ -4,7 +4,7 @@ import { problem } from '../problems/problem.ts';
 import { blocker, type HostCheck } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
 
-/** No earlier CNI has left a bridge, or a configuration that containerd would load first. */
+/** Checks that no earlier CNI has left a bridge, or a configuration file that containerd would load first. */
 export const podNetwork: HostCheck = {
   id: 'pod-network',
   name: { en: 'Earlier pod networks', zh: '以前的 Pod 网络' },

@@ -11,7 +11,8 @@ const mib = 1024 ** 2;
 const masterMinimum = { cpus: 2, memoryBytes: 1700 * mib };
 
 /**
- * The host has systemd, a supported architecture, enough CPUs and memory, usable cgroups, and no SELinux that blocks the cluster.
+ * Checks that each host has systemd, a supported architecture, enough CPUs and memory, and usable cgroups, and warns if SELinux
+ * stays enforcing. The operator can override a `blocker`, but not a `refusal`.
  */
 export const system: HostCheck = {
   id: 'system',

@@ -17,6 +17,7 @@ table + table { margin-top: 20px; } .pairs { break-inside: avoid; } .pairs th:fi
   header { padding-top: 30mm; text-align: center; break-after: page; }
 }`;
 
+/** Wraps a report's HTML in a standalone, printable page. */
 export const htmlPage = (title: string, language: Language, body: readonly string[]): string =>
   [
     '<!doctype html>',

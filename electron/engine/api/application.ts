@@ -10,6 +10,7 @@ import type { EngineState } from './engine-state.ts';
 /** The maximum number of directory entries that are listed. */
 const maxEntries = 5000;
 
+/** The engine's `application.*` API: version and UI settings, and directory listings for the file picker. */
 export const applicationCalls = ({
   host,
   version,

@@ -1,7 +1,7 @@
 import { LiveRun, type LiveRunOptions } from './live-run.ts';
 import type { Questions } from './questions.ts';
 
-/** The runs in progress in this engine. */
+/** The runs (executions of a plan) in progress in this engine process, by workspace directory. */
 export class LiveRuns {
   readonly #runs = new Map<string, LiveRun>();
   /** Pending webhook notifications of finished runs; the engine waits for them before it closes. */
@@ -14,7 +14,7 @@ export class LiveRuns {
     return this.#runs.size + this.#otherWork > 0;
   }
 
-  /** Keeps the engine busy during other work, so that it survives the closing of the window. */
+  /** Keeps the engine busy during work other than a run, so that closing the window does not stop that work. */
   trackWork(work: Promise<void>): void {
     this.#otherWork += 1;
     this.#emitBusy(true);

@@ -4,7 +4,7 @@ import { onAbort } from '../ssh/abort.ts';
 
 type Answer = readonly string[] | null;
 
-/** Open questions to the operator from surveys, previews and runs. */
+/** The prompts that await the operator's answer, raised while probing hosts, previewing a plan or running it. */
 export class Questions {
   readonly #open = new Map<string, (answers: Answer) => void>();
 

@@ -8,7 +8,7 @@ import { concurrently } from '../util/concurrently.ts';
 import type { Nodes } from './health/probe.ts';
 
 /**
- * Probes the connected load balancer hosts of a spec and of earlier specs. Changes nothing.
+ * Probes the connected endpoint hosts (dedicated load balancers) of a spec and of earlier specs. Changes nothing.
  * @param addresses addresses that should be unused; checking each takes a host one second
  * @throws {ProblemError} as `Node.request`
  */
@@ -23,7 +23,7 @@ export async function probeEndpointHosts(
     const node = nodes.get(row.name);
     if (node === undefined) return [];
     const { program, probe } = declarationOfHost(row.name);
-    // the leftovers show whether it is a Kubernetes node
+    // `leftoverPaths` exist only if the host is or was a Kubernetes node
     const query = { programs: probe.programs, paths: [program, ...leftoverPaths], addresses };
     const { facts, answers } = await probeWith(node, query, [run(10, probe.command)], signal);
     const [{ status, output }] = answers;

@@ -47,7 +47,7 @@ export async function loadOrDeriveRecord(
   throwAll(problems);
   const firstMaster = nodes.find((node) => node.master)?.name ?? '';
   const skippedSteps = [...(await listSkippedSteps(workspace))];
-  // `standing`: fully deployed; `founding`: kubeadm init has started
+  // stored names: `standing` is fully deployed, `founding` after kubeadm init has started; `founder` is the master that runs init
   return {
     schema: recordSchema,
     stage: isDeployed ? 'standing' : 'founding',
@@ -118,8 +118,8 @@ const identityBuilder =
   });
 
 /**
- * The record at the beginning of a deployment, with the identities of new nodes. Until `kubeadm init` is started it is created
- * again from the spec and the hosts each time.
+ * The cluster record at the beginning of a deployment, with the identities of new nodes. Until `kubeadm init` has started, the
+ * record is rebuilt from the spec and the hosts each time.
  */
 export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
   // the scope is `create` for a new cluster (`initStarted` once kubeadm init has started), `reconcile` for an existing one
@@ -147,7 +147,7 @@ export function recordAtBegin(site: Site, before: ClusterRecord | undefined): Cl
   return scope.kind === 'reconcile' && scope.settings.size > 0 ? { ...started, attempted: withAttempt(before, spec) } : started;
 }
 
-/** Adds a spec to `attempted`: the specs whose apply has started but not finished. */
+/** Adds a spec to the record's `attempted`: the specs whose apply has started but not finished. */
 const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): ClusterSpec[] =>
   attempted.some((one) => isDeepStrictEqual(one, spec)) ? attempted : [...attempted, spec];
 
@@ -160,11 +160,13 @@ export const recordAtEnd = (
   const reached = new Set(site.nodes.map(({ name }) => name));
   // steps that an unreachable node has missed are still pending
   const pendingSteps = (started.left ?? []).filter((step) => site.unreachable.some(({ name }) => step.endsWith(`/${name}`)));
-  // a lost host cannot return to an address that another host now uses
+  // a removed host cannot return to an address that another host now uses
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
-  const lost = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
+  const unreachableRemovedBalancers = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
   // the addresses of masters and load balancer hosts that were removed while powered off
-  const removedAddresses = [...new Set([...(started.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
+  const removedAddresses = [...new Set([...(started.gone ?? []), ...unreachableRemovedBalancers])].filter(
+    (address) => !inUse.has(address),
+  );
   return {
     ...started,
     attempted: undefined,

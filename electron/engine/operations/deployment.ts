@@ -34,7 +34,7 @@ export interface DeploymentOptions extends SecretSource {
   readonly blocked?: (blockers: readonly Finding[]) => void;
 }
 
-/** The stages of preparing a deployment. */
+/** The stages of preparing a deployment: probe the hosts (`survey`), run preflight checks, plan, and diff against the hosts. */
 export type PreparationStage = 'survey' | 'check' | 'plan' | 'compare';
 
 /** What an operation adds to the runner for one run. */
@@ -66,11 +66,11 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   readonly confirm: (latest: Observation) => Promise<void> | void;
   /** The steps that run after a failure or cancellation. */
   readonly cleanup?: readonly CleanupStep[];
-  /** Whether nodes without a baseline get one even if the run has nothing to change. */
+  /** Whether to record a missing baseline (a node's file digests, for drift detection) even if the run changes nothing. */
   readonly adoptsFiles?: boolean;
   readonly monitoring?: Monitoring | undefined;
   readonly extension?: RunExtension;
-  /** Saves what it can after a failure or cancellation, before the clean-up steps. Returns problems to report. */
+  /** Called after a failure or cancellation, before the clean-up steps, to save an untested backup. Returns problems to report. */
   readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
@@ -87,7 +87,7 @@ export const createContextFactory =
   ): Deployment['contextOf'] =>
   (host, emit, signal) => {
     const node = fleet.nodes.get(host);
-    if (!node) throw new Error(`the plan names ${host}, which the fleet does not have`);
+    if (!node) throw new Error(`no connection to host ${host}, which the plan refers to`);
     return {
       node,
       resolve: createDeferredResolver(material),

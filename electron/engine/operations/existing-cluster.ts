@@ -77,8 +77,8 @@ export async function findCluster(
 }
 
 /**
- * Refuses hosts that belong to another cluster. A host without a cluster marker is accepted: its disk was replaced, which the
- * cluster's state shows.
+ * Refuses hosts that belong to another cluster. A host with no cluster uid on its disk is accepted: the disk was replaced, which
+ * the cluster's state reports.
  * @throws {ProblemError} `check.other-cluster`
  */
 function refuseForeignHosts({ cluster }: Workspace, facts: Observation['facts']): void {
@@ -90,7 +90,7 @@ function refuseForeignHosts({ cluster }: Workspace, facts: Observation['facts'])
   throwAll(problems);
 }
 
-/** Picks the master to query about the cluster: the bootstrap master, or another one if that does not answer. */
+/** Picks the master to query about the cluster: the one that ran kubeadm init (`founder`) if it answers, else another. */
 export function pickMasterToQuery(observed: Observed, record: ClusterRecord | undefined): string | undefined {
   const answering = answeringMasters(observed);
   return record !== undefined && answering.includes(record.founder) ? record.founder : answering[0];

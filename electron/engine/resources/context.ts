@@ -13,8 +13,8 @@ export interface Blobs {
 }
 
 /**
- * Where a host gets its blobs from: its own store, or the operator's machine. `why` says why they were not delivered by other
- * hosts.
+ * Where a host gets its blobs from: its own blob store, or the operator's machine. `why` is the reason that no other host
+ * relayed them.
  */
 export type BlobOrigin = { readonly from: 'store' } | { readonly from: 'operator'; readonly why?: string | undefined };
 
@@ -44,7 +44,7 @@ export type ResourceHandlers = {
 /** Everything that is needed to observe and apply resources. */
 export interface ResourceContext {
   readonly node: Node;
-  /** Returns a deferred value in the form for the document, with its `encoding` applied. */
+  /** Resolves a placeholder in a document, such as a secret or a certificate, and applies its `encoding`. */
   readonly resolve: (part: DeferredValue) => Promise<string | Buffer>;
   readonly blobs: Blobs;
   /** Blobs that other hosts deliver; absent unless hosts relay blobs to each other. */
@@ -56,8 +56,8 @@ export interface ResourceContext {
   /** Handlers for the resource kinds that the run's operation implements itself. */
   readonly handlers?: ResourceHandlers | undefined;
   /**
-   * Copies a snapshot into the workspace; absent if the run may not store any. `progress` gets the bytes that have arrived, and
-   * the total.
+   * Copies an etcd snapshot into the workspace; absent if the run may not store any. `progress` takes the total size, and
+   * returns a callback for the bytes that have arrived.
    */
   readonly saveBackup?:
     | ((

@@ -5,7 +5,7 @@ import type { DiffInput } from './kind.ts';
 import type { Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
-/** What must be observed to compare resources. */
+/** Lists what must be read from a host (`Probes`: files, paths and so on) to diff these resources. */
 export const collectProbes = (resources: readonly Resource[], layout: HostLayout): Probes[] =>
   resources.map((resource) => kindOf(resource).probes(resource, layout));
 

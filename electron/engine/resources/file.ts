@@ -12,6 +12,7 @@ const contentOf = (resource: FileResource, { contents }: DiffInput): Buffer => {
   return content;
 };
 
+/** Compares a file on a host with its desired content and mode, and rewrites it if they differ. */
 export const file: QuickKind<FileResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: (resource, current) => {

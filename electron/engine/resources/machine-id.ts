@@ -9,12 +9,13 @@ import { runMutatingCommand, put } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Replaces a cloned host's duplicate /etc/machine-id, and D-Bus's copy if that is a regular file. */
 export const machineId: QuickKind<MachineIdResource> = {
   probes: () => ({ files: [machineIdFile], paths: [dbusIdFile] }),
   differences: ({ id }, { observed }) => differs(machineIdFile, oneLine(observed.files.get(machineIdFile)?.toString()), id),
   changes: ({ id }, current) => {
     const paths = observedPath(current, dbusIdFile).type === 'file' ? [dbusIdFile, machineIdFile] : [machineIdFile];
-    // no backup copy is kept: a reset must not restore the duplicate id
+    // written as `secret`, so that no backup copy is kept: a reset must not restore the duplicate id
     return [
       ...paths.map((path) => put(path, 0o444, Buffer.from(`${id}\n`), 'secret')),
       runMutatingCommand(reloadMachineIdCommand),

@@ -38,7 +38,10 @@ export async function ociArchive(
   return { size: tarSize(entries), open: () => tarStream(entries), progress };
 }
 
-/** The same archive for a host that has the blobs in its store: only the parts between them are sent. */
+/**
+ * Like `ociArchive`, for a host that already has the blobs in its blob store: only the tar headers, padding and index are sent.
+ * `pieces` lists the archive in order: a number is a count of sent bytes, a string the digest of a blob to splice in.
+ */
 export async function storedArchive(
   images: readonly Image[],
   blobs: Blobs,
@@ -69,7 +72,7 @@ export async function storedArchive(
   };
 }
 
-/** The blobs of an image. */
+/** The digests of an image's blobs, its manifest first. */
 export const blobsOf = ({ digest, blobs }: Image): string[] => [digest, ...blobs];
 
 type Entry = TarEntry & { readonly digest?: string };

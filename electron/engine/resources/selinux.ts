@@ -7,23 +7,25 @@ const config = '/etc/selinux/config';
 
 function parseMode({ observed: { files } }: DiffInput) {
   const before = files.get(config)?.toString('latin1') ?? '';
-  const wanted = before.replace(/^SELINUX=[ \t]*enforcing/gim, 'SELINUX=permissive');
-  return { now: files.get(enforce)?.toString().trim() === '1', atBoot: wanted !== before, wanted };
+  const permissiveConfig = before.replace(/^SELINUX=[ \t]*enforcing/gim, 'SELINUX=permissive');
+  const isEnforcing = files.get(enforce)?.toString().trim() === '1';
+  return { isEnforcing, isEnforcingAtBoot: permissiveConfig !== before, permissiveConfig };
 }
 
+/** Switches SELinux from enforcing to permissive, both now and in the boot configuration. */
 export const selinux: QuickKind<SelinuxResource> = {
   probes: () => ({ files: [enforce, config] }),
   differences: (_, current) => {
-    const { now, atBoot } = parseMode(current);
-    const aspects = [...(now ? ['current mode'] : []), ...(atBoot ? ['mode after a reboot'] : [])];
+    const { isEnforcing, isEnforcingAtBoot } = parseMode(current);
+    const aspects = [...(isEnforcing ? ['current mode'] : []), ...(isEnforcingAtBoot ? ['mode after a reboot'] : [])];
     return aspects.map((aspect) => ({ aspect, found: 'enforcing', wanted: 'permissive' }));
   },
   changes: (_, current) => {
-    const { now, atBoot, wanted } = parseMode(current);
-    // written as a whole file, so that a reset restores the original
+    const { isEnforcing, isEnforcingAtBoot, permissiveConfig } = parseMode(current);
+    // the whole file is replaced and the original backed up (`keep`), so that a reset can restore it
     return [
-      ...(now ? [runMutatingCommand(['setenforce', '0'])] : []),
-      ...(atBoot ? [put(config, 0o644, Buffer.from(wanted, 'latin1'), 'keep')] : []),
+      ...(isEnforcing ? [runMutatingCommand(['setenforce', '0'])] : []),
+      ...(isEnforcingAtBoot ? [put(config, 0o644, Buffer.from(permissiveConfig, 'latin1'), 'keep')] : []),
     ];
   },
 };

@@ -9,10 +9,10 @@ const handedOver = z.strictObject({
   at: z.string(),
   /** `user@machine`. */
   by: z.string(),
-  /** Whether the cluster was fully deployed at that time. The copy has no runs that would show it. */
+  /** Whether the cluster was fully deployed at the handover; the copy has no run journals to derive this from. A stored name. */
   stood: z.boolean(),
 });
-/** Marks a workspace as a copy that was handed over. */
+/** Marks a workspace as a copy that another operator handed over. */
 export type HandoverMarker = Omit<z.infer<typeof handedOver>, 'schema'>;
 
 const fileOf = (dir: string) => join(dir, 'handed-over.json');

@@ -5,7 +5,7 @@ import { isSizeLimitProblem, parseSpec, type SpecOrigin } from '../../../shared/
 import { validateAddedRules } from '../../../shared/spec/rules.ts';
 import type { Workspace } from './workspace.ts';
 
-/** Parses a spec. @throws {ProblemError} `spec.*`, with everything that is wrong, or that it is a file of another tool */
+/** Parses a spec. @throws {ProblemError} all `spec.*` violations, or `spec.other-tool` for another installer's file */
 export function parseSpecOrThrow(yaml: string, origin: SpecOrigin = 'stored'): ClusterSpec {
   const parsed = parseSpec(yaml, origin);
   if ('spec' in parsed) return parsed.spec;

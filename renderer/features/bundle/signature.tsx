@@ -14,8 +14,8 @@ import { trustMessages } from '../../locales/trust.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
 /**
- * The keys that signed a bundle, and whether they are trusted. A key is only trusted after the operator has confirmed that it was
- * compared.
+ * The keys that signed a bundle, and whether they are trusted. To trust a key, the operator must confirm having compared it with
+ * the publisher's.
  */
 export function Signature({ path, manifest }: { readonly path: string; readonly manifest: BundleManifest }) {
   const practice = useCluster(({ summary }) => summary.practice);
@@ -96,24 +96,24 @@ function Signer({ signer, trusted, onChanged }: SignerProps) {
           {messages.trust}
         </Button>
       )}
-      {isConfirming && <TrustKey signer={signer} close={() => setConfirming(false)} trusted={onChanged} />}
+      {isConfirming && <TrustKey signer={signer} close={() => setConfirming(false)} onTrusted={onChanged} />}
     </div>
   );
 }
 
-/** The key to compare, and the consequences of trusting it. */
+/** A dialog that asks the operator to verify a signing key before trusting it. */
 function TrustKey({
   signer,
   close,
-  trusted,
-}: Pick<SignerProps, 'signer'> & { readonly close: () => void; readonly trusted: () => void }) {
+  onTrusted,
+}: Pick<SignerProps, 'signer'> & { readonly close: () => void; readonly onTrusted: () => void }) {
   const messages = useMessages(trustMessages);
   const common = useMessages(commonMessages);
   const [compared, setCompared] = useState(false);
   const trustKey = useAction(async (engine, signal) => {
     await engine['keys.trustKey']({ key: signer }, signal);
     close();
-    trusted();
+    onTrusted();
   });
   return (
     <Modal opened onClose={close} withCloseButton={false} size="lg" title={messages.trustTitle}>

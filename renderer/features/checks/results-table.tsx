@@ -10,7 +10,7 @@ const tones = { passed: 'quiet', accepted: 'chip', warning: 'chip warn', blocker
   string
 >;
 
-/** A table of all checks that ran and their results, as needed for an acceptance test. */
+/** A table of all preflight checks that ran and their results, as needed for an acceptance test. */
 export function CheckResultsTable({
   findings,
   accepted,
@@ -43,14 +43,14 @@ export function CheckResultsTable({
         [checkName(name), messages.results[result], ...subjects.map(checkName)].join(' ')
       }
     >
-      {({ name, result, subjects }) => (
+      {({ name, result, subjects: hostsOrChecks }) => (
         <tr key={name}>
           <td className={byHost ? 'mono whole' : 'whole'}>{byHost ? name : checkName(name)}</td>
           <td className="whole">
             <span className={tones[result]}>{messages.results[result]}</span>
           </td>
           <td className={byHost ? 'rest' : 'rest mono'}>
-            {subjects.map((subject) => (byHost ? checkName(subject) : subject)).join(byHost ? ' · ' : ' ')}
+            {hostsOrChecks.map((id) => (byHost ? checkName(id) : id)).join(byHost ? ' · ' : ' ')}
           </td>
         </tr>
       )}

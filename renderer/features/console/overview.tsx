@@ -51,6 +51,7 @@ export function Overview() {
       ]}
     />
   );
+  // link back to the wizard: to its `survey` step (probing hosts before there is a bundle), or else to its bundle step
   if (!hasDeploymentStarted(summary))
     return (
       <Screen
@@ -135,7 +136,7 @@ function StatusPanels({ status }: { readonly status: ClusterStatus }) {
   const language = useLanguage();
   const { refresh, isLoading } = useLiveStatus();
   const { name, stage } = useCluster(({ summary }) => summary);
-  // the draft may have a change that is not applied
+  // prefer the last applied spec: the draft may have unapplied edits
   const endpoint = useCluster(({ record, draft }) =>
     record
       ? `${record.spec.endpoint.address}:${record.spec.endpoint.port}`

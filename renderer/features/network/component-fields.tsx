@@ -7,7 +7,7 @@ import { DraftText } from './draft-text.tsx';
 import { fieldError } from './field-error.ts';
 import { useImmutableFieldProps } from './use-immutable-field.ts';
 
-/** The settings specific to a component, generated from its schema and labels. */
+/** The form fields of a component, such as a CNI or a load balancer, generated from its schema and labels. */
 export function ComponentFields({
   component,
   advanced,
@@ -17,11 +17,11 @@ export function ComponentFields({
   change,
 }: {
   readonly component: Component;
-  /** Which settings to show: those that most sites do not change, or the others. */
+  /** Whether to show the advanced settings instead of the basic ones. */
   readonly advanced: boolean;
   readonly values: Readonly<Record<string, string>>;
   readonly errors: FieldProblems;
-  /** The prefix of their paths in the draft, such as `endpoint`. */
+  /** The prefix of the fields' paths in the draft (the wizard's form state), such as `endpoint`. */
   readonly pathPrefix: string;
   readonly change: (key: string, to: string) => void;
 }) {

@@ -4,7 +4,7 @@ import type { RepositorySource } from './repository.ts';
 export interface System {
   /** The display name, with the version. */
   readonly name: string;
-  /** Whether the lab has deployed clusters on this system. */
+  /** Whether Barque has been tested by deploying clusters on this OS. */
   readonly isTested?: true;
   /** Where its packages come from, for bundles with OS packages. */
   readonly repositories: readonly RepositorySource[];

@@ -70,7 +70,7 @@ function countByWorkload(pods: readonly WorkloadPod[]): Map<string, number> {
   return counts;
 }
 
-/** How many Ready pods the workloads on a node have, on all nodes together. */
+/** For each workload with a pod on `node`, the number of its Ready pods in the whole cluster. */
 export function readyReplicas(pods: readonly WorkloadPod[], node: string): Replicas {
   const here = countByWorkload(pods.filter((pod) => pod.node === node));
   return Object.fromEntries(
@@ -88,8 +88,8 @@ const evicted = z.object({
   ready: z.record(z.string().regex(/^\w{1,63} [a-z0-9./-]{3,320}$/), z.int().min(0)),
 });
 
-/** An annotation left by a skipped or abandoned run expires after a day. In ms. */
-const validFor = 24 * 3_600_000;
+/** An annotation left by a skipped or abandoned run expires after a day. */
+const annotationTtlMs = 24 * 3_600_000;
 
 /** The arguments of kubectl for `parseEvictedAnnotation`. It prints `value=` without an annotation, also if there is no such node. */
 export const evictedQuery = (node: string): readonly string[] => [
@@ -99,7 +99,7 @@ export const evictedQuery = (node: string): readonly string[] => [
 
 export function parseEvictedAnnotation(output: string, now: number): Replicas {
   const stored = evicted.safeParse(tryParseJson(output.replace(/^value=/, ''))).data;
-  return stored !== undefined && now - stored.at < validFor ? stored.ready : {};
+  return stored !== undefined && now - stored.at < annotationTtlMs ? stored.ready : {};
 }
 
 /**

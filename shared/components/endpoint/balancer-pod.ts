@@ -16,7 +16,7 @@ export interface Configuration {
   readonly revision: string;
 }
 
-/** The cluster's CA in the container. */
+/** The path of the cluster's CA certificate in the container. */
 export const caPathInPod = '/etc/kubernetes/ca.crt';
 
 /** The settings that differ between the pods of load balancers. */
@@ -36,7 +36,7 @@ export function balancerPod(
   command: readonly string[],
   { image, tier, requests, trustAnchor, ready }: BalancerPod,
 ): string {
-  const { name, directory, run } = balancer;
+  const { name, directory, run: runDirectory } = balancer;
   return yaml({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -56,14 +56,14 @@ export function balancerPod(
           }),
           volumeMounts: [
             { name: 'config', mountPath: directory, readOnly: true },
-            { name: 'run', mountPath: run },
+            { name: 'run', mountPath: runDirectory },
             ...(trustAnchor === undefined ? [] : [{ name: 'ca', mountPath: caPathInPod, readOnly: true }]),
           ],
         },
       ],
       volumes: [
         { name: 'config', hostPath: { path: directory, type: 'Directory' } },
-        { name: 'run', hostPath: { path: run, type: 'DirectoryOrCreate' } },
+        { name: 'run', hostPath: { path: runDirectory, type: 'DirectoryOrCreate' } },
         ...(trustAnchor === undefined ? [] : [{ name: 'ca', hostPath: { path: trustAnchor, type: 'File' } }]),
       ],
     },

@@ -25,7 +25,7 @@ export interface NetworkPart {
    * within a subnet.
    */
   readonly routed?: 'always' | 'in-network';
-  /** The NIC behind which a node has its pods; a trailing `+` is a wildcard. Needed with `routed`. */
+  /** The interface that connects a node to its local pods; a trailing `+` is a wildcard. Needed with `routed`. */
   readonly podInterface?: string;
   /** Whether pod traffic between nodes uses IPIP (IP protocol 4). */
   readonly ipip?: boolean;
@@ -61,7 +61,7 @@ export const network = <const Id extends string, Schema extends z.ZodObject>(
   },
 ) => definition;
 
-/** The setting `port`. It has no default in the schema, so that the stored specs of existing clusters stay as they are. */
+/** The VXLAN `port` setting. It has no default in the schema, so that the stored specs of existing clusters stay as they are. */
 export const portSetting = setting(anyPort.optional(), {
   about: {
     en: 'the UDP port of VXLAN; by default 8472, with Calico 4789. VMware NSX may drop 8472',
@@ -79,7 +79,7 @@ export const portField = (defaultPort: number): FieldLabels => ({
   advanced: true,
 });
 
-/** Linux's own default, which Flannel keeps. */
+/** Linux's default VXLAN port, which Flannel keeps. */
 export const flannelPort = 8472;
 
 /** The port for traffic between pods of different nodes, in VXLAN's packets. */
@@ -88,7 +88,7 @@ export const vxlanPort = (port: number, component: string): Port => ({
   clients: { who: ['nodes'], why: { en: 'traffic between pods (VXLAN)', zh: 'Pod 之间的通信（VXLAN）' } },
 });
 
-/** Phase 11: applies the manifest of a pod network as soon as the API server of the first master answers. */
+/** Plans the step that applies a CNI's manifest as soon as the API server of the first master answers. */
 export const applyCniManifest = <Node extends ComponentNode>(
   kind: StepKind,
   { first }: ComponentContext<Node>,
@@ -103,7 +103,7 @@ export const applyCniManifest = <Node extends ComponentNode>(
   },
 ];
 
-/** The part of a network whose manifest comes with the bundle. */
+/** The `manifest` and `steps` of a CNI whose manifest comes with the bundle. */
 export const fromBundle = (kind: StepKind, manifest: BundledManifest): Pick<NetworkPart, 'manifest' | 'steps'> => ({
   manifest,
   steps: (context) => applyCniManifest(kind, context, renderManifest(context, manifest)),

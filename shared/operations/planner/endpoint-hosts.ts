@@ -5,10 +5,10 @@ import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
 import { lvsPlanner } from './lvs/planner.ts';
 import type { EndpointHostPlanner, StepDraft } from './step.ts';
 
-/** One planner for each endpoint kind that has dedicated hosts. */
+/** One planner for each kind of control plane endpoint that runs on endpoint hosts (dedicated load balancers). */
 const planners: readonly EndpointHostPlanner[] = [lvsPlanner];
 
-/** Calls every planner with its own hosts, not only the spec's planner: an earlier spec may have had another endpoint. */
+/** Calls every planner, each with the hosts of its kind: hosts may remain from an earlier spec with another kind of endpoint. */
 const planEach = <PartialSite extends Pick<Site, 'endpointHosts'>>(
   site: PartialSite,
   plan: (planner: EndpointHostPlanner, site: PartialSite) => StepDraft[],

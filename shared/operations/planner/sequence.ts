@@ -12,7 +12,7 @@ export interface Stage {
   readonly cleanup?: readonly CleanupStep[];
 }
 
-/** Joins stages into one plan. */
+/** Joins stages into one plan, in which the first steps of each stage depend on the last steps of the stage before. */
 export function inSequence(stages: readonly Stage[]): { readonly steps: StepDraft[]; readonly cleanup: CleanupStep[] } {
   let previous: readonly StepId[] = [];
   const joined = stages.map(({ label, steps, cleanup = [] }) => {

@@ -20,6 +20,8 @@ import {
 } from '../planner/restart.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
 
+// Builds the resources that install renewed leaf certificates (`leaves`) on a node and restart the components that use them.
+
 export const controlPlaneLeaves = (leaves: readonly Leaf[], node: SiteNode) =>
   nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry');
 
@@ -35,7 +37,7 @@ export function controlPlanePods({ spec }: RestartSite, node: SiteNode, leaves: 
     (name) => `${kubernetesPki}/${name}`,
   );
   return [
-    // it reloads most certificates itself, but not for open connections and not for its requests to itself
+    // kube-apiserver reloads most certificates, but not for open connections or its loopback client
     ...(affectsApiServer(leaves, node)
       ? [{ component: 'kube-apiserver', watch: [...apiServerKeyPairs.flatMap(pair), ...etcdClient] }]
       : []),

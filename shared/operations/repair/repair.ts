@@ -35,6 +35,7 @@ export interface RepairOptions extends Pick<RepairRequest, 'nodes' | 'discardEdi
 }
 
 export interface RepairPlan {
+  /** The problems that block the repair; empty if it may start. */
   readonly refused: readonly Problem[];
   /** What the repair skips, and where it saves old data. */
   readonly warnings: readonly Problem[];
@@ -64,20 +65,20 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const { requestedAt, nodes: selectedNodes = [], discardEdits = false } = options;
   const hasUniformVersion = health.status.condition?.kind !== 'upgrade-paused';
   const hasBundle = options.hasBundle && hasUniformVersion;
-  const isWanted = ({ fix, isEdit, problem: { host } }: Diagnosis): boolean =>
+  const shouldFix = ({ fix, isEdit, problem: { host } }: Diagnosis): boolean =>
     fix !== undefined &&
     (discardEdits || !isEdit) &&
     (selectedNodes.length === 0 || host === undefined || selectedNodes.includes(host));
   const byHost = new Map<string | undefined, Diagnosis[]>();
   for (const one of health.diagnoses) byHost.set(one.problem.host, [...(byHost.get(one.problem.host) ?? []), one]);
   const fixesOn = (host: string | undefined): Fix[] =>
-    (byHost.get(host) ?? []).flatMap((one) => (isWanted(one) && one.fix) || []);
+    (byHost.get(host) ?? []).flatMap((one) => (shouldFix(one) && one.fix) || []);
   const blockersOn = (host: string): string[] =>
-    (byHost.get(host) ?? []).filter((one) => one.blocksRestart && !isWanted(one)).map((one) => one.problem.code);
+    (byHost.get(host) ?? []).filter((one) => one.blocksRestart && !shouldFix(one)).map((one) => one.problem.code);
 
-  const examined = new Map(health.nodes.map((one) => [one.node.name, one]));
+  const healthByNode = new Map(health.nodes.map((one) => [one.node.name, one]));
   const targets = fullSite.nodes.flatMap((node): RepairTarget[] => {
-    const [one, components] = [examined.get(node.name), health.components.get(node.name)];
+    const [one, components] = [healthByNode.get(node.name), health.components.get(node.name)];
     return one && components && blockersOn(node.name).length === 0 ? [{ ...one, node, components }] : [];
   });
   const site = restrictSite(fullSite, targets);
@@ -125,7 +126,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
 
   const affectsEtcd = (fix: Fix): boolean =>
     (fix.kind === 'file' ? fix.file.consumer : fix.kind === 'start' && fix.unit) === etcdUnitOrPod(site.spec, layout);
-  // `components` says whether each is healthy: `yes` or `no`
+  // `components` maps each control plane component to whether it is healthy: `yes` or `no`
   const revivesEtcd = repairs.some(({ target, fixes }) => target.components.get('etcd') === 'no' && fixes.some(affectsEtcd));
   const reconnectSteps = targets
     .filter(({ node: { name }, components }) => revivesEtcd && components.get('kube-apiserver') === 'no' && !isDamaged(name))
@@ -140,12 +141,12 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const damagedMembers = repairs.flatMap(({ target, fixes }) =>
     fixes.flatMap((fix) => (fix.kind === 'etcd-member' ? [{ target, damage: fix.how }] : [])),
   );
-  const donor = targets.find(
+  const healthyMember = targets.find(
     ({ node, components }) => components.get('etcd') === 'yes' && !damagedMembers.some(({ target }) => target.node === node),
   );
   const rebuildSteps = damagedMembers.slice(0, 1).flatMap(({ target, damage }) => {
     const { node } = target;
-    const steps = donor && planMemberRebuild(context, target, damage, donor.node);
+    const steps = healthyMember && planMemberRebuild(context, target, damage, healthyMember.node);
     if (steps === undefined) warnNeedsBundle([etcdSettingsPath(site.spec, layout)], node.name);
     else if (damage !== 'learner')
       warnings.push(problem('repair.keeps-etcd-data', { path: previousDataPath(node, requestedAt) }, { host: node.name }));
@@ -208,6 +209,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     cleanupSteps,
   ].filter(({ length }) => length > 0);
   return {
+    // the marker file shows that a restore has stopped this node's API server and not finished
     refused: health.nodes
       .filter(({ inspection: observed }) => observed.files.has(markers.restore))
       .map(({ node }) => problem('repair.restore-unfinished', {}, { host: node.name })),
@@ -236,7 +238,7 @@ function restrictSite(site: Site, targets: readonly RepairTarget[]): Site {
 
 /**
  * Plans a node's non-disruptive fixes.
- * @param isDamaged its etcd member must not start with its current data
+ * @param isDamaged whether the node's etcd member is damaged, and so must not start with its current data
  */
 function restoreStep(
   context: RepairContext,

@@ -29,7 +29,7 @@ const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
 /**
  * Refuses a restore that would leave out masters that may still be running: they would continue as a second cluster.
  * @param answers the results of `memberQuery`, by the name of the queried master
- * @param isResumed if so, the API shows the nodes as they were in the backup
+ * @param isResumed whether an interrupted restore is resumed; the API then shows stale Node objects from the backup
  */
 export function checkExcludedMasters(
   { observed: { hosts }, record }: FoundCluster,
@@ -37,7 +37,7 @@ export function checkExcludedMasters(
   answers: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
 ): Problem[] {
-  // `answers`: the API server responded
+  // `api.kind` is 'answers' if the host's API server responded
   const isReady = (name: string): boolean =>
     hosts.some(
       ({ api }) =>
@@ -83,15 +83,18 @@ export const versionsQuery = (layout: HostLayout): string[] => [
   ...controlPlanePods.map(stoppedManifestPath),
 ];
 
-/** Compares a backup's versions with the running ones, because a restore replaces data but no binaries. */
+/**
+ * Compares a backup's Kubernetes and etcd versions with the running ones, because a restore replaces data but no binaries.
+ * @returns the problems that block the restore (`refused`), and warnings
+ */
 export function checkBackupVersions(
   { record, backups, observed, masters }: FoundCluster,
   backup: Backup,
-  answerTo: AnswerTo,
+  getResult: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
   // in the problems below, `runs` is the running version
   const recorded = record.spec.kubernetes.version;
-  const images = masters.map(({ name: host, layout }) => answerTo({ host, argv: versionsQuery(layout) }).output);
+  const images = masters.map(({ name: host, layout }) => getResult({ host, argv: versionsQuery(layout) }).output);
   const runningVersion = parseControlPlaneVersions(images.join('\n')).at(-1) ?? recorded;
   const backupVersion = inferBackupVersion(backup, backups);
   const isInUpgrade = runningVersion !== recorded;

@@ -1,6 +1,6 @@
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
-/** What prevents a restore, and its consequences. */
+/** The errors that prevent an etcd restore, and notices of its consequences. Codes and parameters are released names. */
 export const restoreProblems = {
   'restore.unknown-backup': kind<{ name: string; known: readonly string[] }>({
     retry: false,

@@ -1,6 +1,6 @@
 import { kind, type SamplesOf } from '../../problems/define.ts';
 
-/** Hosts that are unreachable when the cluster is started. */
+/** The problems that `barque start` reports when it starts a cluster after a shutdown. */
 export const startProblems = {
   'start.unreached': kind<Record<string, never>>({
     retry: true,

@@ -25,6 +25,7 @@ const stageSwitch: OperationSwitch = {
   checked: 'stage-upgrade',
 };
 
+/** Defines `barque upgrade`: a rolling update to a bundle's versions. An unfinished run stays resumable, whatever ran since. */
 export const upgradeOperation = clusterOperation(upgradeRequest, {
   planner: async () => (await import('./upgrade.ts')).upgrade,
   // an interrupted upgrade may leave the only API server unresponsive
@@ -67,6 +68,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   }),
 });
 
+/** Sends an upgrade's images and binaries to the nodes in advance. Resumable until another run has succeeded (`until-used`). */
 export const stageUpgradeOperation = clusterOperation(stageRequest, {
   planner: async () => (await import('./staging.ts')).stageUpgrade,
   allowedIn: [states.running, states.degraded],

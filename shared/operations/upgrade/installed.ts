@@ -30,7 +30,7 @@ export interface Installed {
   /** The names of its pinned images, staged ones included. */
   readonly pinnedImages?: ReadonlySet<string> | undefined;
   readonly isUpgradeInProgress: boolean;
-  /** The versions in a master's manifests, the oldest first; empty if they could not be read. */
+  /** The Kubernetes versions in a master's static pod manifests, the oldest first; empty if they could not be read. */
   readonly controlPlane: readonly string[];
   /** Whether the upgrade of a master's control plane was started and not finished. */
   readonly isControlPlaneUnfinished: boolean;
@@ -43,9 +43,9 @@ export interface Installed {
 
 const digestsQuery = ['sha256sum', ...serviceBinaries.map((name) => `${layout.bin}/${name}`)];
 const flagsQuery = ['cat', layout.kubeletFlags];
-const workQuery = ['ls', workDirectory];
+const workDirectoryQuery = ['ls', workDirectory];
 
-/** Each query prints the manifest's path if it changed after a command that writes it, and fails if that command never ran. */
+/** One query per command that writes a pod's manifest: prints the path if modified since; fails if the command never ran. */
 const newerQueries = (pod: string): string[][] =>
   ['kubeadm', manifestCommandUnit(pod)].map((unit) => [
     'find',
@@ -66,26 +66,27 @@ const findReportedEtcdVersion = ({ observed }: FoundCluster, name: string): stri
 export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
   cluster.nodes.flatMap(({ name: host, master }) =>
     [
-      ...[digestsQuery, flagsQuery, workQuery],
+      ...[digestsQuery, flagsQuery, workDirectoryQuery],
       ...(master ? [controlPlaneQuery(layout), baselineQuery, manifestsQuery, ...controlPlanePods.flatMap(newerQueries)] : []),
       ...(master && findReportedEtcdVersion(cluster, host) === undefined ? [etcdQuery(cluster)] : []),
     ].map((argv) => ({ host, argv })),
   );
 
-export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: AnswerTo): Installed {
+export function parseInstalled(node: SiteNode, cluster: FoundCluster, getResult: AnswerTo): Installed {
   const {
     observed: { hosts },
     record,
   } = cluster;
   const reportedEtcdVersion = findReportedEtcdVersion(cluster, node.name);
-  const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: node.name, argv });
+  const answer = (argv: readonly string[]): HostQueryResult => getResult({ host: node.name, argv });
   // `answers`: the API server responded
   const kubeNode = hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
     .find(({ name }) => name === node.hostname);
-  const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery(layout))];
+  const [flags, work, images] = [answer(flagsQuery), answer(workDirectoryQuery), answer(controlPlaneQuery(layout))];
   const isEdited = (pod: string): boolean => {
-    // a repaired manifest is newer than kubeadm's, but matches the baseline; an `adopted` file predates it, and may hold edits
+    // a repaired manifest is newer than kubeadm's, but matches the baseline (the node's recorded file digests);
+    // an `adopted` file was recorded as it was found, so it may hold edits even if it matches
     const { digest = '', adopted } = parseBaseline(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
     if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
     const successful = newerQueries(pod)
@@ -99,7 +100,7 @@ export function parseInstalled(node: SiteNode, cluster: FoundCluster, answerTo: 
     kubelet: extractVersion(kubeNode?.version ?? ''),
     digests: new Map([...checksums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
     kubeletFlags: flags.status === 0 ? flags.output : undefined,
-    pinnedImages: parsePinnedImages(node, answerTo),
+    pinnedImages: parsePinnedImages(node, getResult),
     isUpgradeInProgress: work.status === 0,
     // grep finds no image in the manifests of simulated hosts that an earlier release saved
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : parseControlPlaneVersions(images.output),

@@ -26,21 +26,22 @@ const toUpgradeRequest = (request: StageRequest): UpgradeRequest => ({ ...reques
 export const stageUpgrade: Planner<StageRequest> = {
   queries: (cluster, request) => upgrade.queries?.(cluster, toUpgradeRequest(request)) ?? [],
   toleratesState: () => true,
-  plan: (cluster, request, answerTo) => {
+  plan: (cluster, request, getResult) => {
     const { bundle, masters, workers } = cluster;
-    if (bundle === undefined) throw new Error('the runner opens the bundle of a request');
-    const planned = upgrade.plan(cluster, toUpgradeRequest(request), answerTo);
+    if (bundle === undefined) throw new Error('cannot stage the upgrade: no bundle was opened');
+    const planned = upgrade.plan(cluster, toUpgradeRequest(request), getResult);
+    // these block the upgrade in the maintenance window, but not the staging
     const { windowBlockers = [] } = planned;
-    const transfers = [...masters, ...workers].map((node) => listTransfers(node, planned.steps, answerTo));
+    const transfers = [...masters, ...workers].map((node) => listTransfers(node, planned.steps, getResult));
     const blockers = [
       ...planned.refused.filter((one) => !windowBlockers.includes(one)),
-      ...transfers.flatMap((one) => checkNode(bundle, one, answerTo)),
-    ].filter(isFirstOfHost);
+      ...transfers.flatMap((one) => checkNode(bundle, one, getResult)),
+    ].filter(isNotDuplicate);
     const windowNotice = windowBlockers.length > 0 ? [problem('upgrade.window-blocked', { count: windowBlockers.length })] : [];
     return {
       refused: blockers.length > 0 ? [...blockers, ...windowBlockers] : [],
       warnings: [...windowNotice, ...windowBlockers, ...planned.warnings],
-      steps: transfers.flatMap((one) => [stagingStep(one, masters, answerTo), emptyStoresStep(one.node)]),
+      steps: transfers.flatMap((one) => [stagingStep(one, masters, getResult), emptyStoresStep(one.node)]),
       preflightSteps: planned.steps,
       backup: 'none',
       notes: (now) => [
@@ -55,8 +56,8 @@ export const stageUpgrade: Planner<StageRequest> = {
   },
 };
 
-/** The upgrade's preflight and `checkNode` can both report a full disk or an unavailable node. */
-const isFirstOfHost = ({ code, host }: Problem, index: number, all: readonly Problem[]): boolean =>
+/** Keeps one report per host of a full disk or an unavailable node: the upgrade's preflight and `checkNode` both find these. */
+const isNotDuplicate = ({ code, host }: Problem, index: number, all: readonly Problem[]): boolean =>
   (code !== 'upgrade.no-room' && code !== 'node.unavailable') ||
   all.findIndex((other) => other.code === code && other.host === host) === index;
 
@@ -70,9 +71,9 @@ interface Transfers {
 const uniqueBy = <T>(items: readonly T[], key: (item: T) => string): T[] =>
   [...new Map(items.toReversed().map((item) => [key(item), item])).values()].toReversed();
 
-function listTransfers(node: SiteNode, upgradeSteps: readonly StepDraft[], answerTo: AnswerTo): Transfers {
+function listTransfers(node: SiteNode, upgradeSteps: readonly StepDraft[], getResult: AnswerTo): Transfers {
   const resources = upgradeSteps.flatMap((step) => (step.node.name === node.name ? step.resources : []));
-  const [staged, pinned] = [parseStaged(node, answerTo), parsePinnedImages(node, answerTo)];
+  const [staged, pinned] = [parseStaged(node, getResult), parsePinnedImages(node, getResult)];
   const images = resources
     .flatMap((one) => (one.kind === 'images' ? one.images : []))
     // importing over a tag that the cluster uses would change what its pods restart with
@@ -82,8 +83,8 @@ function listTransfers(node: SiteNode, upgradeSteps: readonly StepDraft[], answe
 }
 
 /** Checks that containerd responds, and that each file system has room for what is not staged yet. */
-function checkNode(bundle: BundleManifest, { node, binaries, images }: Transfers, answerTo: AnswerTo): Problem[] {
-  const [staged, pinned] = [parseStaged(node, answerTo), parsePinnedImages(node, answerTo)];
+function checkNode(bundle: BundleManifest, { node, binaries, images }: Transfers, getResult: AnswerTo): Problem[] {
+  const [staged, pinned] = [parseStaged(node, getResult), parsePinnedImages(node, getResult)];
   if (pinned === undefined) return [problem('node.unavailable', {}, { host: node.name })];
   const sizes = new Map(bundle.parts.flatMap((part) => (part.kind === 'binary' ? [[part.digest, part.installed.size]] : [])));
   const binaryBytes = binaries
@@ -108,9 +109,9 @@ const unpinImages = (names: readonly string[]): Resource[] =>
   names.length === 0 ? [] : [{ kind: 'images', images: [], supersedes: names }];
 
 /** Masters are staged one at a time, because unpacking images stalls the disk that etcd syncs to. */
-function stagingStep({ node, binaries, images }: Transfers, masters: readonly SiteNode[], answerTo: AnswerTo): StepDraft {
+function stagingStep({ node, binaries, images }: Transfers, masters: readonly SiteNode[], getResult: AnswerTo): StepDraft {
   const previousMaster = masters[masters.indexOf(node) - 1];
-  const staged = parseStaged(node, answerTo);
+  const staged = parseStaged(node, getResult);
   const [paths, names] = [binaries.map(stagedPath), images.map(({ name }) => name)];
   return {
     phase: 'images',
@@ -119,7 +120,7 @@ function stagingStep({ node, binaries, images }: Transfers, masters: readonly Si
     needs: previousMaster ? [stepId(kinds.stageFiles, previousMaster)] : [],
     resources: [
       { kind: 'directory', path: stagingDirectory, mode: 0o700 },
-      // what was staged from another bundle
+      // remove what was staged from another bundle
       ...staged.binaries.filter((path) => !paths.includes(path)).map((path): Resource => ({ kind: 'absent', path })),
       ...unpinImages(staged.images.filter((name) => !names.includes(name))),
       // written before the import, so that an interrupted run leaves no unlisted image
@@ -147,9 +148,9 @@ const emptyStoresStep = (node: SiteNode): StepDraft => ({
 const versionsQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: controlPlaneQuery(layout) });
 
 /** Once the control plane runs a staged version, its images must stay pinned. */
-function checkUpgradeNotStarted({ masters, record }: FoundCluster, answerTo: AnswerTo): Problem[] {
+function checkUpgradeNotStarted({ masters, record }: FoundCluster, getResult: AnswerTo): Problem[] {
   const recorded = record.spec.kubernetes.version;
-  const running = masters.flatMap((master) => parseControlPlaneVersions(answerTo(versionsQuery(master)).output));
+  const running = masters.flatMap((master) => parseControlPlaneVersions(getResult(versionsQuery(master)).output));
   const newer = running.find((version) => version !== recorded);
   return newer === undefined ? [] : [problem('upgrade.unfinished', { runs: newer, recorded })];
 }
@@ -158,15 +159,15 @@ function checkUpgradeNotStarted({ masters, record }: FoundCluster, answerTo: Ans
 export const unstageUpgrade: Planner<unknown> = {
   queries: ({ nodes, masters }) => [...stagedQueries(nodes), ...masters.map(versionsQuery)],
   toleratesState: () => true,
-  plan: (cluster, _request, answerTo) => ({
-    refused: checkUpgradeNotStarted(cluster, answerTo),
+  plan: (cluster, _request, getResult) => ({
+    refused: checkUpgradeNotStarted(cluster, getResult),
     warnings: cluster.unreachable.map(({ name }) => problem('upgrade.still-staged', {}, { host: name })),
     steps: cluster.nodes.map((node) => ({
       phase: 'images',
       kind: kinds.unstageFiles,
       node,
       resources: [
-        ...unpinImages(parseStaged(node, answerTo).images),
+        ...unpinImages(parseStaged(node, getResult).images),
         ...removeBlobStores,
         { kind: 'absent', path: stagingDirectory },
       ],

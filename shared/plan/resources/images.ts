@@ -6,11 +6,11 @@ import { blobFile } from './script.ts';
 export interface ImagesResource {
   readonly kind: 'images';
   readonly images: readonly { readonly name: string; readonly digest: string; readonly blobs: readonly string[] }[];
-  /** Other images with these names, or of these repositories, are unpinned, so that the kubelet deletes them when it needs the space. */
+  /** Image names or repositories to unpin, except for `images`, so that the kubelet can garbage-collect them. */
   readonly supersedes?: readonly string[];
 }
 
-/** The total number of images in resources with names such as `(3)` and `(1)`. */
+/** Sums the image counts in resource names: `subject` below names each resource by its count, such as `(3)`. */
 const countImages = (names: readonly string[]): number =>
   names.reduce((sum, count) => sum + Number(/\d+/.exec(count)?.[0] ?? 0), 0);
 

@@ -25,19 +25,20 @@ export const lvsCheck: Check = {
   run: (site) => {
     const { spec, cluster, nodes, endpointHosts: reachable } = site;
     if (spec.endpoint.kind !== 'lvs' || reachable === undefined) return [];
-    const wanted = wantedEndpointHosts(site);
-    const vipResults = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reachable], wanted);
+    const desiredDirectors = wantedEndpointHosts(site);
+    const vipResults = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reachable], desiredDirectors);
     // a director that is unreachable over SSH may still hold the VIP
-    const mayBeOurs = ({ code }: Problem): boolean =>
+    const mayBeOwnVip = ({ code }: Problem): boolean =>
       code === 'check.vip-taken' && unreachableEndpointHosts(site).length > 0 && site.deployed !== undefined;
     return [
-      ...[...wanted, ...removedEndpointHosts(site)].flatMap((one) => checkUnused(site, one)).map(refusal),
-      ...wanted.flatMap(checkRequirements).map(refusal),
-      ...nics.run({ ...site, nodes: wanted }),
+      ...[...desiredDirectors, ...removedEndpointHosts(site)].flatMap((one) => checkUnused(site, one)).map(refusal),
+      ...desiredDirectors.flatMap(checkRequirements).map(refusal),
+      ...nics.run({ ...site, nodes: desiredDirectors }),
       // `leave`: the operator manages the firewalls
-      ...(spec.firewall === 'leave' ? firewall.run({ ...site, nodes: wanted }) : []),
-      ...vipResults.filter((finding) => !mayBeOurs(finding.problem)),
+      ...(spec.firewall === 'leave' ? firewall.run({ ...site, nodes: desiredDirectors }) : []),
+      ...vipResults.filter((finding) => !mayBeOwnVip(finding.problem)),
       ...(listedEndpointHosts(spec).length === 1 ? [warning(directors.problems.single())] : []),
+      // directors that were removed from the spec but are unreachable
       ...lostEndpointHosts(site).map(({ name }) =>
         warning(problem('check.director-not-cleaned', { unit: directorUnit }, { host: name })),
       ),
@@ -47,7 +48,7 @@ export const lvsCheck: Check = {
 
 /** Reports a director that belongs to another cluster, is a Kubernetes node, or already has IPVS services. */
 function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHost): Problem[] {
-  const { facts, probeOutput: table = '', name: host } = director;
+  const { facts, probeOutput: ipvsTable = '', name: host } = director;
   if (facts.cluster !== undefined && facts.cluster !== cluster)
     return [problem('check.other-cluster', { found: facts.cluster, expected: cluster }, { host })];
   const { cards: hostNics } = facts;
@@ -56,7 +57,7 @@ function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHo
     [...nodes, ...unreachable].some(({ nodeAddress }) => ownAddresses.has(nodeAddress)) ||
     leftoverPaths.some((path) => facts.present.includes(path));
   if (isNode) return [problem('check.director-in-use', { by: 'kubernetes' }, { host })];
-  const hasOtherServices = !isInstalled(director, cluster) && parseIpvsServices(table).size > 0;
+  const hasOtherServices = !isInstalled(director, cluster) && parseIpvsServices(ipvsTable).size > 0;
   return hasOtherServices ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];
 }
 

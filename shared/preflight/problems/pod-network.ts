@@ -18,7 +18,7 @@ export const podNetworkProblems = {
       remedies: ['如果主机上不再需要它，请移到其他目录，然后重新检查'],
     }),
   }),
-  // network interfaces that an earlier CNI left behind
+  // `cards` (a released name): the network interfaces that an earlier CNI left behind
   'check.old-cards': kind<{ cards: readonly string[] }>({
     retry: true,
     en: (p) => ({

@@ -13,7 +13,7 @@ const plot = { left: 200, right: 740, top: 34 };
 const row = { height: 18, bar: 10 };
 const colours = { fault: '#e4edfb', ok: '#bfe3cd', errors: '#e9a23b', outage: '#b3261e' } as const;
 
-/** A fault's timeline: a row for each probe, with its outages and failed requests, in seconds since the injection. */
+/** Draws one fault of a failover drill: a row per availability probe, with its outages and failed requests over time. */
 export function drawTimeline(result: FaultResult, language: Language): Svg {
   const msg = drillMessages[language];
   const { injectedAt, healedAt, endedAt, probes } = result;

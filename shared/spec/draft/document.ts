@@ -21,7 +21,7 @@ import type { ExtraDocuments } from './field-location.ts';
 import { buildAuthSpec, buildBecomeSpec, parentSecrets, registrySecrets, secretScopes } from './secret-names.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
 
-/** A draft converted to a spec document, valid or not. */
+/** A draft (the wizard's form state) converted to a spec document, valid or not. */
 export interface DraftDocument {
   readonly document: JsonObject;
   readonly extraYaml: ExtraDocuments;
@@ -34,7 +34,7 @@ export function draftToDocument(draft: Draft): DraftDocument {
   const bastion = draft.bastion && buildBastion(draft.bastion);
   const rows = draft.nodes.map(convertRowCached);
   const more = parseExtraYaml(draft.more, '');
-  const { merge: settings, ...rest } = isObject(more.value) ? more.value : {};
+  const { merge: mergePatches, ...rest } = isObject(more.value) ? more.value : {};
   const fromEditors: JsonObject = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',
@@ -51,10 +51,10 @@ export function draftToDocument(draft: Draft): DraftDocument {
     ...nested('backup', buildBackup(draft.backup)),
     ...buildApplications(draft),
   };
-  const typed = inSchemaOrder(merge(formSettings(draft), fromEditors));
+  const fromForm = inSchemaOrder(merge(formSettings(draft), fromEditors));
   return {
-    // `merge` is merged into documents later, where null has a meaning
-    document: { ...merge(typed, rest), ...(settings === undefined ? {} : { merge: settings }) },
+    // the spec's `merge` key is copied verbatim: it patches generated documents later, so its nulls must survive
+    document: { ...merge(fromForm, rest), ...(mergePatches === undefined ? {} : { merge: mergePatches }) },
     extraYaml: { all: more.value, rows: rows.map(({ more }, i) => ({ key: draft.nodes[i]?.key ?? '', more })) },
     problems: [
       ...more.problems,
@@ -165,7 +165,7 @@ export const defaultEndpointAddress = (kind: Draft['endpoint']['kind']): string 
 const buildEndpoint = (endpoint: Draft['endpoint']): JsonObject =>
   formToSettings(findChoice(endpointChoices, endpoint.kind), endpoint, { text, number });
 
-/** The addresses that were typed for the endpoint's own hosts; none while an endpoint without hosts is chosen. */
+/** The addresses entered for endpoint hosts (dedicated load balancers); empty if the chosen kind of endpoint has none. */
 export const typedEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
   findDeclaredHosts(endpoint.kind) ? splitEntries(endpoint[endpointHostsKey] ?? '') : [];
 

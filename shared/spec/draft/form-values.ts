@@ -13,7 +13,7 @@ import {
   parseIntegerInput,
 } from './normalize.ts';
 
-// Converts the settings that have a `form` between a draft and a spec.
+// Converts settings between a draft (the wizard's form state) and a spec, for those whose schema declares a `form` field.
 
 /** The value of a field as text; empty if it is not set. */
 export function formFieldText(draft: Draft, { draftField }: FormField): string {
@@ -35,7 +35,7 @@ export function withChecked(draft: Draft, field: FormField, isOn: boolean): Draf
 export function withValue(draft: Draft, { draftField, type, defaultValue }: FormField, value: string | boolean): Draft {
   const [group = '', key] = draftField.split('.');
   if (key === undefined) return { ...draft, [group]: value };
-  // a group of the draft has all its fields or none, and each is a text that is empty for the default
+  // a nested object in the draft has all of its fields or none; an empty string means the default
   const siblings = formFields.flatMap((field) => (field.draftField.startsWith(`${group}.`) ? field.draftField : []));
   const empty = Object.fromEntries(siblings.map((sibling) => [sibling.slice(group.length + 1), '']));
   const current = valueAt(draft, [group]);

@@ -40,7 +40,7 @@ export type ImageIndex = z.infer<typeof index>;
 /** The largest manifest in bytes that the distribution specification requires registries to support. */
 const maxManifestBytes = 4 * 1024 * 1024;
 
-/** An unchanged manifest or index, with the digest of its bytes. */
+/** A manifest or index exactly as the registry served it, with the digest of its bytes. */
 export interface FetchedManifest {
   readonly bytes: Buffer;
   readonly digest: string;

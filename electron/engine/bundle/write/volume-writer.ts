@@ -4,7 +4,7 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { fsErrorReason, renameWithRetry, syncDirectory } from '../../util/durable-file.ts';
 import { volumeName } from '../store/volumes.ts';
 
-/** Writes a file, or several parts, under temporary names until everything is on the disk. */
+/** Writes a bundle as one file or as numbered parts (volumes), under temporary names until everything is on the disk. */
 export interface VolumeWriter {
   readonly write: (bytes: Buffer) => Promise<void>;
   /** Syncs the files and gives them their final names; returns their paths. */
@@ -17,7 +17,7 @@ export interface VolumeWriter {
 export function volumeWriter(path: string, split: number | undefined): VolumeWriter {
   const written: { readonly tempPath: string; readonly path: string; readonly file: FileHandle; size: number }[] = [];
 
-  async function current() {
+  async function openCurrentVolume() {
     const last = written.at(-1);
     if (last && (split === undefined || last.size < split)) return last;
     const name = split === undefined ? path : volumeName(path, written.length + 1);
@@ -36,7 +36,7 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
     write: async (bytes) => {
       try {
         for (let at = 0; at < bytes.length;) {
-          const volume = await current();
+          const volume = await openCurrentVolume();
           const length = split === undefined ? bytes.length - at : Math.min(bytes.length - at, split - volume.size);
           await volume.file.writeFile(bytes.subarray(at, at + length));
           volume.size += length;
@@ -53,7 +53,7 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
           await file.close();
         }
         for (const { tempPath, path: name } of written) await renameWithRetry(tempPath, name);
-        if (split !== undefined) await removeFrom(path, written.length + 1);
+        if (split !== undefined) await removeStaleVolumes(path, written.length + 1);
         await syncDirectory(dirname(path));
         return written.map((volume) => volume.path);
       } catch (error) {
@@ -70,8 +70,8 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
 }
 
 /** Removes leftover parts of an earlier, longer bundle, which would be read as the end of this one. */
-async function removeFrom(path: string, number: number): Promise<void> {
-  for (let next = number; ; next++) {
+async function removeStaleVolumes(path: string, firstNumber: number): Promise<void> {
+  for (let next = firstNumber; ; next++) {
     const isRemoved = await rm(volumeName(path, next)).then(
       () => true,
       () => false,

@@ -20,7 +20,7 @@ import { findDeclaredHosts } from '../../../../shared/components/chosen.ts';
 
 type ApplyRequest = RequestOf<'deploy'> | RequestOf<'verify'>;
 
-/** Manual edits must not block the replacement of a lost node. */
+/** How to treat files that were edited by hand on the hosts. Such edits must not block the replacement of a failed node. */
 const editPolicyFor = (request: ApplyRequest): ApplyOptions['edits'] =>
   request.operation === 'deploy' && request.discardEdits
     ? 'discard'
@@ -28,14 +28,14 @@ const editPolicyFor = (request: ApplyRequest): ApplyOptions['edits'] =>
       ? 'overwrite'
       : undefined;
 
-/** How long the health check from planning is valid for the report of a run that changes nothing. A run may be paused. */
+/** How long the report of a no-op run may reuse the cluster status from planning. Limited, because a run can be paused. */
 const maxStatusAgeMs = 30_000;
 
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, connectOptions, addToMask, blocked, maskSecrets, stage } = context;
   const endpointHosts = findDeclaredHosts(spec.endpoint.kind);
-  // endpoint hosts are not simulated, so their addresses would be real ones
+  // a practice (simulated) cluster has no simulated endpoint hosts (dedicated load balancers), so real hosts would be contacted
   if (workspace.cluster.practice && endpointHosts) throw new ProblemError(endpointHosts.problems.practice());
   const fleet = await context.connect(withEndpointHosts(spec, listRecordedSpecs(await readRecord(workspace.dir))));
   const deployment = await prepareDeployment(
@@ -72,7 +72,7 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
     afterSuccess: async ({ wasIdle }) => {
       const { idleStatus } = deployment;
       const isCurrent = idleStatus !== undefined && wasIdle && Date.now() - idleStatus.at < maxStatusAgeMs;
-      // the tests have just confirmed it; with its earlier time, the list of clusters would show it as outdated by this run
+      // the tests have just confirmed the status; with its old timestamp, the cluster list would show it as older than this run
       const status = async (abort: AbortSignal) =>
         isCurrent ? { ...idleStatus, at: Date.now() } : queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
       const health = await checkCurrentHealth(

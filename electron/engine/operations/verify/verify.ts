@@ -5,7 +5,7 @@ import { listChangingSteps } from '../deployment.ts';
 import type { Prepare } from '../prepared-run.ts';
 
 /**
- * Verify is an apply that must have nothing to change, plus the tests that start pods.
+ * Prepares `barque verify`: plans an apply, requires that it would change nothing, and adds the tests that start pods.
  * @throws {ProblemError} `run.not-finished` if a host differs from the plan
  */
 export const prepareVerify: Prepare<RequestOf<'verify'>> = async (request, context, signal) => {

@@ -4,7 +4,7 @@ import type { Call } from '../program/program.ts';
 import { type RunningMember, findRunningMember } from './members.ts';
 import { readPodSettings, readUnitSettings } from './settings.ts';
 
-// Modelled on https://etcd.io/docs/v3.6/op-guide/maintenance/
+// Simulates etcd's database size, quota and NOSPACE alarm, after https://etcd.io/docs/v3.6/op-guide/maintenance/
 
 /** The size in bytes of an empty database, and of each key. */
 const emptySize = 20_480;
@@ -24,7 +24,7 @@ export function computeSizes({ etcd: { store }, member }: RunningMember): { dbSi
   return { dbSize: dbSizeInUse + (defragmented.includes(member.id) ? 0 : free), dbSizeInUse };
 }
 
-/** Adds current values and old revisions, each as a fraction of the quota. At the quota the member raises NOSPACE. */
+/** Fills the database with current values and old revisions, each a fraction of the quota. At the quota, raises NOSPACE. */
 export function fill(local: RunningMember, shares: Pick<SpaceUsage, 'live' | 'history'>): void {
   const quota = readQuota(local.machine);
   const usage = { ...emptyUsage, live: Math.ceil(shares.live * quota), history: Math.ceil(shares.history * quota) };

@@ -12,7 +12,7 @@ export function backUpOriginal({ machine: { files }, state }: Helper, path: stri
   else files.write(absentMarker, 0o600, '', 0o700);
 }
 
-/** Records the content of a file that only Barque writes; undefined if other programs write to it too. */
+/** Records the digest of a file that only Barque writes. Pass undefined for a file that other programs write too. */
 export function recordOwnership({ machine: { files }, state }: Helper, path: string, digest: string | undefined): void {
   const file = `${state}/before/own${path}`;
   if (digest === undefined) files.remove(file);
@@ -25,10 +25,10 @@ const readCreatedDirectories = (helper: Helper): string[] =>
 
 /** Records directories outside of Barque's own that are about to be created. */
 export function recordCreatedDirectories(helper: Helper, directory: string): void {
-  const { machine, state, run } = helper;
+  const { machine, state: stateDir, run: runDir } = helper;
   const created: string[] = [];
   for (let path = directory; path !== '' && machine.files.at(path, true) === undefined; path = path.replace(/\/[^/]*$/, ''))
-    if (![state, run].some((root) => path === root || path.startsWith(`${root}/`))) created.push(path);
+    if (![stateDir, runDir].some((root) => path === root || path.startsWith(`${root}/`))) created.push(path);
   if (created.length > 0)
     machine.files.write(
       createdListPath(helper),
@@ -69,7 +69,7 @@ function listRestorable(helper: Helper): { path: string; backup: string | undefi
   ];
 }
 
-/** For the helper request `left others`: files that somebody else has changed since. */
+/** For the helper request `left others`: files that somebody else has changed since Barque wrote them. */
 export function listChangedByOthers(helper: Helper): string[] {
   const { machine, state } = helper;
   const root = `${state}/before/own`;

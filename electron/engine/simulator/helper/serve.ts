@@ -6,15 +6,15 @@ import { decodeToken, encodeAnswer, type Input } from './wire.ts';
 export type Write = (text: string) => Promise<void>;
 
 /**
- * Simulates the node helper: reads the helper's own text from the input, greets, and answers requests until the input ends
- * (node/helper/protocol.sh describes the protocol). Resolves to the exit status.
+ * Simulates the node helper, the shell script that serves Barque's requests over SSH: skips the uploaded script, sends the
+ * greeting, and answers requests until the input ends (see node/helper/protocol.sh). Resolves to the exit status.
  */
 export async function serveHelper(input: Input, write: Write, host: ConnectedHost): Promise<number> {
   const size = Number(await input.line());
   if (!Number.isSafeInteger(size) || (await input.bytes(size)) === undefined) return 1;
-  const [state, run] = ((await input.line()) ?? '').split(' ').map(decodeToken);
-  if (state === undefined || run === undefined) return 1;
-  const helper = { ...host, state, run };
+  const [stateDir, runDir] = ((await input.line()) ?? '').split(' ').map(decodeToken);
+  if (stateDir === undefined || runDir === undefined) return 1;
+  const helper = { ...host, state: stateDir, run: runDir };
   await write('barque-node 1 0\n');
   for (let line = await input.line(); line !== undefined && line !== 'bye'; line = await input.line()) {
     const [id = '', verb = '', ...tokens] = line.split(' ').filter((word) => word !== '');
@@ -33,5 +33,5 @@ export async function serveHelper(input: Input, write: Write, host: ConnectedHos
   return 0;
 }
 
-/** An exit status that breaks the connection itself. */
+/** A pseudo exit status that makes the simulator drop the SSH connection. */
 export const disconnectStatus = -1;

@@ -9,7 +9,7 @@ import type { Machine } from '../machine/machine.ts';
 import { KubeadmError } from './error.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
 
-// kubeadm signs real certificates in practice too, so that they can be inspected as on a real master.
+// The simulated kubeadm signs real certificates, so that they can be inspected as on a real master.
 
 const pki = layout.kubernetesPki;
 const kubeletPki = '/var/lib/kubelet/pki';
@@ -54,7 +54,7 @@ async function writePair(machine: Machine, path: string, authority: string, iden
   machine.files.write(`${path}.key`, 0o600, issued?.key ?? '');
 }
 
-/** The certificates that `kubeadm init phase certs` creates on a master. `names` are the API server's. */
+/** The certificates that `kubeadm init phase certs` creates on a master. `names` are the API server's extra SANs. */
 export async function writeMasterCertificates(call: Call, stackedEtcd: boolean, names: readonly string[]): Promise<void> {
   const { machine, print } = call;
   const { hostname, config } = machine;
@@ -186,7 +186,7 @@ export async function writeKubeletCertificates(
     sans: { dns: [hostname], ip: [config.address] },
     purposes: ['server'],
   };
-  // on a real host it is signed by its own CA; here only its names matter
+  // a real kubelet signs its serving certificate with a CA of its own; here only the SANs matter
   if (files.at(`${kubeletPki}/kubelet.crt`)) return;
   const servingPair = await issue(ca, serving, new Date(machine.date()), 'ecdsa-p256');
   files.write(`${kubeletPki}/kubelet.crt`, 0o644, servingPair.certificate);

@@ -8,7 +8,7 @@ import { durations } from '../machine/durations.ts';
 import type { Machine } from '../machine/machine.ts';
 import { parseYaml } from '../program/yaml.ts';
 
-/** What one API server returns at one moment. */
+/** The state of a simulated cluster as one API server returns it at one moment. */
 export class KubeView {
   readonly #etcdByServer = new Map<string, Etcd | undefined>();
 

@@ -10,7 +10,7 @@ import { findServingEtcd } from '../etcd/members.ts';
 import type { KubeView } from './kube-view.ts';
 import type { Machine } from '../machine/machine.ts';
 
-/** A pod, and when it becomes Ready in practice time; undefined if something that it needs is missing. */
+/** A simulated pod. `readyAt` is when it becomes Ready on the simulated clock; undefined while a prerequisite is missing. */
 export interface Pod {
   readonly namespace: string;
   readonly name: string;
@@ -94,9 +94,9 @@ function daemonReadyAt(view: KubeView, node: KubeNode, stored: StoredObject): nu
   const images = parseWorkload(stored)?.template.spec.containers.map(({ image }) => image) ?? [];
   const machine = view.findMachine(node);
   if (!machine || !view.isReporting(node) || images.some((image) => !machine.images.has(image))) return undefined;
-  const healthCheck = object.metadata.namespace !== 'kube-system' && !isCni(stored);
-  const startedAt = latest(since, node.registered, healthCheck ? nodeReadyAt(view, node) : 0);
-  return after(startedAt, healthCheck ? durations.healthCheckPod : durations.daemonPod);
+  const isTestPod = object.metadata.namespace !== 'kube-system' && !isCni(stored);
+  const startedAt = latest(since, node.registered, isTestPod ? nodeReadyAt(view, node) : 0);
+  return after(startedAt, isTestPod ? durations.healthCheckPod : durations.daemonPod);
 }
 
 /** All pods of the cluster. */
@@ -176,7 +176,7 @@ function findAllowedNodes(stored: StoredObject): ReadonlySet<string> | undefined
 
 /** Whether a node gets no new pods. */
 export const isCordoned = ({ taints }: KubeNode): boolean => taints.some(({ key }) => key === cordonTaint.key);
-/** Whether it was drained, and is cordoned since. */
+/** Whether a node was drained and has not been uncordoned since. */
 export const isDrained = (node: KubeNode): boolean =>
   isCordoned(node) && node.drained !== undefined && node.drained.until === undefined;
 export const cordonTaint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } as const;
@@ -208,7 +208,7 @@ const replicas = z.object({ replicas: z.int().min(0).max(100) });
 
 const readReplicas = ({ object }: StoredObject): number => replicas.safeParse(object.spec).data?.replicas ?? 2;
 
-/** Whether a node has the images that a workload never pulls. */
+/** Whether a node has all of a workload's images whose `imagePullPolicy` is `Never`. */
 const hasImages = (view: KubeView, node: KubeNode, stored: StoredObject): boolean =>
   (parseWorkload(stored)?.template.spec.containers ?? []).every(
     ({ image, imagePullPolicy }) => imagePullPolicy !== 'Never' || view.findMachine(node)?.images.has(image),

@@ -1,7 +1,7 @@
 import { contains } from '../../../../shared/model/cidr.ts';
 import type { Machine } from './machine.ts';
 
-/** Whether a machine receives what another one sends: without a firewall everything, else what the firewall lets in. */
+/** Whether a simulated machine's firewall, if it has one, admits traffic from another machine to this port. */
 export function acceptsTraffic(
   machine: Machine,
   from: Machine,

@@ -14,8 +14,8 @@ import { isClusterSecret } from '../../secrets/vault.ts';
 import { FileVault, type FileVaultOptions } from '../../secrets/file-vault.ts';
 import { recordHandover } from './records.ts';
 
-/** The files that a copied workspace needs for continuing with the cluster. Journals and exports are not among them. */
-const files = [
+/** The files that a copied workspace needs to manage the cluster. Journals and exports are not copied. */
+const workspaceFiles = [
   'cluster.yaml',
   'applied.json',
   'cluster-record.json',
@@ -27,9 +27,9 @@ const files = [
 ];
 
 /**
- * Copies a workspace for somebody else to `to`, which must be empty or not exist: the cluster's keys under `passphrase`, its
- * certificates, its spec and its backups, but not the operator's passwords. The copy is opened again and compared before it is recorded as
- * handed over; an incomplete copy is removed. Nothing is erased here.
+ * Copies a workspace for another operator into the directory `to`, which must be empty or not exist. The copy has the cluster's
+ * keys, encrypted with `passphrase`, and its certificates, spec and backups, but not this operator's passwords. It is read back
+ * and verified before the handover is recorded; an incomplete copy is removed. The source workspace keeps its keys.
  * @param by `user@machine`
  * @returns the record, and the names of backups that could not be decrypted and were left out
  * @throws {ProblemError} `workspace.exists`, `workspace.unusable`, `vault.locked`, `vault.passphrase-short`,
@@ -92,7 +92,7 @@ async function writeCopy(
   copiedVault.lock();
   for (const directory of ['pki', 'runs', 'exports']) await makeDirectory(join(copy, directory));
   const certificates = (await readdir(workspace.pki)).map((name) => join('pki', name));
-  for (const file of [...certificates, ...files]) {
+  for (const file of [...certificates, ...workspaceFiles]) {
     signal.throwIfAborted();
     const text = await readOwnedFile(join(workspace.dir, file));
     if (text !== undefined) await writeDurably(join(copy, file), text, 0o600);

@@ -14,7 +14,7 @@ interface VipBalancer {
   /** Its files on a master, the manifest of its pod first. */
   readonly paths: readonly [pod: string, ...string[]];
   readonly pod: (options: BalancerPod) => string;
-  /** Its configuration files on a master, and the reload that applies them (`noted`: the file with the running revision). */
+  /** Builds its configuration files for a master, and a reload, whose `noted` is the file that holds the loaded revision. */
   readonly configured: (settings: Settings, masters: readonly Peer[], node: Peer) => Resource[];
   /** The health page that Keepalived's check queries. */
   readonly healthPage?: HealthPage;

@@ -2,7 +2,7 @@ import { isTemplated, isTemplatedSecret, isAnsibleEncrypted } from '../placehold
 import { skippedItem, type SkippedItem } from '../skipped.ts';
 import { asString, getIn } from '../yaml.ts';
 
-/** The variables of one host. It records which were used, and which are encrypted or filled in by a template. */
+/** Reads one host's Ansible variables. Tracks which were used, and reports encrypted or templated ones as skipped. */
 export class Variables {
   readonly usedNames = new Set<string>();
 

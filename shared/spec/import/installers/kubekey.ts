@@ -22,7 +22,7 @@ export const kubekeyRows: DocumentFormat = {
   recognises: (document) => {
     const spec = getIn(completeDocument(document), 'spec');
     const rows = asList(getIn(spec, 'hosts'));
-    // a name and an address alone could be of any tool, with its roles in a key that is not read
+    // rows with only a name and an address could come from another installer, whose roles this parser would miss
     const isKubeKey = rows.some((row) => isMap(row) && 'internalAddress' in row) || isMap(getIn(spec, 'roleGroups'));
     return isKubeKey && rows.length > 0 && rows.every((row) => isMap(row) && 'address' in row);
   },

@@ -30,7 +30,7 @@ export interface IsoImage {
   readonly find: (path: string) => Promise<IsoEntry | undefined>;
   /** The entries of a directory by name; empty for anything else. @throws {ProblemError} `build.iso-malformed` */
   readonly list: (path: string) => Promise<ReadonlyMap<string, IsoEntry>>;
-  /** The content of a file from a position on. @throws {ProblemError} `build.iso-malformed` */
+  /** Reads a file, starting at byte offset `from`. @throws {ProblemError} `build.iso-malformed` */
   readonly read: (entry: IsoEntry, from: number) => AsyncGenerator<Buffer, undefined>;
   readonly close: () => Promise<void>;
 }
@@ -49,7 +49,8 @@ const chunk = 1024 * 1024;
 type NameReader = (record: DirectoryRecord) => Promise<string | undefined>;
 
 /**
- * Opens an image. Names are taken from Rock Ridge if it has them, else from Joliet. @throws {ProblemError} `build.iso-malformed`
+ * Opens an ISO image. File names come from its Rock Ridge extensions if present, else from Joliet.
+ * @throws {ProblemError} `build.iso-malformed`
  */
 export async function openIso(path: string): Promise<IsoImage> {
   const malformed = (error: unknown) => {
@@ -105,6 +106,7 @@ export async function openIso(path: string): Promise<IsoImage> {
     let earlierRanges: readonly ByteRange[] = [];
     for (const record of directoryRecords(await read(range))) {
       const { name: bytes, isHidden, isMultiExtent, isDirectory } = record;
+      // the one-byte names 0 and 1 are `.` and `..`
       if (isHidden || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
       const fileRanges = [...earlierRanges, record.range];
       earlierRanges = isMultiExtent ? fileRanges : [];
