@@ -70,7 +70,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   readonly adoptsFiles?: boolean;
   readonly monitoring?: Monitoring | undefined;
   readonly extension?: RunExtension;
-  /** Called after a failure or cancellation, before the clean-up steps, to save an untested backup. Returns problems to report. */
+  /** Saves an untested backup after a failure or cancellation, before the clean-up steps. Returns problems to report. */
   readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
