@@ -17,7 +17,7 @@ const engine = openEngine({
   host: 'desktop',
   version: manifest.version,
   systemProtector: () => protector,
-  onQuestion: () => send({ type: 'asked' }),
+  onQuestion: () => send({ type: 'asked' }), // a run is waiting at a prompt
 });
 engine.onBusy((busy) => send({ type: 'busy', busy }));
 

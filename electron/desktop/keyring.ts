@@ -20,7 +20,7 @@ const wrapSyncStorage = (storage: SyncSafeStorage): Keyring => ({
   decrypt: (encrypted) => new Promise((resolve) => resolve(storage.decryptString(encrypted))),
 });
 
-/** Supports an older Electron than the one that is shipped; the newer version can decrypt keys from either. */
+/** Falls back to the blocking API on an Electron older than the shipped one. The async API decrypts keys from either API. */
 const keyring: Keyring =
   'encryptStringAsync' in safeStorage
     ? {

@@ -17,7 +17,7 @@ export const Screen = ({
   /** Why the next action is not possible yet, or what it will do. */
   readonly actionHint?: ReactNode;
   readonly actions?: ReactNode;
-  /** The width of the content: a column for reading, a wide one for tables, or the whole window (the matrix). */
+  /** The width of the content: a column for reading, a wide one for tables, or the whole window (a run's host matrix). */
   readonly layout?: 'column' | 'width' | 'window';
   readonly children: ReactNode;
 }) => (

@@ -3,7 +3,7 @@ import { lazyScreen } from '../components/lazy-screen.tsx';
 import { operationPages } from '../features/operations/registry.ts';
 import { bundleStep, type ScreenName } from '../router/route.ts';
 
-/** The screens of a cluster or a survey. */
+/** The lazily loaded screens of a cluster or of a survey (a read-only probe of hosts), by route name. */
 export const screens: Readonly<Record<ScreenName, ComponentType>> = {
   [bundleStep]: lazyScreen(async () => (await import('../features/bundle/bundle.tsx')).BundleScreen),
   nodes: lazyScreen(async () => (await import('../features/nodes/nodes.tsx')).Nodes),

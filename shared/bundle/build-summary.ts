@@ -2,7 +2,10 @@ import { z } from 'zod';
 import { arch } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
 
-/** The contents and warnings (`doubts`) of a bundle build, for the UI and for `--json`. `unread` means charts that failed to render. */
+/**
+ * The contents and warnings of a bundle build, for the UI and for `--json`. The keys are released names: `doubts` are the
+ * warnings, and `unread` in their description means charts that failed to render.
+ */
 export const buildSummary = z.strictObject({
   contents: z
     .array(

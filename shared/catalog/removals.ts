@@ -12,7 +12,7 @@ export const removal = z.strictObject({
   minor: z.int().min(30),
   /** Feature gates of the control plane, the kubelet and kube-proxy, which share one list. */
   gates: names,
-  /** Feature gates that from this minor version on accept only one value, by that value. */
+  /** Feature gates that from this minor version on are locked, grouped by the value they are locked to. */
   lockedGates: z.strictObject({ true: names, false: names }),
   /** kubeadm has a list of its own. */
   kubeadmGates: names,
@@ -26,7 +26,7 @@ export type KubernetesBinary = keyof Removal['flags'];
 export const removals: readonly Removal[] = z.array(removal).parse(data);
 
 /**
- * Names from Kubernetes 1.17 to 1.29 that 1.30 rejects, and that older guides still use. No upgrade crosses these versions, so
- * the list never changes.
+ * Gates, plugins and flags of Kubernetes 1.17 to 1.29 that 1.30 rejects, and that older guides still use. No upgrade crosses
+ * these versions, so the list never changes.
  */
 export const earlyRemovals: Removal = removal.parse(early);

@@ -40,7 +40,7 @@ export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySe
     ),
   );
 
-/** Groups findings by host, except advice. Omits "single point of failure", which is not a fault of that master. */
+/** Groups health findings by host. Omits the severity `advice`, and "single point of failure", which is no host's fault. */
 export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): ReadonlyMap<string, readonly HealthFinding[]> {
   const byHost = new Map<string, HealthFinding[]>();
   for (const finding of health ? listFaults(health) : []) {
@@ -53,6 +53,7 @@ export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): Readonl
 /** The recommended actions, most urgent first. Pure. */
 export function recommendActions(status: ClusterStatus): Advice[] {
   const { at, state, condition, hosts, nodes = [], expires, scheduled } = status;
+  // `expires` is the next certificate expiry, and `scheduled` the status of scheduled backups
   // `silent`: the cluster is unresponsive; `locked-out`: it rejects the masters' credentials
   const displayState = deriveDisplayState(status);
   if (displayState === 'shut-down') return [{ kind: 'start', nodes: [] }];
@@ -66,7 +67,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
   // a host's other findings are usually caused by its repairable one
   const needInspection = hosts.filter(({ name }) => !lost.has(name) && faults.get(name)?.some(isRepairable) === false);
   // hosts that only refuse the login may be healthy
-  const isOnlyRefused =
+  const isOnlyLoginRefused =
     findings.some(({ problem }) => problem.code === 'health.login-refused') &&
     !findings.some(({ severity }) => severity === 'critical');
   const cordoned = new Set(nodes.filter((node) => node.cordoned).map(({ name }) => name));
@@ -86,7 +87,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
     ...adviseForNodes(joining, 'finish-replacement'),
     ...adviseIf(isUpgrading, 'resume-upgrade'),
     ...adviseIf(isRepairUrgent, 'repair'),
-    ...adviseIf(isUnresponsive && !isUpgrading && !isOnlyRefused, 'start'),
+    ...adviseIf(isUnresponsive && !isUpgrading && !isOnlyLoginRefused, 'start'),
     // without the API a host that is off cannot be replaced
     ...adviseForNodes(isUp ? hosts.map(({ name }) => name).filter((name) => lost.has(name)) : [], 'replace'),
     ...adviseForNodes(

@@ -4,13 +4,13 @@ import type { Language } from '../model/language.ts';
 /** The result of syncing a workspace from its cluster. */
 export const syncResult = z.strictObject({
   changed: z.boolean(),
-  /** The record's current generation; 0 for a cluster that only earlier releases have changed. */
+  /** The cluster record's current generation; 0 for a cluster that only earlier Barque releases have changed. */
   generation: z.int(),
   added: z.array(z.string()),
   removed: z.array(z.string()),
   /** The paths of the settings that have changed. */
   settings: z.array(z.string()),
-  /** Whether another copy has begun a change and not finished it. */
+  /** Whether another copy of the workspace has an unfinished change. */
   unfinished: z.boolean(),
 });
 export type SyncResult = z.infer<typeof syncResult>;

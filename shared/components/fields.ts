@@ -9,7 +9,7 @@ export interface Field {
   /** The default value; empty if there is none. */
   readonly defaultValue: string;
   readonly choices: readonly string[];
-  /** Its texts in the wizard; absent if all components of the group have this setting. */
+  /** Its texts in the wizard; absent for a setting that all components of a group, such as all CNIs, share. */
   readonly labels: FieldLabels | undefined;
 }
 
@@ -19,7 +19,7 @@ export const fieldsOf = ({ schema, fields }: Component): Field[] =>
     .filter(([key]) => key !== 'kind')
     .map(([key, type]) => ({ key, ...readType(type), labels: fields[key] }));
 
-/** How a schema is shown as a field. */
+/** Derives a form field's type, default value and choices from a zod schema. */
 export function readType(type: unknown): Pick<Field, 'type' | 'defaultValue' | 'choices'> {
   if (type instanceof z.ZodDefault) return { ...readType(type.unwrap()), defaultValue: String(type.def.defaultValue) };
   if (type instanceof z.ZodOptional) return readType(type.unwrap());

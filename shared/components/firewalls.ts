@@ -1,4 +1,4 @@
-// The firewalls that can be opened: a line each.
+// The host firewalls in which Barque can open the cluster's ports. Each export registers one.
 export { firewalld } from './firewall/firewalld/definition.ts';
 export { ufw } from './firewall/ufw/definition.ts';
 export { nftables } from './firewall/nftables/definition.ts';

@@ -1,13 +1,13 @@
 import type { z } from 'zod';
 
-/** A request with one response. */
+/** A method of the engine's API with one response. */
 export interface Call<I extends z.ZodType, O extends z.ZodType> {
   readonly kind: 'call';
   readonly input: I;
   readonly output: O;
 }
 
-/** A request with any number of responses over time, until it ends, fails or is cancelled. */
+/** A method of the engine's API with any number of responses over time, until it ends, fails or is cancelled. */
 export interface Stream<I extends z.ZodType, O extends z.ZodType> {
   readonly kind: 'stream';
   readonly input: I;

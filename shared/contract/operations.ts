@@ -36,8 +36,9 @@ export const operations = {
   /** Starts an operation as a run, and returns at once. `runs.resume` continues an interrupted one. */
   'operations.begin': call(input, z.strictObject({ run: z.string() })),
   /**
-   * Replaces the host of a lost node, in two runs: the node is removed, then the new host joins. Returns the first at once. Other pending
-   * changes of the draft are not applied. @throws `spec.*` if the new host does not fit into the spec, `bundle.*`
+   * Replaces the host of a lost node, in two runs: the node is removed, then the new host joins. Returns the first run's id at
+   * once. Other pending changes of the draft are not applied.
+   * @throws `spec.*` if the new host does not fit into the spec, `bundle.*`
    */
   'operations.replace': call(
     z.strictObject({

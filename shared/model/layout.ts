@@ -40,7 +40,7 @@ export const barqueLayout = {
   etcd: `${bin}/etcd`,
   etcdctl: `${bin}/etcdctl`,
   etcdutl: `${bin}/etcdutl`,
-  /** Found by `nodePath`. */
+  /** Looked up in the PATH (`nodePath`). */
   ctr: 'ctr',
   kubeletUnit: 'kubelet.service',
   containerdUnit: 'barque-containerd.service',
@@ -69,8 +69,8 @@ export const layout = {
   ...barqueLayout,
   bin,
   /**
-   * The blob store for binaries, until handover. /var is often a separate file system, so each binary would have to be copied
-   * from there.
+   * The blob store for binaries, until the deployment ends. It is not under /var, which is often a separate file system: each
+   * binary would have to be copied from there.
    */
   programStore: '/opt/barque/blobs',
   cniBin: '/opt/cni/bin',
@@ -86,7 +86,7 @@ export const layout = {
   kubeletInstanceConfig: '/var/lib/kubelet/instance-config.yaml',
   joinCredential: '/etc/barque/join.conf',
   etcdPki: '/etc/etcd/pki',
-  /** A self-signed certificate with the name and key of the Kubernetes CA, if the company's CA signed the real one. */
+  /** A self-signed certificate with the name and key of the Kubernetes CA, if a corporate CA signed ca.crt. */
   kubernetesAnchor: '/etc/kubernetes/pki/ca-self-signed.crt',
   superAdminConf: '/etc/kubernetes/super-admin.conf',
 } as const;

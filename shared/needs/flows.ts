@@ -6,7 +6,7 @@ import { listeningPorts } from '../spec/ports.ts';
 /** Traffic that a host of the cluster receives from elsewhere. */
 export type Flow = { readonly clients: Clients } & (
   | { readonly protocol: 'tcp' | 'udp'; readonly port: number }
-  /** IP protocols of their own (112 and 4), without ports. */
+  /** IP protocols 112 and 4, which have no ports. */
   | { readonly protocol: 'vrrp' | 'ipip'; readonly port?: undefined }
 );
 
@@ -25,7 +25,7 @@ export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): rea
     ...(resolveNetwork(network.plugin).ipip === true
       ? [{ protocol: 'ipip', clients: { who: ['nodes'], why: ipipReason } } as const]
       : []),
-    // open on every master, because another one serves time when the first is removed
+    // open on every master, because another master becomes the NTP server when the first is removed
     ...(role === 'master' && time.source === 'first-master'
       ? [{ protocol: 'udp', port: 123, clients: { who: ['nodes'], why: ntpReason } } as const]
       : []),

@@ -6,7 +6,7 @@ import { digest } from '../model/scalars.ts';
 export const bundleFields = {
   /** The path of the bundle. */
   bundle: z.string(),
-  /** The digest of its manifest, which the runner adds once it has opened the bundle. */
+  /** The digest of the bundle's manifest, which the runner adds once it has opened the bundle. */
   manifest: digest.optional(),
   /** The preflight blockers that the operator has accepted. */
   accepted: z.array(acceptance),

@@ -7,13 +7,13 @@ import { blocker, type HostCheck, refusal, warning } from './check.ts';
 
 const gb = 1e9;
 /**
- * The initial space for each part: images, containers and logs; a typical etcd database; pods' local data; the staged blobs until
- * the handover; the binaries.
+ * The space that each directory needs at first. containerd: images, containers and logs; etcd: a typical database; kubelet:
+ * pods' local data; state: the blobs staged during the deployment; programs: the binaries.
  */
 const minBytes = { containerd: 5 * gb, etcd: 2 * gb, kubelet: gb, state: 2 * gb, programs: gb };
 /** The kubelet's default `evictionHard`: it evicts pods when a smaller share of the file system is free. */
 const evictionThresholds = { containerd: 0.15, etcd: 0, kubelet: 0.1, state: 0, programs: 0 };
-/** Below this, not even the binaries or etcd's first log files fit, so the finding cannot be accepted. */
+/** Below this, not even the binaries or etcd's first log files fit, so the blocker cannot be overridden (`refusal`). */
 const fullDiskBytes = 0.1 * gb;
 type Part = keyof typeof minBytes;
 /** With one decimal, rounded down: too little must never look like enough. */

@@ -15,7 +15,7 @@ export const leftoverPaths = [
   '/etc/k0s',
 ] as const;
 
-/** The same kind of files below the spec's storage directories, which an earlier cluster may have used too. */
+/** Leftovers below the spec's storage directories, which an earlier cluster may have used too. */
 const dataPaths = ({ etcd, kubelet }: NodeStorage): readonly string[] => [`${etcd}/member`, `${kubelet}/pki`];
 
 /** The kubelet deletes every entry of these directories that belongs to none of its pods. `/*` matches any entry. */
@@ -27,7 +27,7 @@ const prunedPaths = ({ kubelet, logs }: NodeStorage): readonly string[] => [
 /** The keys of another etcd on the host. An external etcd member would overwrite them, and private keys are never backed up. */
 const etcdKeys = ['server', 'peer', 'client'].map((name) => `${layout.etcdPki}/${name}.key`);
 
-/** A host that belongs to another cluster is never taken over. */
+/** The preflight check for files of another cluster. Its findings are refusals: blockers that cannot be overridden. */
 export const leftovers: HostCheck = {
   id: 'leftovers',
   name: { en: 'Files of other clusters', zh: '其他集群的残留' },
@@ -42,8 +42,8 @@ export const leftovers: HostCheck = {
       }
       if (node.facts.cluster !== undefined)
         return [refusal(problem('check.other-cluster', { found: node.facts.cluster, expected: cluster }, { host: node.name }))];
-      const hasKeys = node.master && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
-      const paths = new Set([...leftoverPaths, ...dataPaths(node.storage), ...(hasKeys ? etcdKeys : [])]);
+      const writesEtcdKeys = node.master && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
+      const paths = new Set([...leftoverPaths, ...dataPaths(node.storage), ...(writesEtcdKeys ? etcdKeys : [])]);
       const found = [...paths].filter((path) => node.facts.present.includes(path));
       if (found.length > 0) return [refusal(problem('check.leftovers', { paths: found }, { host: node.name }))];
       const used = prunedPaths(node.storage).filter((path) => node.facts.present.includes(path));

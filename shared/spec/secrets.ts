@@ -63,7 +63,7 @@ function normalizeSpaces(lines: readonly string[]): string[] {
   });
 }
 
-/** Finds a pasting artifact outside straight quotes. Only the author knows whether it is part of the password. */
+/** Finds a pasting artifact outside straight quotes. It is reported, not removed, because it may be part of the password. */
 function findArtifact(line: string, number: number): Artifact | undefined {
   const unquoted = line
     .replace(/(?<=^|[\s:,{])(?:"(?:[^"\\]|\\.){0,65536}"|'(?:[^']|''){0,65536}')/g, (text) =>

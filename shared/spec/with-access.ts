@@ -2,7 +2,8 @@ import { type ClusterSpec, localSettings, withoutLocalSettings } from './cluster
 import { endpointHostAddress, endpointHostsSetting, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /**
- * Returns an applied spec with the current SSH addresses, logins and `localSettings`.
+ * Returns an applied spec with the current spec's `localSettings`, and its SSH addresses and logins for nodes and endpoint hosts
+ * (dedicated load balancers).
  * @param extraNodes the names of nodes to add that only the current spec has
  */
 export function withCurrentAccess(applied: ClusterSpec, current: ClusterSpec, extraNodes: readonly string[] = []): ClusterSpec {
@@ -29,8 +30,8 @@ export function withCurrentAccess(applied: ClusterSpec, current: ClusterSpec, ex
 }
 
 /**
- * A spec that was read from a host, without anything that names one of the operator's secrets. Otherwise a host could have the operator's SSH key
- * sent to an address of its choice, as the registry's password.
+ * Replaces or removes the secret references in a spec that was read from a host. Otherwise a compromised host could have the
+ * operator's SSH key sent to an address of its choice, as the registry's password.
  */
 export function withoutLogins(hostSpec: ClusterSpec, localSpec: ClusterSpec): ClusterSpec {
   const { registry } = hostSpec;

@@ -2,7 +2,10 @@ import { type JsonObject, merge } from '../model/merge.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { minor } from './kubeadm.ts';
 
-/** kubeadm's defaults, and `kubeadmInit`'s for API calls, in minutes. https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-Timeouts */
+/**
+ * kubeadm's default timeouts in minutes; `kubernetesAPICall` is the value that `kubeadmInit` sets.
+ * https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-Timeouts
+ */
 const defaults = {
   controlPlaneComponentHealthCheck: 4,
   kubeletHealthCheck: 4,
@@ -12,7 +15,7 @@ const defaults = {
   discovery: 5,
 };
 
-/** Returns the spec with kubeadm's timeouts multiplied. Timeouts that the spec sets in `merge` are kept. */
+/** Returns the spec with kubeadm's timeouts multiplied. Timeouts in the spec's overrides (`merge`) are kept. */
 export function withKubeadmTimeouts(spec: ClusterSpec, factor = 1): ClusterSpec {
   if (factor === 1) return spec;
   const duration = (minutes: number): string => `${minutes * factor}m0s`;

@@ -15,7 +15,7 @@ import { promptClusterName, runInTerminal } from './run.ts';
 /** Builds a request from a command's arguments. `now` is the time, formatted like a backup's name. @throws {UsageError} */
 export type RequestBuilder = (args: Arguments, now: string) => AnyRequest;
 
-/** Creates the command of an operation. If its request has a `cluster`, the operator must confirm the cluster's name. */
+/** Creates the CLI command for an operation. If the request has a `cluster` field, the operator must type the cluster's name. */
 export const operationCommand =
   (buildRequest: RequestBuilder): Command =>
   async (invocation) => {
@@ -68,8 +68,8 @@ export const nodeReplace: Command = async (invocation) => {
 };
 
 /**
- * `barque restore`. With an earlier bundle, the cluster is first reset and redeployed in that version. Rerunning the command
- * resumes it.
+ * `barque restore`. Given an older bundle, it first resets the cluster and redeploys that bundle's version. Rerunning the
+ * command resumes the restore.
  */
 export const restore: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;

@@ -10,15 +10,16 @@ import { openClusterAccess } from './operator.ts';
 
 type ListItem = Output<'certificates.list'>;
 
+/** The engine's API handlers that list and renew certificates. */
 export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof certificates> => {
   const { clusters } = engine;
   return {
     'certificates.list': ({ dir }, signal) =>
-      progressStream<ListItem>(async (put, abort) => {
+      progressStream<ListItem>(async (emit, streamSignal) => {
         // checked first: before the first deployment the spec is missing too, and that error would be less helpful
         await issuedCertificates(await clusters.get(dir));
-        const list = await listCertificates(await openClusterAccess(engine, dir, put, abort), abort);
-        put({
+        const list = await listCertificates(await openClusterAccess(engine, dir, emit, streamSignal), streamSignal);
+        emit({
           type: 'certificates',
           ...list,
           certificates: list.certificates.map(toContractEntry),

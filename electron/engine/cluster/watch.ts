@@ -8,7 +8,7 @@ export interface ClusterObserver {
   readonly poll: (signal: AbortSignal) => Promise<ClusterStatus>;
   /** Makes the next poll reconnect to these unreachable hosts. */
   readonly retryHosts: (hosts: readonly string[]) => void;
-  /** Whether a run of the cluster is in progress, which must not be slowed down. */
+  /** Whether an operation is running on the cluster. Polls are then less frequent, so as not to slow it down. */
   readonly isBusy: () => boolean;
   readonly close: () => Promise<void>;
 }

@@ -4,7 +4,7 @@ import { extractEvidence } from '../ssh/evidence.ts';
 export interface Payload {
   readonly size: number;
   readonly open: () => AsyncIterable<Buffer>;
-  /** Called while the bytes are sent, with their number so far. */
+  /** Called during the transfer, with the number of bytes sent so far. */
   readonly progress?: ((sent: number) => void) | undefined;
 }
 
@@ -21,6 +21,7 @@ export interface Answer {
 
 /** A request to a host, and the parser of its answer. Created by the functions in verbs.ts, sent by a `Node`. */
 export interface NodeRequest<T> {
+  /** The subcommand of the helper, Barque's shell script on the host. */
   readonly verb: string;
   readonly args: readonly string[];
   readonly payload?: Payload | undefined;
@@ -28,7 +29,7 @@ export interface NodeRequest<T> {
   readonly seconds: number;
   /** The position of the argument that is the helper's own time limit, if there is one. */
   readonly limitAt?: number;
-  /** Whether it waits or sends much data. Such requests leave one channel free for quick ones. */
+  /** Whether the request waits or sends much data. Long requests leave one SSH channel free for quick requests. */
   readonly long?: boolean;
   /** @throws {VerbFailed} if the answer does not have the expected form */
   readonly read: (answer: Answer) => T;

@@ -36,7 +36,10 @@ const KUBECTL_TIMEOUT_SECONDS = 15;
 const cordonQuery = (layout: HostLayout, node: string): readonly string[] =>
   kubectl(layout, 'get', 'node', node, '--ignore-not-found', '-o', 'jsonpath={.kind} {.spec.unschedulable}');
 
-/** The cordon is queried first, so that the pod list includes every pod scheduled before it. */
+/**
+ * The read-only commands (`runs`) that observe a drain. The cordon is queried first, so that the pod list includes every pod
+ * that was scheduled before the node was cordoned.
+ */
 const probesFor = ({ node }: DrainedResource, layout: HostLayout): Probes => ({
   runs: [cordonQuery(layout, node), podsQuery(layout, node), budgetsQuery(layout)].map((argv) => ({
     seconds: KUBECTL_TIMEOUT_SECONDS,
@@ -52,12 +55,13 @@ function isCordoned({ node }: DrainedResource, { layout, observed }: DiffInput):
 function parseEvictionState(
   { node }: DrainedResource,
   { layout, observed }: DiffInput,
-  only?: ReadonlySet<string>,
+  podUids?: ReadonlySet<string>,
 ): Eviction | undefined {
   const [pods, budgets] = [podsQuery(layout, node), budgetsQuery(layout)].map((argv) => observed.runs.get(queryKey(argv)));
-  return analyzeEviction(pods?.output ?? '', budgets?.output ?? '', only);
+  return analyzeEviction(pods?.output ?? '', budgets?.output ?? '', podUids);
 }
 
+/** Drains a node. As a `SlowKind`, its resources are reconciled one at a time, not in a batch. */
 export const drained: SlowKind<DrainedResource> = {
   probes: probesFor,
   differences: (resource, current) => {
@@ -91,7 +95,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   };
   const observeAgain = () => observeBatch([probesFor(resource, layout)], state.current.contents, context);
 
-  const { isOff: isHostLost } = resource;
+  const { isOff: isHostLost, losesPods: mayDeleteBarePods } = resource;
   if (isHostLost) await runAndLog(KUBECTL_TIMEOUT_SECONDS, outOfServiceCommand(layout, resource));
   let { current } = state;
   /** The uids of the pods to wait for. */
@@ -115,7 +119,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
     const remaining = parseEvictionState(resource, current, evicting);
     if (evicting && remaining?.evictablePods.length === 0) break;
     // kubectl refuses to drain a node with pods that have no controller, so retrying is pointless
-    if (remaining && remaining.barePods.length > 0 && !resource.losesPods)
+    if (remaining && remaining.barePods.length > 0 && !mayDeleteBarePods)
       throw failure(problem('leave.bare-pods', { pods: remaining.barePods }));
     if (elapsedSeconds >= seconds) throw failure(blockedProblem(remaining, seconds));
 
@@ -182,7 +186,7 @@ async function annotateWorkloads(
   return (await node.request([run(KUBECTL_TIMEOUT_SECONDS, annotate)], signal)).every(succeeded);
 }
 
-/** Moves one CoreDNS pod off the node first. If this fails, the drain continues and reports what blocks it. */
+/** Moves one CoreDNS pod off the node before the drain. If the move fails, the drain continues and reports any blocker. */
 async function keepDnsUp({ dns: [first, second] }: Eviction, { node, signal }: ResourceContext): Promise<void> {
   if (first === undefined || second === undefined) return;
   const seconds = 3 * ROUND_SECONDS;

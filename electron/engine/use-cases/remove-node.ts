@@ -62,7 +62,7 @@ export async function* replacementRuns(
   const nodes = findPendingRemovals(names, spec, await readRecord(workspace.dir), await listRemovedNodes(workspace));
   const apply = await applyRequest(workspace, bundle);
   if (nodes.length > 0) {
-    // a bundle that cannot be read is reported while the lost node can still come back
+    // fail on an unreadable bundle now, before the lost nodes are irreversibly removed
     await readBundleVersion(bundle, signal);
     const successor = { bundle: resolve(bundle), accepted: apply.accepted, allowUnsigned };
     // `gone: 'replaced'`: the hosts are lost, and new ones take their names

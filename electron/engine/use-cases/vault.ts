@@ -11,7 +11,7 @@ import { refuseIfLocked } from '../workspace/lease.ts';
 import { hasDeploymentStarted } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** A passphrase itself, the file or `fd:N` that has it, or a prompt. It is read only when it is needed. */
+/** The source of a passphrase: the text itself, a file or `fd:N`, or a prompt. It is not read until it is needed. */
 export type Passphrase = string | { readonly file: string } | { readonly ask: () => Promise<string> };
 
 /** @throws {ProblemError} `secrets.*` */
@@ -24,7 +24,7 @@ export async function passphraseText(passphrase: Passphrase, signal: AbortSignal
 export interface VaultAccess {
   readonly passphrase: Passphrase | undefined;
   readonly askPassphrase: ((prompt: { readonly cluster: string; readonly retry: boolean }) => Promise<string>) | undefined;
-  /** Asks for the passphrase of a new vault; without an answer it stays plain. */
+  /** Asks for the passphrase of a new vault; without an answer the vault stays unencrypted. */
   readonly askNewPassphrase: ((cluster: string) => Promise<string | undefined>) | undefined;
   readonly onWarning: (warning: Problem) => void;
 }
@@ -33,7 +33,8 @@ export interface VaultAccess {
 const maxAttempts = 3;
 
 /**
- * Unlocks the vault of a workspace. A new vault is encrypted if there is a passphrase; one that stays plain causes a warning.
+ * Unlocks the vault (the secrets file) of a workspace. A new vault is encrypted if there is a passphrase; an unencrypted vault
+ * causes a warning, except for a simulated (`practice`) cluster.
  * @throws {ProblemError} `vault.locked` without a passphrase, `vault.wrong-passphrase`, `secrets.*`
  */
 export async function openVault(workspace: Workspace, access: VaultAccess, signal: AbortSignal): Promise<void> {
@@ -93,7 +94,7 @@ export async function protectVault(
   request: { readonly passphrase: Passphrase; readonly current?: Passphrase | undefined },
   signal: AbortSignal,
 ): Promise<void> {
-  // a run of another process would lose the vault
+  // a run in another process would lose access to the vault
   await refuseIfLocked(dir, 'others');
   const current = request.current === undefined ? undefined : await passphraseText(request.current, signal);
   // a wrong passphrase is refused before a new one is asked for
@@ -110,7 +111,11 @@ export async function handOverKeys(
   return handOverVault(workspace, { to, passphrase: await passphraseText(passphrase, signal), by: currentUser() }, signal);
 }
 
-/** Erases the keys and passwords on this machine. @param confirmed the cluster's name, as typed @throws {ProblemError} `vault.not-confirmed` */
+/**
+ * Erases the keys and passwords on this machine.
+ * @param confirmed the cluster's name, as the operator typed it to confirm
+ * @throws {ProblemError} `vault.not-confirmed`
+ */
 export const eraseKeys = (workspace: Workspace, confirmed: string): Promise<ErasureRecord> =>
   eraseClusterKeys(workspace, { confirmed: confirmed.trim(), by: currentUser() });
 

@@ -36,8 +36,8 @@ export type LockAttempt = { readonly lock: Lock } | { readonly heldBy: LockHolde
  * Tries once to take a lock, which is a file; does not wait for its holder. A lock is taken over if the holder's process no
  * longer exists.
  * The file appears with its whole content at once, as a hard link to a temporary file, which fails if the lock exists. Several
- * processes may find the same dead holder: taking over needs a second lock that is named after that holder, and only its owner
- * replaces the file, if the dead holder is still in it.
+ * processes may find the same dead holder, so a takeover needs a guard lock that is named after that holder. Only the guard's
+ * owner replaces the lock file, and only if the file still names the dead holder.
  * @throws {ProblemError} `workspace.unusable`, `workspace.link`
  */
 export async function tryLock(path: string, purpose: string): Promise<LockAttempt> {
@@ -168,5 +168,5 @@ function userName(): string {
   }
 }
 
-/** Undefined if there is no lock. A dangling link counts as no lock, because it could never become one. */
+/** Reads the holder from a lock file; undefined if there is no lock. */
 const readHolder = (path: string): Promise<LockHolder | undefined> => readOwnedJson(path, lockHolder);

@@ -6,10 +6,13 @@ import { readOwnedJson } from '../util/owned-file.ts';
 import type { Workspace } from './workspace.ts';
 
 const fileOf = (dir: string) => join(dir, 'cluster-record.json');
-/** The file that earlier versions wrote when the first step began. */
+/** The file that earlier Barque versions wrote when the first step of a deployment began. */
 const legacyFile = (dir: string) => join(dir, 'applied.json');
 
-/** The workspace's record of its cluster; undefined before the first apply, and for clusters of earlier versions. */
+/**
+ * Reads the cluster record: the nodes' identities, the last applied spec, and how far the deployment got. Undefined before the
+ * first apply, and for clusters that earlier Barque versions deployed.
+ */
 export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnedJson(fileOf(dir), clusterRecord);
 
 export const recordText = (record: ClusterRecord): string =>
@@ -20,7 +23,7 @@ export const saveRecord = (dir: string, record: ClusterRecord): Promise<void> =>
 
 const previousRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
 
-/** Stores the current record beside a run that will change it. */
+/** Copies the current record into the directory of a run that is about to change the record. */
 export async function savePreviousRecord(workspace: Workspace, run: string): Promise<void> {
   const current = await readRecord(workspace.dir);
   if (current) await writeDurably(previousRecordFile(workspace, run), `${JSON.stringify(current)}\n`, 0o600);
@@ -49,7 +52,7 @@ export const isSynced = (workspace: Workspace, run: string): Promise<boolean> =>
 
 const startedFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'started-again');
 
-/** Writes a marker into the directory of a shutdown: the cluster was observed running again. */
+/** Writes a marker into the directory of a shutdown run: the cluster was observed running again. */
 export const markStartedAgain = (workspace: Workspace, run: string): Promise<void> =>
   writeDurably(startedFile(workspace, run), '', 0o600);
 

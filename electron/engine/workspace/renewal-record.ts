@@ -6,6 +6,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { syncDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 
+/** The state of a certificate renewal, as stored in renewal.json. The keys are stored names. */
 const record = z.strictObject({
   schema: z.literal('barque-renewal/v1'),
   /** When the renewal started, ISO 8601. */
@@ -13,9 +14,12 @@ const record = z.strictObject({
   groups: z.array(z.enum(leafGroups)),
   /** The nodes' names in the spec. */
   nodes: z.array(z.string()),
-  /** Whether all new certificates are created and stored. From then on they may be on nodes, so no others are created. */
+  /** Whether all new certificates are issued and stored. From then on they may be on nodes, so they are not reissued. */
   made: z.boolean(),
-  /** The renewal strategy chosen at the start. A resumed renewal keeps it, because the half-renewed cluster could lead to a different choice. Absent in records of earlier versions. */
+  /**
+   * The renewal strategy chosen at the start. A resumed renewal keeps it, because the half-renewed cluster could lead to a
+   * different choice. Absent in records of earlier Barque versions.
+   */
   manner: z.enum(renewalStrategies).optional(),
 });
 /** An unfinished renewal, with everything that is needed to resume it. */
@@ -42,7 +46,7 @@ export async function deleteRenewal(dir: string): Promise<void> {
 }
 
 /**
- * Refuses everything else while a renewal is unfinished: its certificates would be installed on all masters at once.
+ * Refuses other operations during an unfinished renewal: they would install the new certificates on all masters at once.
  * @throws {ProblemError} `certificates.renewal-unfinished`
  */
 export async function refuseUnfinishedRenewal(dir: string): Promise<void> {

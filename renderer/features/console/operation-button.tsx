@@ -12,6 +12,7 @@ export function OperationButton({
   disabled = false,
   children,
 }: {
+  /** Returns the operation and the initial values of its dialog (a `Flow`). */
   readonly buildRequest: (now: string) => Flow;
   /** `outline` marks a destructive action. */
   readonly variant?: 'default' | 'filled' | 'outline';

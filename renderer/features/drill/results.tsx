@@ -15,7 +15,7 @@ import { drillPageMessages } from './words.ts';
 
 const localTimestamp = (at: number): DocumentTime => ({ at, offset: -new Date(at).getTimezoneOffset() });
 
-/** What a drill has measured: a row and a timeline for each fault. */
+/** The results of a drill (a failover test): a table row and a timeline for each injected fault. */
 export function DrillResults({ dir, id }: { readonly dir: string; readonly id: string }) {
   const messages = useMessages(drillPageMessages);
   const language = useLanguage();

@@ -7,8 +7,8 @@ import type { FieldProblems } from './field-problems.ts';
 const connectionColumns = ['name', 'address', 'port', 'access'];
 
 /**
- * The names of nodes that can be connected and were not tried since their last change: with a valid address, a name, and every
- * secret of their login in the vault.
+ * The names of the nodes that are ready for an SSH connection and have not been tried since their last edit. A ready node has a
+ * name, a valid address, and every secret of its login in the vault.
  */
 export function findConnectableNodes(
   nodes: readonly NodeDraft[],

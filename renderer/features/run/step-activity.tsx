@@ -9,7 +9,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 
 /** A step is marked as stalled after this time without an event. */
 const stalledAfterMs = 30_000;
-/** A step is marked as slow after this multiple of its usual time, and not before this many ms. */
+/** A step is marked as slow after this multiple of its usual time, but no earlier than `ms`. */
 const slowThreshold = { times: 3, ms: 20_000 };
 
 /** A running step: what it does, and how long it has been doing it. */
@@ -44,7 +44,7 @@ export function StepProgress({
   now,
 }: {
   readonly step: StepState;
-  /** How many times faster than real hosts the run is. */
+  /** The speed-up of a run on simulated hosts; 1 for real hosts. */
   readonly speed: number;
   readonly now: number;
 }) {

@@ -11,7 +11,7 @@ import { goTo } from '../../router/use-route.tsx';
 import { NewCluster } from '../welcome/new-cluster.tsx';
 import { RecentClusters } from '../welcome/recent-clusters.tsx';
 
-/** Starts a site survey, of servers or of practice nodes, and lists earlier ones. */
+/** Starts a survey (a read-only probe of hosts), on real servers or on simulated "practice" nodes, and lists earlier surveys. */
 export function BeginSurvey() {
   const messages = useMessages(surveyPageMessages);
   const common = useMessages(commonMessages);

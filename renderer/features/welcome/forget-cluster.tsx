@@ -13,7 +13,7 @@ export function useForget(onChanged: () => void): readonly [forget: (dir: string
   return [forget.run, forget.problems];
 }
 
-/** The last cell of a list's row. */
+/** The table cell with the button that removes a cluster from the list. */
 export function ForgetCell({ name, forget }: { readonly name: string; readonly forget: () => void }) {
   const messages = useMessages(welcomeMessages);
   return (

@@ -12,11 +12,11 @@ const hashes = z
   .min(1)
   .max(50);
 
-/** Checks that all members have the same hash and revision; empty if they do. */
+/** Checks that all members have the same hash and revision. Returns the unmet conditions; empty if the check passes. */
 export function checkEtcdHashes(output: string): string[] {
   const found = hashes.safeParse(parseEtcdctlJson(output)).data;
   if (found === undefined) return [unmet('etcd-silent')]; // etcd did not answer
-  const different = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
+  const distinct = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
   // the number of distinct hash and revision pairs
-  return different.size === 1 ? [] : [unmet('etcd-differs', different.size)];
+  return distinct.size === 1 ? [] : [unmet('etcd-differs', distinct.size)];
 }

@@ -36,14 +36,16 @@ export function podsNotReady(
   const withoutPods = (workloads ?? []).filter((one) => !pods.some(([, name = '']) => name.startsWith(`${one}-`)));
   if (withoutPods.length > 0) return truncateReasons(withoutPods);
   // a failed pod, such as an evicted one, stays listed after it was replaced; but nothing replaces a static pod, whose name ends
-  // with its node's
+  // with the node's name
   const hasCompleted = (name = '', phase = '', node = '') =>
     phase === 'Succeeded' || (phase === 'Failed' && (node === '' || !name.endsWith(`-${node}`)));
   const waiting = pods.filter(([, name, phase, ready, node]) => !hasCompleted(name, phase, node) && ready !== 'True');
   // longest prefix first, so that `dns-` does not match a pod of `dns-cache-`
-  for (const { prefix, node: bound } of except.toSorted((a, b) => b.prefix.length - a.prefix.length)) {
-    const at = waiting.findIndex(([, name = '', , , node]) => name.startsWith(prefix) && (bound === undefined || bound === node));
-    if (at >= 0) waiting.splice(at, 1);
+  for (const { prefix, node: exemptNode } of except.toSorted((a, b) => b.prefix.length - a.prefix.length)) {
+    const index = waiting.findIndex(
+      ([, name = '', , , node]) => name.startsWith(prefix) && (exemptNode === undefined || exemptNode === node),
+    );
+    if (index >= 0) waiting.splice(index, 1);
   }
   return truncateReasons(waiting.map(([, name = '']) => name));
 }

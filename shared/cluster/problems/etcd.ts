@@ -4,9 +4,9 @@ import { formatBinarySize, formatSize } from '../../model/text/size.ts';
 import { describeUnmet } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 
-/** The desired stage of an etcd member; `listed` is any stage but `absent`. */
-type Wanted = 'unstarted' | 'listed' | 'voter' | 'absent';
-const changeLabels: Readonly<Record<Language, Readonly<Record<Wanted, string>>>> = {
+/** The desired state of an etcd member; `listed` is any state but `absent`. */
+type MemberState = 'unstarted' | 'listed' | 'voter' | 'absent';
+const changeLabels: Readonly<Record<Language, Readonly<Record<MemberState, string>>>> = {
   en: { unstarted: 'added', listed: 'added', voter: 'promoted to a voter', absent: 'removed' },
   zh: { unstarted: '加入', listed: '加入', voter: '转为投票成员', absent: '移除' },
 };
@@ -20,7 +20,7 @@ const freeSpace: Readonly<Record<Language, string>> = {
   zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
 };
 
-/** Problems of etcd's members and of its database. Sizes are in bytes. */
+/** Problems of etcd's members and of its database. Codes and params are stored names. Sizes are in bytes. */
 export const etcdProblems = {
   'etcd.nospace': kind<Record<string, never>>({
     retry: false,
@@ -154,7 +154,7 @@ export const etcdProblems = {
     }),
   }),
   // A membership change timed out. `amiss`: the conditions that were still unmet.
-  'etcd.member-unchanged': kind<{ member: string; wanted: Wanted; amiss: readonly string[]; seconds: number }>({
+  'etcd.member-unchanged': kind<{ member: string; wanted: MemberState; amiss: readonly string[]; seconds: number }>({
     retry: true,
     en: ({ amiss: unmetConditions, ...p }) => ({
       what: `The etcd member ${p.member} could not be ${changeLabels.en[p.wanted]}`,

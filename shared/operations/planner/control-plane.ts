@@ -50,7 +50,10 @@ const kubectl = (kubeconfig: string, ...args: string[]) => [
   ...args,
 ];
 
-/** Phase 10: `kubeadm init` on the first master, then the other masters join. */
+/**
+ * Phase 10: `kubeadm init` on the first master, then the other masters join.
+ * @param site the planner's input: the spec, the hosts' facts and the bundle
+ */
 export function controlPlane(site: Site): StepDraft[] {
   const leafFiles = preissuedCertificates(site);
   return [
@@ -92,8 +95,8 @@ export function workers(site: Site): StepDraft[] {
 }
 
 /**
- * If the validity is not the default year, pre-installs a node's leaf certificates, so that kubeadm and the kubelet do not issue
- * their own.
+ * Pre-installs a node's leaf certificates if their validity is not the default year, so that kubeadm and the kubelet do not
+ * issue their own.
  */
 function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
   const all = listCustomValidityLeaves(site);
@@ -121,7 +124,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
     argv,
     // runs instead of `argv` after an interrupted attempt
     again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
-    // init installs the add-ons last
+    // `done` succeeds once the command has completed: init installs the add-ons last
     done: kubectl(
       layout.adminConf,
       ...['-n', 'kube-system', 'get', 'configmap/kubeadm-config', ...listKubeadmAddOns(spec), '-o', 'name'],
@@ -153,7 +156,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
   ];
 }
 
-/** Prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
+/** A command that prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
 const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
   `${layout.bin}/etcdctl`,
   ...etcdctl(etcdClientPki(spec, layout)),
@@ -161,9 +164,9 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
 ];
 
 /**
- * In a new cluster with external etcd, all masters join in parallel (see `startsTogether`). With stacked etcd each join adds a member, and two at once
- * could lose the quorum. In a running cluster each new API server reads all of etcd, and clients would notice two doing so at
- * once.
+ * In a new cluster with external etcd, all masters join in parallel (see `startsTogether`). Otherwise they join one at a time:
+ * with stacked etcd each join adds a member, and two at once could lose the quorum; in a running cluster each new API server
+ * reads all of etcd, and clients would notice two doing so at once.
  */
 function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft[] {
   const { spec, scope, first } = site;
@@ -182,7 +185,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
   ];
   const join: CommandResource = {
     ...joinCommand(site, node, 'join-master'),
-    // a join sets the label last
+    // `kubeadm join` sets the control-plane label last
     done: kubectl(
       layout.adminConf,
       ...['get', 'node', '-l', 'node-role.kubernetes.io/control-plane', '-o', 'name'],
@@ -192,7 +195,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
   };
   const onNode = { phase: 'control-plane', node, risk: 'irreversible' } as const;
   if (!startsTogether(site)) {
-    // an interrupted run may have started this master's control plane
+    // an interrupted run may have started this master's control plane; `continues` makes the join wait for that unit
     const command = external && scope.kind === 'create' && scope.initStarted ? { ...join, continues: startUnit } : join;
     return [{ ...onNode, kind: core.join, needs: [predecessor, ...prerequisites(core.images)], resources: [...files, command] }];
   }
@@ -215,6 +218,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
   ];
 }
 
+/** The unit in which `startControlPlane` runs. */
 const startUnit = 'kubeadm-start';
 
 /** The phases of `kubeadm init` that concern the whole cluster, or write credentials that only the first master has. */

@@ -25,13 +25,15 @@ import { sharedDirectories } from './owned-paths.ts';
 /**
  * Phase 3: the cluster marker, host names, swap, kernel modules and sysctls; then the host's firewall. OS packages and time
  * synchronisation, if the spec enables them, are separate steps, because a cluster works without them.
+ * @param site the planner's input: the spec, the hosts' facts and the bundle
  */
 export function prepare(site: Site): StepDraft[] {
-  // one shared list: a thousand nodes with a thousand lines each would be a million
+  // all nodes share one list of /etc/hosts lines: a copy for each would take quadratic memory
   const lines = hostLines(site.spec, [...site.nodes, ...site.unreachable]);
   const ids = newMachineIds(site);
   return site.nodes.flatMap((node) => {
-    const membership = { dependsOn: 'nodes', resources: hostNames(node, lines) } as const;
+    // `membership` is the part of a step that depends on which other nodes are in the cluster
+    const membership = { dependsOn: 'nodes', resources: etcHostsBlocks(node, lines) } as const;
     const all: PrepareStep[] = [
       { kind: core.prepare, resources: hostResources(site, node, lines, ids.get(node.name)), membership },
       ...optionalSteps(site, node),
@@ -74,17 +76,17 @@ function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
 function timeSyncStep(site: Site, node: SiteNode): PrepareStep {
   const { spec, previousSpecs, bootstrapMaster } = site;
   const { step, resources: timeResources } = preparations.time;
-  const wanted = timeResources(spec.time, { ...componentContext(site), first: bootstrapMaster }, node);
+  const desired = timeResources(spec.time, { ...componentContext(site), first: bootstrapMaster }, node);
   const previousSpec = node.identity && previousSpecs.find(({ time }) => time.source !== 'host');
   return {
     kind: step,
-    resources: wanted.length === 0 && previousSpec ? undoTimeSettings(previousSpec.time, bootstrapMaster, node) : wanted,
+    resources: desired.length === 0 && previousSpec ? undoTimeSettings(previousSpec.time, bootstrapMaster, node) : desired,
   };
 }
 
 /**
- * Transfers to a host wait for its own preparation and for that of the first master. Then all hosts are ready to receive at the
- * same time, and the first master gets its data first.
+ * Returns the steps that a file transfer to a node waits for: the last preparation step of that node and of the first master.
+ * So no transfer starts before the first master can receive its data.
  */
 export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
   const last = (node: SiteNode) => stepId(optionalSteps(site, node).at(-1)?.kind ?? core.prepare, node);
@@ -92,12 +94,13 @@ export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
   return (node) => [...new Set([last(node), first])];
 }
 
-const hostNames = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
+const etcHostsBlocks = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
   ['/etc/hosts', ...hostsTemplates.filter((path) => facts.present.includes(path))].map((path) => ({
     ...{ kind: 'block', path, block: 'barque', lines },
   }));
 
 const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id: string | undefined): Resource[] => [
+  // records the directories' existing entries, so that a reset keeps them
   { kind: 'inventory', directories: sharedDirectories(site.spec, node) },
   // before any change, so that every changed host shows which cluster it belongs to
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${site.cluster}\n` },
@@ -108,29 +111,29 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
     ? []
     : [{ kind: 'hostname', hostname: node.hostname } as const]),
-  ...hostNames(node, lines),
+  ...etcHostsBlocks(node, lines),
   // an earlier attempt may have left another endpoint's static pod, which the kubelet would start
   ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers }) => leftovers),
   ...disableOtherCnis(site.spec, node),
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedNics(findChoice(networkChoices, site.spec.network.plugin.kind).nicPrefixes), mode: 0o644 },
   ...vxlanPreparation(site, node),
-  ...withoutProxy(site, node),
+  ...noProxyDropIns(site, node),
   ...(waitsForModules(site, node) ? [] : kernelResources(site, node)),
 ];
 
-/** Disables proxies for the units even if none is set now: one added later would cut the node off at its next boot. */
-const withoutProxy = ({ spec }: Site, { master }: SiteNode): Resource[] =>
+/** Disables proxies for the units even if none is set now: a proxy added later would cut the node off at its next boot. */
+const noProxyDropIns = ({ spec }: Site, { master }: SiteNode): Resource[] =>
   [
     resolveRuntime(spec.runtime).unit,
     layout.kubeletUnit,
     ...(master && spec.etcd.topology === 'external' ? [layout.etcdUnit] : []),
   ].map((unit) => ({ kind: 'file', ...noProxyDropIn(unit), mode: 0o644 }));
 
-/** Whether modules come with an OS package, and so are loaded after it. */
+/** Whether kernel modules come from an OS package, and so are loaded only after that package is installed. */
 const waitsForModules = ({ spec }: Site, { facts }: SiteNode): boolean => modulesFromPackage(spec, facts) !== undefined;
 
-/** The modules first: the settings for bridges exist only with br_netfilter. */
+/** Kernel modules, then sysctls: the bridge sysctls exist only once br_netfilter is loaded. */
 const kernelResources = (site: Site, node: SiteNode): Resource[] => [
   { kind: 'file', ...modulesFile, mode: 0o644 },
   ...modules.map((name) => ({ kind: 'module', name }) as const),

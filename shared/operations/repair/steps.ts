@@ -1,5 +1,7 @@
 import type { StepKind } from '../../plan/step-kind.ts';
 
+// The steps of `barque repair`. A `title` is the step's stored id, and a `label` its displayed name.
+
 export const repairNode: StepKind = {
   title: 'repair-node',
   label: { en: 'restore files and start services', zh: '恢复文件并启动服务' },

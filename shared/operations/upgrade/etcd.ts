@@ -22,6 +22,7 @@ import * as kinds from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { CleanupStep } from '../operation.ts';
 
+/** Whether the upgrade only passes through this etcd version on the way to the bundle's. */
 const isIntermediate = (site: Site, version: string): boolean => version !== bundledEtcdVersion(site);
 
 /**
@@ -35,12 +36,13 @@ export const etcdImageName = (site: Site, node: SiteNode, version: string): stri
 
 /**
  * Upgrades the etcd members to one version, in the order of `masters`. A newer member is skipped. A member that has the version
- * but does not answer is retried first, without waiting for a quorum that depends on it.
+ * but does not answer is retried first, without waiting for a quorum that may need this very member.
  */
 export function etcdStage(site: Site, masters: readonly Installed[], version: string): Stage {
   const failed = masters.filter(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === version).map(({ node }) => node);
   const outdated = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
   const changesMinor = outdated.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
+  // `gated`: no member's upgrade begins after the maintenance window has ended
   const update = { phase: 'etcd', kind: kinds.upgradeEtcd, returnStep: returnToService, needs: [], gated: true } as const;
   const nodes = [...failed, ...outdated.map(({ node }) => node)];
   const isExternal = site.spec.etcd.topology === 'external';
@@ -97,8 +99,8 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
 }
 
 /**
- * An API server is stopped while its stacked member restarts. It would hold requests for a minute, also those of the kubelet, which
- * replaces the mirror pod before it starts the new member.
+ * The API server's manifest is moved here to stop it while its stacked etcd member restarts. A running API server would block
+ * requests for a minute, including the kubelet's, and the kubelet replaces the mirror pod before it starts the new member.
  */
 const stoppedManifest = `${workDirectory}/stopped.yaml`;
 export const restoreApiServerManifest: Resource = {
@@ -121,7 +123,7 @@ const upgradeExternalMember = (site: Site, node: SiteNode, version: string): Res
   etcdService(site, node),
 ];
 
-/** @param isRetry its manifest has the version already, and is written again if the settings were corrected */
+/** @param isRetry whether the member's manifest already has this version; it is then regenerated, to apply corrected settings */
 function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRetry: boolean): Resource[] {
   const imageTag = etcdImageTag(site, node, version);
   const kubeadm = kubeadmForEtcd(site, version);

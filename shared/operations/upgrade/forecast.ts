@@ -43,10 +43,10 @@ export function buildUpgradeNotes(
   ];
 }
 
-/** The longest chain of steps, by their usual durations. @param steps each after those that it needs */
+/** The duration of the critical path, by the steps' typical durations. @param steps in topological order */
 function criticalPathMs(steps: readonly StepDraft[]): number {
-  const ends = new Map<string, number>();
+  const finishTimes = new Map<string, number>();
   for (const { kind, node, target = node, needs = [] } of steps)
-    ends.set(stepId(kind, target), (kind.typicalMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
-  return Math.max(0, ...ends.values());
+    finishTimes.set(stepId(kind, target), (kind.typicalMs ?? 0) + Math.max(0, ...needs.map((id) => finishTimes.get(id) ?? 0)));
+  return Math.max(0, ...finishTimes.values());
 }

@@ -10,6 +10,7 @@ export interface ReloadResource {
   readonly kind: 'reload';
   /** The container's name in its pod. */
   readonly container: string;
+  /** The path of the file with the active revision. */
   readonly noted: string;
   readonly revision: string;
   readonly timeoutSeconds: number;

@@ -1,7 +1,7 @@
 import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A unit that is stopped. It stays enabled, so it starts with the host. */
+/** A systemd unit that is stopped. It stays enabled, so it starts at the next boot. */
 export interface StoppedResource {
   readonly kind: 'stopped';
   readonly unit: string;

@@ -21,7 +21,7 @@ const topLevel =
 const nonNullEntries = (value: Json | undefined): [string, Json][] =>
   Object.entries<Json>(isObject(value) ? value : {}).filter(([, inner]) => inner !== null);
 
-/** The path of a CRI plugin key in version 3 of the configuration. */
+/** The path of a CRI plugin key in version 3 of the configuration; empty for `sandbox_image`, which version 3 lacks. */
 function pathInVersion3(key: string): string {
   if (key === 'sandbox_image') return '';
   const plugin = serverKeys.test(key) ? serverPlugin : imageKeys.test(key) ? imagesPlugin : runtimePlugin;
@@ -34,23 +34,23 @@ const ignoredKeyFault = (keys: Keys, correctPath: string): Fault => ({
   isFatal: false,
 });
 
-/** The keys of a CRI plugin that version 3 has elsewhere. */
+/** Warns about the keys of a CRI plugin that belong under another path in version 3. */
 function findMisplacedKeys(plugin: string, settings: Json): Fault[] {
   const isVersion2Plugin = plugin === serverPlugin || plugin === 'cri';
   return nonNullEntries(settings).flatMap(([key, value]) => {
     const keys = ['plugins', plugin, key];
     const moved = key === 'containerd' ? nonNullEntries(value).filter(([inner]) => imageKeys.test(inner)) : [];
-    const inner = moved.map(([name]) => ignoredKeyFault([...keys, name], pathInVersion3(name)));
+    const nestedFaults = moved.map(([name]) => ignoredKeyFault([...keys, name], pathInVersion3(name)));
     const isKnown = key === 'sandbox_image' || key === 'containerd' || imageKeys.test(key) || serverKeys.test(key);
-    const isElsewhere = (isVersion2Plugin || isKnown) && pathInVersion3(key) !== mergePath(['containerd', ...keys]);
-    const hasMore = key !== 'containerd' || moved.length < nonNullEntries(value).length;
-    return [...inner, ...(isElsewhere && hasMore ? [ignoredKeyFault(keys, pathInVersion3(key))] : [])];
+    const isMisplaced = (isVersion2Plugin || isKnown) && pathInVersion3(key) !== mergePath(['containerd', ...keys]);
+    const hasUnreportedKeys = key !== 'containerd' || moved.length < nonNullEntries(value).length;
+    return [...nestedFaults, ...(isMisplaced && hasUnreportedKeys ? [ignoredKeyFault(keys, pathInVersion3(key))] : [])];
   });
 }
 
-/** Keys that containerd 2 silently ignores, and settings with which no kubelet can use it. */
-export function containerdFaults(subject: MergeInput): Fault[] {
-  const overrides = subject.spec.merge.containerd;
+/** Checks the spec's containerd overrides for keys that containerd 2 silently ignores, and settings that break the kubelet. */
+export function containerdFaults(input: MergeInput): Fault[] {
+  const overrides = input.spec.merge.containerd;
   const unknownKeys = nonNullEntries(overrides).filter(([key]) => !topLevel.test(key));
   const pluginFaults = nonNullEntries(overrides['plugins']).flatMap(([plugin, settings]) => {
     if (['cri', serverPlugin, imagesPlugin, runtimePlugin].includes(plugin)) return findMisplacedKeys(plugin, settings);
@@ -59,13 +59,13 @@ export function containerdFaults(subject: MergeInput): Fault[] {
   return [
     ...unknownKeys.map(([key]) => ignoredKeyFault([key], '')),
     ...pluginFaults,
-    ...disabledCri(overrides),
-    ...cgroupDriverFaults(subject),
+    ...disabledCriFaults(overrides),
+    ...cgroupDriverFaults(input),
   ];
 }
 
 /** Docker's packages ship a configuration that turns CRI off. */
-function disabledCri({ disabled_plugins: value = [] }: JsonObject): Fault[] {
+function disabledCriFaults({ disabled_plugins: value = [] }: JsonObject): Fault[] {
   const needed: readonly Json[] = ['cri', serverPlugin, imagesPlugin, runtimePlugin];
   if (!Array.isArray(value) || !value.some((plugin) => needed.includes(plugin))) return [];
   return [
@@ -88,17 +88,17 @@ function cgroupDriverFaults({ spec, cgroupDrivers }: MergeInput): Fault[] {
   ].flatMap(([configPath, driver]) =>
     typeof driver === 'string' && driver !== '' ? [{ path: `merge.kubeadm.${configPath}`, driver }] : [],
   );
-  const other = mergePath(['containerd', ...systemdCgroup]);
-  const fault = (path: string, partner: string, value: string): Fault => ({
-    problem: problem('check.merge-cgroup-driver', { path, other: partner }),
+  const containerdPath = mergePath(['containerd', ...systemdCgroup]);
+  const fault = (path: string, conflictingPath: string, value: string): Fault => ({
+    problem: problem('check.merge-cgroup-driver', { path, other: conflictingPath }),
     isFatal: true,
     value,
   });
   if (kubeletDrivers.length > 0)
     return kubeletDrivers
       .filter(({ driver }) => runtimeDrivers.some((one) => one !== driver))
-      .map(({ path, driver }) => fault(path, other, driver));
+      .map(({ path, driver }) => fault(path, containerdPath, driver));
   // from 1.31 on, the kubelet gets its driver from containerd
   const differs = minor(spec) < 31 && cgroupDrivers.some((one) => !runtimeDrivers.includes(one));
-  return differs ? [fault(other, 'merge.kubeadm.kubelet.cgroupDriver', runtimeDrivers.join())] : [];
+  return differs ? [fault(containerdPath, 'merge.kubeadm.kubelet.cgroupDriver', runtimeDrivers.join())] : [];
 }

@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Peer } from '../../spec/resolve.ts';
 import { formatSpecPath } from '../../spec/shape.ts';
 
-/** A faulty setting below the spec's `merge`. Its problem names keys and never a value, which may be a secret. */
+/** A faulty override in the spec's `merge` section. Its problem names only keys, because a value may be a secret. */
 export interface Fault {
   readonly problem: Problem;
   /** Whether it is sure to break the cluster or Barque's operations. Otherwise it is a warning. */
@@ -22,7 +22,7 @@ export interface MergeInput {
   readonly cgroupDrivers: readonly string[];
 }
 
-/** Keys below `merge`. */
+/** A key path, relative to the spec's `merge` section. */
 export type Keys = readonly (string | number)[];
 
 export const mergePath = (keys: Keys): string => formatSpecPath(['merge', ...keys]);

@@ -3,7 +3,7 @@ import { kind, list } from '../../problems/define.ts';
 /** Unusual validity periods of a CA (`authority`) or a leaf certificate. `outlives`: the leaf would outlive its CA. */
 export type ValidityFault = 'authority-long' | 'authority-short' | 'leaf-long' | 'leaf-short' | 'outlives';
 
-const validities: Record<ValidityFault, { en: string; zh: string }> = {
+const expectedValidity: Record<ValidityFault, { en: string; zh: string }> = {
   'authority-long': {
     en: 'at most 3650 days: the longer a key is trusted, the more time there is to steal it',
     zh: '最多 3650 天：密钥受信任的时间越长，泄露的可能越大',
@@ -26,7 +26,7 @@ const validities: Record<ValidityFault, { en: string; zh: string }> = {
   },
 };
 
-/** Security software, policies and lifetimes that get in the way of a cluster. */
+/** Security software, policies, password expiry and certificate validity that can disrupt a cluster. */
 export const securityProblems = {
   'check.fapolicyd': kind<{ directories: readonly string[]; rules: string }>({
     retry: true,
@@ -109,13 +109,13 @@ export const securityProblems = {
     en: (p) => ({
       what: 'The validity of certificates is unusually long or short',
       found: `${p.path}: ${p.days} days`,
-      expected: validities[p.fault].en,
+      expected: expectedValidity[p.fault].en,
       remedies: [`Correct ${p.path}, or continue if this is intended`],
     }),
     zh: (p) => ({
       what: '证书的有效期异常',
       found: `${p.path}：${p.days} 天`,
-      expected: validities[p.fault].zh,
+      expected: expectedValidity[p.fault].zh,
       remedies: [`更正 ${p.path}；如果确实需要，可以继续`],
     }),
   }),

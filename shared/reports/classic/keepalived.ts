@@ -2,9 +2,10 @@ import { layout } from '../../model/layout.ts';
 import { apiPort, type NamedNode } from '../../spec/resolve.ts';
 import type { ClassicSite } from './site.ts';
 
-// Written for keepalived.conf(5) of version 1.3, which CentOS 7 ships. It lacks many options that current clusters use.
+// The keepalived files of the classic (2018) manual procedure. They target keepalived 1.3, which CentOS 7 ships and which lacks
+// many options that current clusters use.
 
-/** The placeholder for the NIC if the spec names none; step 16 replaces it. */
+/** The placeholder for the NIC if the spec names none; step 16 of the procedure replaces it. */
 export const nicPlaceholder = 'CARD';
 
 /** keepalived.conf: a master keeps the VIP as long as its API server is healthy. */
@@ -37,6 +38,7 @@ vrrp_instance api {
 }
 `;
 
+/** keepalived's track script: checks the health of the local API server. */
 export const apiCheck = ({ spec }: ClassicSite, { nodeAddress }: NamedNode): string => `#!/bin/sh
 exec curl --silent --fail --output /dev/null --max-time 2 \\
   --cacert ${layout.kubernetesPki}/ca.crt https://${nodeAddress}:${apiPort(spec)}/healthz

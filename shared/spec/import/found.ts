@@ -4,6 +4,8 @@ import type { Problem } from '../../problems/problem.ts';
 import type { Assumption } from './assumptions.ts';
 import type { SkippedItem } from './skipped.ts';
 
+// The `Found…` types are the values parsed from an imported list of hosts, before they are put into the wizard's draft.
+
 export type Roles = NodeDraft['roles'];
 
 /** A host's login in an imported list of nodes. Its secrets are never stored in a draft. */
@@ -32,7 +34,7 @@ export interface FoundHost extends Partial<FoundColumns> {
   readonly roles?: Roles | undefined;
   /** How the role was inferred, if the list does not state it. */
   readonly assumed?: Assumption | undefined;
-  /** The list has one name for several addresses. */
+  /** Whether the host's name was given a number, because the list has one name for several addresses. */
   readonly isNumbered?: boolean;
   readonly login?: FoundLogin | undefined;
   /** The position in the list, for problems with its values; absent if these were checked already. */
@@ -92,7 +94,7 @@ export interface FoundSetting {
   readonly from: string;
 }
 
-/** The result of a reader. */
+/** The result of parsing a list of hosts, in any import format. */
 export interface ImportResult {
   readonly hosts: readonly FoundHost[];
   /** The first one is used. */

@@ -36,7 +36,7 @@ export function buildNodeFactsQuery(
   return { accounts: [...new Set([access.user, 'root'])], ...(master && { disk: storage.etcd }) };
 }
 
-/** Gathers every host's facts, keyed by its name in the spec, with one round trip each. Changes nothing. */
+/** Probes the connected hosts (the fleet), read-only and in one round trip each. Returns their facts by node name. */
 export async function survey(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Map<string, HostFacts>> {
   const query = buildSpecFactsQuery(spec);
   const found = await concurrently([...fleet.nodes], fleet.nodes.size, async ([name, node]) => {
@@ -52,8 +52,8 @@ export type SurveyProgressEvent =
   | { readonly type: 'problem'; readonly host: string; readonly problems: readonly [Problem, ...Problem[]] };
 
 /**
- * Connects to each host and probes it as soon as it is connected; then tests the external registry from there and emits the facts
- * again with the result. A host that fails does not stop the others.
+ * Connects to each host and probes it as soon as it is connected; then tests the external registry from that host and emits
+ * the facts again with the result. A host that fails does not stop the others.
  * @param fullSpec if given, the connectivity check runs afterwards, and the facts are emitted once more
  */
 export async function surveyEach(

@@ -20,6 +20,7 @@ import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates } from './reissue.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
+// the stored names of the strategies
 const rolling = 'in-turns' satisfies RenewalStrategy;
 const allAtOnce = 'together' satisfies RenewalStrategy;
 
@@ -40,15 +41,15 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const requested = resumed ?? selectRenewal(request, spec);
   const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-  const reachable = await loadSpecWithAccess(workspace, spec);
-  const connected = await connect(reachable);
-  stage('survey');
+  const appliedSpec = await loadSpecWithAccess(workspace, spec);
+  const connected = await connect(appliedSpec);
+  stage('survey'); // probe the hosts
   // while one master restarts, the others must keep quorum and the endpoint; unreachable workers keep their certificates
-  const workers = listWorkerNames(reachable);
+  const workers = listWorkerNames(appliedSpec);
   throwAll(connected.unreachable.filter(({ host = '' }) => !workers.has(host)));
   const [found, fleet] = await retryWithoutFaultyHosts(connected, workers, async (hosts) => {
-    const cluster = await findCluster(workspace, reachable, hosts, signal);
-    if ('record' in cluster) refuseRenamed(cluster);
+    const cluster = await findCluster(workspace, appliedSpec, hosts, signal);
+    if ('record' in cluster) refuseRenamedHosts(cluster);
     return cluster;
   });
   // nodes that are left out get no new certificates, so a resumed renewal must not include them
@@ -72,11 +73,11 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const isIssued = resumed !== undefined && leaves.every(isValid);
   // certificates may have expired since a rolling renewal began
   const strategy = previousStrategy === allAtOnce ? previousStrategy : chooseStrategy(found);
-  // an apply may have to repair the master first, and an unfinished renewal would block it
+  // an unresponsive master may first need repair by an apply, which an unfinished renewal would block
   if (!resumed && strategy === rolling && hasUnresponsiveMaster(found))
     throw new ProblemError(problem('cluster.master-silent', {})); // a master does not answer
 
-  const { health } = await checkCluster(workspace, reachable, fleet, signal, found);
+  const { health } = await checkCluster(workspace, appliedSpec, fleet, signal, found);
   stage('plan');
   const pki = isIssued ? storedPki : await reissueLeafCertificates(storedPki, site.spec, leaves, now, signal);
   const plan = planRenewal(site, renewal, strategy);
@@ -89,6 +90,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     fleet,
     site,
     state,
+    // the cluster record before the run, at its start, and after its success
     recording: {
       found: record,
       atBegin: { ...record, renewedAt: Date.now() },
@@ -100,6 +102,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     },
     plan,
     diffs,
+    // rechecks the cluster's state with the latest observation
     confirm: (latest) => {
       const currentState = deriveState(latest);
       // `locked-out`: TLS or authentication to the API fails, as with expired certificates
@@ -150,7 +153,7 @@ const chooseStrategy = ({ state, observation }: ExistingCluster): RenewalStrateg
 const maxClockSkewMs = 23 * 3_600_000;
 
 /**
- * Certificates use the clock of the operator's machine. If it is ahead, valid ones look expired and hosts reject the new ones.
+ * Certificates are issued by the operator's clock. If it is ahead, valid certificates look expired and hosts reject new ones.
  * @throws {ProblemError} `check.operator-clock`
  */
 export function refuseWrongClock(facts: readonly HostFacts[]): void {
@@ -167,7 +170,7 @@ const hasUnresponsiveMaster = ({ record: { nodes }, observation }: ExistingClust
   );
 
 /** A renewal restarts the kubelet, which would fail under a hostname that it has no certificate for. @throws {ProblemError} */
-function refuseRenamed({ site }: ExistingCluster): void {
+function refuseRenamedHosts({ site }: ExistingCluster): void {
   throwAll(identity.run(site).flatMap((finding) => (finding.problem.code === 'cluster.host-renamed' ? [finding.problem] : [])));
 }
 

@@ -96,10 +96,10 @@ export async function writeSupportBundle(
 }
 
 function buildMask(secrets: readonly string[], hideAddresses: boolean): Mask {
-  // most files are JSON
-  const known = createLiveMask(new Set(secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])));
-  const addresses = hideAddresses ? addressMask() : (text: string) => text;
-  return (text) => addresses(redactSecretLike(known(text)));
+  // most files are JSON, so also mask each secret in its JSON-escaped form
+  const maskSecrets = createLiveMask(new Set(secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])));
+  const maskAddresses = hideAddresses ? addressMask() : (text: string) => text;
+  return (text) => maskAddresses(redactSecretLike(maskSecrets(text)));
 }
 
 /** Masks a file in chunks: tens of megabytes at once would block the event loop. */

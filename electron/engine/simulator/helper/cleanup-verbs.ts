@@ -12,15 +12,17 @@ interface Cleaner {
   readonly clear: (helper: Helper, args: readonly string[]) => void;
 }
 
-/** For things that practice hosts never have, such as mounts and packet filters. */
+/** For things that simulated hosts never have, such as mounts and packet filters. */
 const notSimulated: Cleaner = { list: () => [], clear: () => undefined };
 
+/** The simulated cleaners, by the helper's name for each kind of leftover. */
 const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
   pods: {
     list: ({ machine }) => listStaticPodNames(machine).filter((component) => findContainer(machine, component) !== undefined),
     clear: ({ machine }) => machine.containers.clear(),
   },
   mounts: notSimulated,
+  // files and directories
   tree: { list: listTree, clear: removeTree },
   // network interfaces
   cards: notSimulated,
@@ -70,6 +72,7 @@ const isLeftoverKind = (kind: string): kind is Leftovers => Object.hasOwn(cleane
 
 /** The helper request `left`: lists the leftovers of one kind; undefined for an unknown kind. */
 export function listLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): readonly string[] | undefined {
+  // `others`: the files that were also changed by something other than Barque
   if (kind === 'others') return listChangedByOthers(helper);
   return isLeftoverKind(kind) ? cleaners[kind].list(helper, args) : undefined;
 }

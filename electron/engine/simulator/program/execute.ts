@@ -3,11 +3,11 @@ import { findContainer, computeContainerId } from '../machine/containers.ts';
 import { FileSystemError } from '../machine/file-tree.ts';
 import type { Call, Program } from './program.ts';
 
-/** The exit status of a stopped program, and of a missing one. */
+/** The exit statuses for SIGTERM and for "command not found". */
 const terminatedStatus = 143;
 const notFoundStatus = 127;
 
-/** Runs a program. */
+/** Runs a simulated program on a simulated host, and returns its exit status. */
 export async function execute(call: Call): Promise<number> {
   const [name = ''] = call.argv;
   const program = findProgram(call, name);

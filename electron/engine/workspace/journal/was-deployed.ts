@@ -6,8 +6,8 @@ import { readJournalEnds } from './journal-ends.ts';
 
 /**
  * Whether a cluster was ever fully deployed, even if later runs failed: a run succeeded, here or in the workspace that this one was
- * copied from. Copies from earlier versions only record that something was applied, which counts if they have no runs of their
- * own.
+ * copied from. A copy made by an earlier Barque version records only that an apply started; that counts as deployed if the copy
+ * has no runs of its own.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function wasDeployed(workspace: Workspace): Promise<boolean> {

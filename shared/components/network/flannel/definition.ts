@@ -18,9 +18,9 @@ const podNetwork: StepKind = {
   typicalMs: 2_400,
 };
 
-const configuration = '10-flannel.conflist';
+const cniConfigFile = '10-flannel.conflist';
 
-/** Flannel: VXLAN, or routes where all nodes are in one network. */
+/** The Flannel CNI, with the VXLAN backend, or with host-gw if all nodes are in one subnet. */
 export const flannel = network({
   id: 'flannel',
   schema: z.strictObject({
@@ -57,19 +57,19 @@ export const flannel = network({
   requires: {},
   resolve: ({ backend, port = flannelPort }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
-    // with routes too: while the backend is changed, packets of both kinds arrive
+    // open with host-gw too: VXLAN packets still arrive while the backend is being changed
     ports: [vxlanPort(port, 'flannel')],
     ...(backend === 'vxlan' && { vxlanPort: port }),
     modules: backend === 'vxlan' ? ['vxlan'] : [],
     ...(backend === 'host-gw' && { routed: 'always', podInterface: 'cni0' }),
-    configuration,
+    configuration: cniConfigFile,
     namespaces: ['kube-flannel'],
     daemonSet: 'kube-flannel-ds',
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     traces: [
       { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
       { kind: 'cleared', what: 'cards', of: ['flannel.1', 'cni0'] },
-      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration] },
+      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile] },
       { kind: 'cleared', what: 'tree', of: [layout.cniBin, 'flannel'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
     ],

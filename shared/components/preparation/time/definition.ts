@@ -8,7 +8,7 @@ import { setting } from '../../../model/setting.ts';
 import type { ComponentNode } from '../../component.ts';
 import { preparation } from '../preparation.ts';
 
-/** The source of the time: NTP servers, or the first master for all others. By default the clocks are not changed. */
+/** Time synchronisation: with NTP servers, or with the first master. By default the hosts' time settings are not changed. */
 export const time = preparation({
   schema: z
     .discriminatedUnion('source', [
@@ -45,7 +45,7 @@ export const time = preparation({
 type TimeFacts = Pick<ComponentNode['facts'], 'present'> & Pick<HostFacts, 'chronyWithoutSources'>;
 type TimeSettings = z.output<typeof time.schema>;
 
-/** Undoes the time configuration of a node whose spec had this source. */
+/** Undoes the time configuration that a previous spec applied to a node. */
 export function undoTimeSettings(
   { source }: TimeSettings,
   first: Pick<ComponentNode, 'name'>,
@@ -63,13 +63,13 @@ export function resetChronyServers(facts: TimeFacts): Resource[] {
   return chrony === undefined || isUntouched ? [] : chronyServers(chrony, []);
 }
 
-/** Configures systemd-timesyncd, or the host's own chronyd if it has that instead. The empty NTP= removes earlier servers. */
+/** Configures systemd-timesyncd, or chronyd if the host uses chronyd. The empty NTP= removes earlier servers. */
 function ntpClient(servers: readonly string[], facts: TimeFacts): Resource[] {
   const chrony = detectChrony(facts);
   return chrony === undefined ? timesyncdDropIn(`NTP=\nNTP=${servers.join(' ')}\n`) : chronyServers(chrony, servers);
 }
 
-/** Where a host's chronyd takes more servers, and with which options. */
+/** The file in which servers are added to a host's chronyd, its unit, and the options of each `server` line. */
 interface Chrony {
   readonly path: string;
   readonly unit: string;
@@ -82,11 +82,12 @@ export function detectChrony({ present = [], chronyWithoutSources }: TimeFacts):
   if (present.includes(chronyConfig)) return { path: chronyConfig, unit: 'chronyd.service', options: 'iburst' };
   // a package that was removed leaves its configuration
   if (!present.includes(debianChronyConfig) || !present.includes(chronyd)) return undefined;
-  // Ubuntu's default servers use NTS. Without internet chronyd would wait for them, unless another server is required too (`authselectmode`).
+  // Ubuntu's default servers use NTS. Without internet chronyd would wait for them, unless another server has the `require`
+  // option too (see `authselectmode`).
   return { path: chronyWithoutSources ? debianChronyConfig : chronySources, unit: 'chrony.service', options: 'iburst require' };
 }
 
-/** Servers for the host's own chronyd, beside those that it has. */
+/** Adds NTP servers to the host's own chronyd, keeping its existing servers. */
 function chronyServers({ path, unit, options }: Chrony, servers: readonly string[]): Resource[] {
   const lines = servers.map((serverName) => `server ${serverName} ${options}`);
   return [
@@ -126,8 +127,8 @@ const pidFile = '/run/chrony.barque.sock';
 /**
  * A separate chronyd that serves the host's clock but never changes it (`-x`, chronyd(8)), so the host's own time service stays
  * as it is. `local` lets it answer without a better clock (chrony.conf(5)). The host must have chronyd.
- * It answers any client, so nothing changes there when nodes are added or removed. It has no command socket: that belongs to the
- * host's own chronyd.
+ * It answers any client, so its configuration stays the same when nodes are added or removed. It opens no command socket,
+ * which belongs to the host's own chronyd.
  */
 function ntpServer(): Resource[] {
   const unit = `${layout.units}/${serverName}.service`;

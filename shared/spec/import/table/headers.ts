@@ -13,7 +13,7 @@ const sampleRows = 100;
 /** The column at each position; undefined if its header is unknown. */
 export type ColumnLayout = readonly (Column | undefined)[];
 
-/** Removes comments, which begin with `#`. Above numbered rows, a first cell `#` is a header. */
+/** Removes comment rows (`#`) from an imported host table. Keeps a header row whose `#` heads a column of row numbers. */
 export function withoutComments(rows: readonly Row[]): Row[] {
   const widths = new Set(rows.filter(({ cells }) => isRowNumber(cells[0] ?? '')).map(({ cells }) => cells.length));
   const isHeader = ({ cells }: Row) => cells[0] === '#' && widths.has(cells.length) && cells.filter(findColumn).length > 1;
@@ -44,7 +44,7 @@ export function inferColumns({ cells: headers }: Row, body: readonly Row[]): Col
   const hasAddressColumn = byHeader.some((column, i) => hasAddresses[i] && (column === 'address' || column === 'nodeAddress'));
   const addressIndex = hasAddressColumn ? -1 : hasAddresses.indexOf(true);
   const has = (...columns: readonly Column[]) => columns.some((column) => byHeader.includes(column));
-  // guides put host names in the column `角色` (role)
+  // installation guides often put host names in the column `角色` (role)
   const nameIndex = has('name', 'hostname')
     ? -1
     : byHeader.findIndex((column, i) => column === 'roles' && areNames(body.slice(0, sampleRows), i));
@@ -60,10 +60,10 @@ export function inferColumns({ cells: headers }: Row, body: readonly Row[]): Col
     if (column === 'storageRoot' && !body.some(({ cells }) => cells[i]?.startsWith('/'))) return undefined;
     if (column === 'address' && !hasAddresses[i] && hasAddresses.includes(true))
       return has('name', 'hostname') ? undefined : 'name';
-    // with other addresses, the public one is not needed
+    // ignore a public address column if there is another address column
     if (column === 'address' && isPublic(headers[i] ?? '') && !isOnlyPublic) return undefined;
     if (column === 'hostname' && !has('name')) return 'name';
-    // the only password belongs to the only user: `root密码`
+    // without user and password columns, `root密码` (root password) is the login password
     if (column === 'becomePassword' && !has('user', 'password')) return 'password';
     return column;
   });
@@ -75,13 +75,13 @@ function areAddresses(rows: readonly Row[], column: number): boolean {
   return filled.filter(looksLikeAddress).length * 2 > filled.length;
 }
 
-/** Whether most cells of a column are roles, and one of them says more than `node`: `集群角色`, `Node Type`. */
+/** Whether most cells of a column are roles, and at least one is more specific than `node`. */
 function areRoles(rows: readonly Row[], column: number): boolean {
   const filled = rows.flatMap(({ cells }) => (isBlank(cells[column] ?? '') ? [] : [cells[column] ?? '']));
   return filled.some((cell) => !isGenericGroup(cell)) && filled.filter((cell) => parseNodeRoles(cell)).length * 2 > filled.length;
 }
 
-/** Whether most cells of a column are host names rather than roles: `k8s-master`, `node1`. Roles are repeated. */
+/** Whether most cells of a column are host names rather than roles: `k8s-master`, `node1`. Roles repeat; names do not. */
 function areNames(rows: readonly Row[], column: number): boolean {
   const filled = rows.flatMap(({ cells }) => (isBlank(cells[column] ?? '') ? [] : [cells[column] ?? '']));
   const numbered = filled.filter((cell) => /^[a-z][\w.-]*\d$/i.test(cell));
@@ -109,7 +109,7 @@ export function mapRowByHeader({ cells, at }: Row, columns: ColumnLayout, header
     const column = columns[i];
     if (isBlank(text)) return;
     if (column && !mapped.has(column)) mapped.set(column, { text, at: at(i) });
-    // an unknown column is listed as a whole
+    // cells under an unknown header are not listed here: `findUnknownColumns` reports the whole column
     else if (column || i >= columns.length) unknown.push(at(i));
   });
   // without an SSH address, the internal address is used
@@ -119,7 +119,7 @@ export function mapRowByHeader({ cells, at }: Row, columns: ColumnLayout, header
     mapped.delete('nodeAddress');
   }
   const name = mapped.get('name');
-  // a note, a total, another table, or a repeated header
+  // skip notes, totals, rows of another table, and repeated headers
   const label = (name ?? mapped.get('address'))?.text ?? '';
   const isHost = /^(?!total$)[\w.:~[\]-]+$/i.test(label) || parseNodeRoles(mapped.get('roles')?.text ?? '') !== undefined;
   const hasAddress = cells.some((text) => /\d\.\d+\.\d/.test(normalizeInput(text)));
