@@ -174,6 +174,7 @@ export const jsonLines = {
     parts: count.describe('programs, images, packages, charts and files in it'),
     fetched: bytes.describe('bytes that were downloaded'),
     present: bytes.describe('bytes that were in the cache'),
+    // charts that Helm could not render
     unread: z
       .array(
         z.strictObject({ chart: z.string().describe('its name'), reason: z.string().describe('what Helm or the system said') }),

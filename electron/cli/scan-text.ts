@@ -19,7 +19,7 @@ const messages = {
   },
 };
 
-/** Formats a scan: deviations from the benchmark with their ids and reasons, and the TLS settings of each listener. */
+/** Formats a CIS scan: deviations from the benchmark with their ids and reasons, and the TLS settings of each listener. */
 export function formatScan({ items, listeners }: Scan, language: Language): string {
   const msg = messages[language];
   const recommended = items.filter(({ state }) => state === 'recommended').length;

@@ -79,7 +79,7 @@ export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions)
 }
 
 function requireTcpAddress(address: string | AddressInfo | null): AddressInfo {
-  if (address === null || typeof address === 'string') throw new Error('a TCP server has a TCP address');
+  if (address === null || typeof address === 'string') throw new Error('the web server is not listening on a TCP port');
   return address;
 }
 

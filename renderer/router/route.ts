@@ -7,7 +7,7 @@ export const buildBundlePage = 'make-package';
 
 /** The steps of a deployment, in the order of the sidebar. */
 export const deploymentSteps = [bundleStep, 'nodes', 'network', 'checks', 'confirm', 'deploy', 'hand-over'] as const;
-/** The steps of a site survey. */
+/** The steps of a site survey: a read-only probe of the hosts before there is a bundle. */
 export const surveySteps = ['nodes', 'survey'] as const;
 export const stepNames = [...deploymentSteps, 'survey'] as const;
 export type StepName = (typeof stepNames)[number];
@@ -40,7 +40,7 @@ export type Route =
       readonly step?: ScreenName | undefined;
       /** A field on that screen, by its path in the draft. */
       readonly field?: string | undefined;
-      /** The node whose field it is, or whose details are shown, by its name. */
+      /** The name of the node that `field` belongs to, or whose details are shown. */
       readonly node?: string | undefined;
       /** The id of an earlier run. */
       readonly run?: string | undefined;
@@ -48,7 +48,7 @@ export type Route =
 
 export const welcomeRoute: Route = { page: 'welcome' };
 
-/** Parses a hash such as `#/cluster/%2Fsrv%2Fdemo/nodes`; anything invalid gives the first page. */
+/** Parses a hash such as `#/cluster/%2Fsrv%2Fdemo/nodes`; anything invalid gives the welcome page. */
 export function parseRoute(hash: string): Route {
   const [first = '', dir = '', last, id = '', nodeSegment = ''] = hash.replace(/^#?\/?/, '').split('/');
   const page = pageNames.find((name) => name === first);

@@ -24,7 +24,7 @@ export const release = z.strictObject({
 export type Release = z.infer<typeof release>;
 
 export const catalogData = z.strictObject({
-  /** The newest version that the lab has deployed: `smoke` deploys it, and a test compares it with the lab's results. */
+  /** The newest Kubernetes version deployed in the test lab, by its `smoke` scenario. A test compares it with the results. */
   default: version,
   releases: z.array(release),
   /** Tags of images that are the same for every version of Kubernetes. */
@@ -59,6 +59,6 @@ export const latestPatchVersion = ({ minor, newest }: Release): string => `1.${m
 /** The image tags that this version of kubeadm uses. */
 export function kubeadmTags({ images, patch }: Release & { readonly patch: number }) {
   const match = images.findLast(({ from }) => from <= patch);
-  if (!match) throw new Error('a release names its images from its first patch version on');
+  if (!match) throw new Error(`the catalogue has no image tags for patch version ${patch}`);
   return match;
 }

@@ -7,7 +7,7 @@ import { type HostLayout, kubectl } from '../model/host-layout.ts';
 
 const fields = ['.metadata.name', '.spec.taints[*].effect', '.status.images[*].sizeBytes', '.status.images[*].names[*]'];
 
-/** The input of `parseNodeImages`, from a master. */
+/** The kubectl command, run on a master, that lists each node's taints and images for `parseNodeImages`. */
 export const nodeImagesQuery = (layout: HostLayout): string[] => [
   ...kubectl(layout, 'get', 'nodes', '-o'),
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`,
@@ -50,7 +50,7 @@ const pods = z.object({
 });
 
 /**
- * The images that evicted pods need and no other node has. Ignores pods pinned to the node, which wait for it.
+ * The images that evicted pods need and no other node has. Ignores pods pinned to the node, which cannot move anyway.
  * @param podsJson `kubectl get pods -o json` for the node
  * @param evicted the pods to consider, and `localClaims` the claims with volumes on the node; both as `namespace/name`
  */
@@ -63,10 +63,10 @@ export function imagesOnlyOn(
   const others = nodes.filter(({ name, takesPods }) => takesPods && name !== hostname);
   if (others.length === 0) return [];
   const needed = (pods.safeParse(tryParseJson(podsJson)).data?.items ?? []).flatMap(({ metadata: { namespace, name }, spec }) => {
-    const isBound =
+    const isPinnedToNode =
       'kubernetes.io/hostname' in spec.nodeSelector ||
       spec.volumes.some(({ persistentVolumeClaim: claim }) => claim && localClaims.includes(`${namespace}/${claim.claimName}`));
-    if (isBound || !evicted.includes(`${namespace}/${name}`)) return [];
+    if (isPinnedToNode || !evicted.includes(`${namespace}/${name}`)) return [];
     // nodes list an image by its tag, and by digest only if it was pulled
     const references = [...spec.initContainers, ...spec.containers].filter(({ image }) => !image.includes('@'));
     return references.flatMap(({ image }) => parseImageReference(image) ?? []).map(formatImageReference);

@@ -1,7 +1,7 @@
 const label = 'pod-security.kubernetes.io/enforce';
 
 /**
- * Lists the pods that the Pod Security level `baseline` would reject, in namespaces without a level of their own. A dry run.
+ * Lists the pods that the Pod Security level `baseline` would reject, in namespaces without an enforce label. A dry run.
  * https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-namespace-labels/
  */
 export const baselineQuery = ['label', 'namespaces', '--dry-run=server', `--selector=!${label}`, `${label}=baseline`] as const;

@@ -56,8 +56,8 @@ export const kubeNode = z.strictObject({
 export type KubeNode = z.infer<typeof kubeNode>;
 
 /**
- * The response of one master's API server, queried at the master's own address. `silent`: it did not respond. `said`: the error
- * message.
+ * The response of one master's API server, queried at the master's own address. The kind `silent` means that the API server did
+ * not respond; `said` is the error message.
  */
 export const apiView = z.discriminatedUnion('kind', [
   /** `uid` is that of the namespace kube-system and identifies the cluster. */
@@ -68,13 +68,14 @@ export const apiView = z.discriminatedUnion('kind', [
 ]);
 export type ApiView = z.infer<typeof apiView>;
 
+/** The observed state of one host. `reached` is false if the host is unreachable. */
 export const hostView = z.strictObject({
   /** The host's name in the spec. */
   host: text,
   reached: z.boolean(),
   /** The uid in the host's cluster marker file. */
   mark: text.optional(),
-  /** Traces of a cluster: files that exist only on a cluster member. */
+  /** The files found on the host that exist only on a member of a Kubernetes cluster. */
   signs: z.array(text).max(50),
   /** Whether the host has the marker of a completed deployment of this cluster. */
   completed: z.boolean(),

@@ -22,7 +22,10 @@ import { arch as architecture } from '../model/scalars.ts';
 import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
 import { removalPhase } from '../plan/phases.ts';
 
-/** Builds the site without the removed nodes; undefined if no reachable master remains. */
+/**
+ * Builds the planner's input (`Site`: spec, host facts and bundle) from the existing cluster, without the nodes being removed.
+ * Undefined if no reachable master remains.
+ */
 export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) => boolean): Site | undefined {
   const [nodes, masters, unreachable] = [
     cluster.nodes.filter(remains),
@@ -84,7 +87,7 @@ const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { 
 /** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
 export function updateRemainingNodes(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
   const { nodes, unreachable, trust: keys, spec } = site;
-  // skipped while nodes are unreachable, because their keys would no longer be trusted
+  // SSH trust between nodes is not updated while some are unreachable, because their keys would be dropped
   const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: removalPhase,

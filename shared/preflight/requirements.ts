@@ -2,7 +2,10 @@ import { selectedComponents, checkHostRequirements, checkVersionRequirements } f
 import { blocker, type HostCheck, refusal } from './check.ts';
 import { isExistingNode } from './joined.ts';
 
-/** The pod network and the add-ons run on this Kubernetes and on every host. What a cluster already runs is not checked again. */
+/**
+ * Checks that the CNI plugin and the add-ons support the Kubernetes version and every host. Components that are already deployed
+ * are checked only on new nodes.
+ */
 export const requirements: HostCheck = {
   id: 'requirements',
   name: { en: 'Requirements of the pod network and add-ons', zh: 'Pod 网络与附加组件的运行要求' },
@@ -10,7 +13,7 @@ export const requirements: HostCheck = {
     const running = deployed === undefined ? [] : selectedComponents(deployed);
     return selectedComponents(spec).flatMap((component) => {
       const isNew = !running.some(({ group, id }) => group === component.group && id === component.id);
-      // outside its version range, a component is either only unsupported or certain to fail
+      // the operator may accept a `blocker` (the version is only unsupported), but not a `refusal` (it is certain to fail)
       const severity = component.requires.kubernetes?.outside === 'unsupported' ? blocker : refusal;
       return [
         ...(isNew ? checkVersionRequirements(component, spec.kubernetes.version).map((unmet) => severity(unmet)) : []),

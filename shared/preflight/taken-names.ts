@@ -25,13 +25,16 @@ export function findNameConflict(site: SurveyedSite, node: SiteNode): string | u
   if (registries.has(name)) return 'an image registry';
   const isExplicit = node.name === name || site.spec.nodes.find((one) => one.name === node.name)?.hostname === name;
   return [...otherNodeNames(site, node), ...(isExplicit ? [] : nonNodeNames(site, node))].find(
-    ([, taken]) => taken.toLowerCase() === name,
+    ([, usedName]) => usedName.toLowerCase() === name,
   )?.[0];
 }
 
 type UsedName = readonly [path: string, name: string];
 
-/** The other nodes that may have a node's host name, including unreachable ones. Names in a spec are unique and in lower case. */
+/**
+ * The names of other nodes that could clash with this node's host name: a matching node name in the spec (where names are unique
+ * and in lower case), and the host names of unreachable nodes.
+ */
 const otherNodeNames = (
   { spec, unreachable }: SurveyedSite,
   { name: nodeName, hostname: nodeHostname }: SiteNode,

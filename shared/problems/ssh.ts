@@ -1,6 +1,6 @@
 import { kind, savedAs } from './define.ts';
 
-/** Why an SSH connection failed. */
+/** Why an SSH connection failed. Journals store these ids; `turned-away` is sshd's rate limiting, `only-root` is pam_nologin. */
 export type UnreachableReason = keyof typeof unreachableReasons;
 
 const unreachableReasons = {

@@ -53,7 +53,7 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     ...rest
   } = withInventoryDefaults(args, inventory);
   if (out === undefined) throw missingArgumentError('-o FILE', '-o 文件');
-  // `none` dates from the first release; it is only valid if the CNI is among the added images or files
+  // `--network none` is a legacy alias of `manifest`; it is only valid if `--image` or `--file` supplies the CNI
   const networkId = requestedNetwork === 'none' && (args.image ?? args.file) !== undefined ? 'manifest' : requestedNetwork;
   const network = networkId === undefined ? networkChoices[0].id : networkIds.find((id) => id === networkId);
   if (network === undefined) throw invalidValueError(`--network ${requestedNetwork ?? ''}`, networkIds.join(' | '));
@@ -121,14 +121,14 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
   }
 }
 
-/** Fills in missing options from the site's inventory: version, architectures, and the systems for packages. */
+/** Fills in missing options from the inventory (the probed hosts): Kubernetes version, CNI, architectures and OS packages. */
 function withInventoryDefaults(args: BundleArguments, inventory: Inventory | undefined): BundleArguments {
   if (inventory === undefined) return args;
   const { kubernetes, network, packages, hosts } = inventory;
   const packageNames = pinKernelPackages(args.package === undefined ? packages : splitList(args.package), hosts).join(',');
   const systems = distinctSystems(hosts).join(',');
-  const site = { kubernetes, network, arch: distinctArches(hosts).join(',') };
-  return packageNames === '' ? { ...site, ...args } : { ...site, os: systems, ...args, package: packageNames };
+  const defaults = { kubernetes, network, arch: distinctArches(hosts).join(',') };
+  return packageNames === '' ? { ...defaults, ...args } : { ...defaults, os: systems, ...args, package: packageNames };
 }
 
 const splitList = (text: string | undefined): string[] => (text ?? '').split(',').filter((one) => one !== '');

@@ -65,7 +65,7 @@ export const vaultStatus: Command = async ({ arguments: args, console }) => {
   return exit.success;
 };
 
-/** `barque vault protect`: encrypts a plain vault. */
+/** `barque vault protect`: encrypts the vault, the workspace's file of secrets. */
 export const vaultProtect: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const msg = messages[console.language];
@@ -74,7 +74,7 @@ export const vaultProtect: Command = async (invocation) => {
     console.print(`${msg.already}\n`);
     return exit.refused;
   }
-  // A plain vault has no passphrase yet, so both options can only mean the new one.
+  // An unencrypted vault has no passphrase yet, so --passphrase means the same as --new-passphrase.
   const passphrase = newPassphrase(invocation, args['new-passphrase'] ?? args.passphrase, msg.choose);
   await vaults.protectVault(workspace, { passphrase }, signal);
   console.print(`${msg.protected}\n`);
@@ -102,11 +102,11 @@ export const vaultHandOver: Command = async (invocation) => {
   const msg = messages[console.language];
   if (args.to === undefined) throw missingArgumentError('--to DIR', '--to 目录');
   const workspace = await loadWorkspaceFromArgs(args);
-  // A plain vault has no passphrase, so both options mean the copy's passphrase.
+  // An unencrypted vault has no passphrase, so --passphrase also means the copy's passphrase.
   const isPlain = (await workspace.vault.state()) === 'plain';
   if (!isPlain) await vaults.openVault(workspace, vaultAccess(args, console, signal), signal);
-  const from = args['new-passphrase'] ?? (isPlain ? args.passphrase : undefined);
-  const passphrase = newPassphrase(invocation, from, msg.forCopy);
+  const passphraseFile = args['new-passphrase'] ?? (isPlain ? args.passphrase : undefined);
+  const passphrase = newPassphrase(invocation, passphraseFile, msg.forCopy);
   const { record, leftOut } = await vaults.handOverKeys(workspace, { to: args.to, passphrase }, signal);
   if (leftOut.length > 0) console.note(msg.leftOut(leftOut.join(', ')));
   if (args.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...leftOut] }));

@@ -19,7 +19,7 @@ const types: Readonly<Record<string, string>> = {
   '.docx': 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
 };
 
-/** The Content-Security-Policy of the UI, whoever serves it. @param connect what its page may connect to */
+/** The UI's Content-Security-Policy, for both the desktop app and the web server. @param connect the `connect-src` sources */
 export const contentPolicy = (connect: string): string =>
   [
     "default-src 'none'",

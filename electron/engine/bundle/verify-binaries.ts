@@ -5,7 +5,7 @@ import { concurrently } from '../util/concurrently.ts';
 import { gunzipped } from './build/gzip.ts';
 import type { Bundle } from './bundle.ts';
 
-/** The number of threads in the pool that decompresses. */
+/** The size of libuv's thread pool, in which zlib decompresses. */
 const concurrency = 4;
 
 /** The number of bytes that `verifyBinaries` reads. */
@@ -18,7 +18,7 @@ export const compressedBytes = (bundle: Bundle, digests: ReadonlySet<string>): n
  * Decompresses every binary among these digests and compares it with the manifest's values for the installed file. Decompression
  * stops at the expected size, so a decompression bomb is refused early.
  * @param onBytes called with the number of compressed bytes read so far
- * @throws {ProblemError} `bundle.program-wrong`, and those of `open`
+ * @throws {ProblemError} `bundle.program-wrong`, and those of `Bundle.open`
  */
 export async function verifyBinaries(
   bundle: Bundle,

@@ -36,15 +36,15 @@ export async function queryClusterStatus(
 ): Promise<ClusterStatus> {
   const { status } = await checkCluster(workspace, spec, fleet, signal);
   if (status.condition?.kind !== 'shut-down' || !isWorking(status.state)) return status;
-  // a read-only workspace has a status too
+  // the cluster runs again after a shutdown; a write error is ignored, so that a read-only workspace still gets its status
   await recordClusterRestarted(workspace).catch(() => undefined);
-  const { condition: _, ...started } = status;
-  return started;
+  const { condition: _, ...statusWithoutCondition } = status;
+  return statusWithoutCondition;
 }
 
 /**
  * Runs the cluster health check that both the status and every operation's preflight use.
- * @param known what an operation has already observed, and the record that it works on
+ * @param known the observation and the cluster record that the calling operation already has
  * @throws {ProblemError} `cluster.identity-unknown`
  */
 export async function checkCluster(
@@ -54,7 +54,7 @@ export async function checkCluster(
   signal: AbortSignal,
   known?: { readonly observation?: Observation; readonly record: ClusterRecord },
 ): Promise<ClusterCheckResult> {
-  // read before querying the hosts, because a shutdown may finish meanwhile; a damaged run must not hide the status
+  // read before querying the hosts, because a shutdown may finish meanwhile; a damaged journal must not hide the status
   const condition = await readClusterCondition(workspace).catch(() => undefined);
   const [{ observation, record, examined, ...details }] = await retryWithoutFaultyHosts(
     fleet,

@@ -1,4 +1,4 @@
-/** One decoded answer of the helper. */
+/** One decoded response of the helper, the shell script that executes Barque's requests on a host. */
 export interface Frame {
   readonly id: number;
   readonly status: number;
@@ -8,7 +8,7 @@ export interface Frame {
 
 /** The largest answer of any request, in encoded bytes. */
 const MAX_FRAME_BYTES = 16 * 1024 * 1024;
-/** Lines have 76 characters; one that never ends would be copied with every chunk. */
+/** Base64 lines have 76 characters. Without a limit, an unterminated line would be copied again with every chunk. */
 const MAX_LINE_LENGTH = 4096;
 
 /** Splits the helper's output into answers (helper/protocol.sh describes the format). */
@@ -21,7 +21,7 @@ export class FrameReader {
 
   /**
    * Returns the answers that this chunk completes.
-   * @throws {SyntaxError} for anything else
+   * @throws {SyntaxError} if the output is malformed or too large
    */
   push(chunk: Buffer): Frame[] {
     const lines = (this.#rest + chunk.toString('latin1')).split('\n');

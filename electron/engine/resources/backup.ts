@@ -7,7 +7,7 @@ export const backup: SlowKind<BackupResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: ({ path }, current) => differs('type', observedPath(current, path).type, 'missing'),
   reconcile: async (resource, { saveBackup, node, signal }, { progress }) => {
-    if (saveBackup === undefined) throw new Error('a plan without a workspace makes no backup');
+    if (saveBackup === undefined) throw new Error('cannot save the backup: the run has no workspace');
     await saveBackup(resource, node, signal, (size) => progress.transfer(size));
     return undefined;
   },

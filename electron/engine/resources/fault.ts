@@ -1,7 +1,7 @@
 import type { FaultResource } from '../../../shared/plan/resources/fault.ts';
 import type { HealthCheckKind } from './kind.ts';
 
-/** The operation's handler injects and measures the fault. It always counts as unsatisfied, so it runs every time. */
+/** A fault of the failover drill, which the operation's handler injects and measures. Never satisfied, so it runs every time. */
 export const fault: HealthCheckKind<FaultResource> = {
   probes: () => ({}),
   differences: () => [{ aspect: 'fault', found: 'not injected in this run', wanted: 'measured' }],

@@ -12,12 +12,13 @@ import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 /** How long containers may take to exit after SIGTERM. */
 const GRACE_MS = 20_000;
 
+/** What to read from the host: the output of these commands (`runs`), and the state of the watched file. */
 const probesFor = ({ containers, watch }: RestartedResource, layout: HostLayout): Probes => ({
   runs: [...containers.map((name) => containerIdsQuery(layout, name)), containerStartsQuery(layout)],
   paths: [watch],
 });
 
-/** The ids of the containers that started before the file was changed. */
+/** The ids of the containers that started before the watched file was last changed. */
 function listOutdated({ containers, watch }: RestartedResource, current: DiffInput): string[] {
   const { layout } = current;
   const state = observedPath(current, watch);
@@ -30,7 +31,7 @@ function listOutdated({ containers, watch }: RestartedResource, current: DiffInp
   );
 }
 
-/** Restarts the containers that started before the file `watch` was changed. */
+/** Restarts the containers that started before the file `watch` was changed. As a `SlowKind`, it is reconciled on its own. */
 export const restarted: SlowKind<RestartedResource> = {
   probes: probesFor,
   differences: (resource, current) =>

@@ -1,6 +1,6 @@
 import type { SwapResource } from '../../../shared/plan/resources/swap-off.ts';
 import { disabledLinePrefix, unitPath } from '../../../shared/model/layout.ts';
-import { type CommandResult, link, put, swapoff } from '../node/verbs.ts';
+import { type CommandResult, link, put as writeFile, swapoff } from '../node/verbs.ts';
 import { classifyOwnership, sha256 } from './documents.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
@@ -36,7 +36,8 @@ export function parseSwapUnits(result: CommandResult | undefined): string[] {
 const swapUnits = ({ observed }: DiffInput): string[] => parseSwapUnits(observed.runs.get(queryKey(swapUnitsQuery.argv)));
 
 /**
- * Swap is off, and no line of /etc/fstab and no unit turns it on again after a reboot. Units are masked, as by `systemctl mask`.
+ * Turns swap off, also across reboots: comments out the swap lines of /etc/fstab, and masks swap units as `systemctl mask` does.
+ * As a `QuickKind`, it shares a round trip with other resources. `probes` lists the files to read and the commands to run.
  */
 export const swapOff: QuickKind<SwapResource> = {
   probes: () => ({ paths: [fstab], files: [fstab, swaps], runs: [swapUnitsQuery] }),
@@ -64,5 +65,5 @@ function commentOutSwapLines(current: DiffInput) {
   const after = lines.map((line) => (isSwapLine(line) ? disabledLinePrefix + line : line)).join('\n');
   const state = observedPath(current, fstab);
   const mode = state.type === 'file' ? state.mode : 0o644;
-  return [put(fstab, mode, Buffer.from(after, 'latin1'), classifyOwnership(fstab), sha256(before))];
+  return [writeFile(fstab, mode, Buffer.from(after, 'latin1'), classifyOwnership(fstab), sha256(before))];
 }

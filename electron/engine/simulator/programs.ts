@@ -39,7 +39,10 @@ const installed: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['helm', helm],
 ]);
 
-/** Puts each command in front of the generic program of its name. A program without a generic one is on every host. */
+/**
+ * Registers the commands. A command handles the calls that it matches, and passes other calls on to the generic program of the
+ * same name. If there is no generic program, the command is available on every host.
+ */
 function addCommands(generic: Programs, commands: readonly SimulatedCommand[]): Programs {
   const programs = { system: new Map(generic.system), installed: new Map(generic.installed) };
   for (const { program, matches = () => true, run } of commands) {
@@ -55,5 +58,5 @@ function unsupported({ argv, printError }: Call): number {
   return 1;
 }
 
-/** The programs of a practice host. */
+/** The programs of a simulated host in practice mode. */
 export const practicePrograms: Programs = addCommands({ system: systemPrograms, installed }, operationCommands);

@@ -14,11 +14,11 @@ export { listSkippableSteps } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
 
 export interface StartOptions extends Omit<RunOptions, keyof ConnectionContext | 'run' | 'reconnectPolicy'> {
-  /** Provides the means to connect. Called within the run, so that its failure is the run's. */
+  /** Prepares the connections to the hosts. Called within the run, so an error here fails the run. */
   readonly openConnection: () => Promise<ConnectionContext>;
   /** The language of the webhook's message. */
   readonly language: Language | undefined;
-  /** Whether a run that is refused gets a journal with the reason, for a caller that does not wait for its end. */
+  /** Whether to write the error to the journal if the run throws, for callers that do not await `ended`. */
   readonly journalRefusal?: true;
 }
 
@@ -38,19 +38,19 @@ const practiceReconnectPolicy: ReconnectPolicy = { ...defaultReconnectPolicy, wi
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
   const { workspace } = options;
-  // the run itself reports a damaged workspace
+  // labels an apply as a change, addition or replacement of nodes; errors are ignored, as the run reports a damaged workspace
   const request = await withPurpose(workspace, options.spec, options.request).catch(() => options.request);
   const run = await workspace.newRun();
   const lease = await takeLease(workspace.dir, run);
   // locking the vault automatically would end the run
   const releaseVault = workspace.vault.hold();
   const executed = execute({ ...options, request }, run, listener, signal);
-  const announce = () => {
-    const announced = notifyRunResult(workspace, run, options.language);
+  const notify = () => {
+    const notified = notifyRunResult(workspace, run, options.language);
     releaseVault();
-    return announced;
+    return notified;
   };
-  return { run, request, notified: executed.then(announce, announce), ended: executed.finally(() => lease.release()) };
+  return { run, request, notified: executed.then(notify, notify), ended: executed.finally(() => lease.release()) };
 }
 
 async function execute(
@@ -78,7 +78,7 @@ async function execute(
   }
 }
 
-/** Ends the journal of a run that threw. Without problems it was cancelled. */
+/** Ends the journal of a run that threw. If `problems` is empty, the run is recorded as cancelled. */
 async function finishJournal(workspace: Workspace, run: string, isStarted: boolean, problems: readonly Problem[]): Promise<void> {
   const journal = await openJournal(workspace.journalOf(run), (text) => text).catch(() => undefined);
   if (journal === undefined) return;

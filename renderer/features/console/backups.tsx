@@ -21,7 +21,7 @@ import { useLiveStatus } from '../../store/use-live-status.ts';
 import { OperationButton } from './operation-button.tsx';
 import { StatusLabel } from './status-label.tsx';
 
-/** The backups page: those in the workspace, including those of a deleted cluster, and the scheduled ones on the masters. */
+/** Lists the etcd backups in the workspace (even if the cluster was deleted), and the scheduled backups on the masters. */
 export function Backups() {
   const title = useMessages(consolePages.backups.title);
   const messages = useMessages(consoleMessages).backups;
@@ -65,7 +65,7 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
   const networkLabels = useMessages(networkMessages);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
-  const applied = useCluster(({ record }) => record?.spec.backup);
+  const appliedSchedule = useCluster(({ record }) => record?.spec.backup);
   const { latest, unknown: unreadableMasters, overdue } = scheduled ?? {};
   return (
     <Panel
@@ -89,8 +89,8 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
       }
     >
       <p>
-        {applied
-          ? messages.schedule(networkLabels.everyHours(Number.parseInt(applied.interval, 10)), applied.retention)
+        {appliedSchedule
+          ? messages.schedule(networkLabels.everyHours(Number.parseInt(appliedSchedule.interval, 10)), appliedSchedule.retention)
           : messages.noSchedule}
       </p>
       {scheduled && (

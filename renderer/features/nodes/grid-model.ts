@@ -6,7 +6,7 @@ import { findColumn } from '../../../shared/spec/import/table/columns.ts';
 import { allocateRowKeys, withGeneratedNames } from '../../../shared/spec/import/rows.ts';
 import { readDelimited, detectSeparator } from '../../../shared/spec/import/table/delimited.ts';
 
-/** The columns of the table in their order; the first ones are always shown. */
+/** The columns of the node table, in order. The first `basicColumnCount` columns are always shown. */
 export const gridColumns = [
   'name',
   'address',
@@ -69,7 +69,7 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
     columnName === 'name' || columnName === 'address' ? expandRange(text, limits.nodes - all.length + 1) : { all: [text] };
   if ('error' in expanded || expanded.all.length < 2) all[row] = withText(node, columnName, text);
   else {
-    // the rows for a range of addresses get names from the row's own range, or new ones
+    // if the row's name is a range of the same length, it names the new rows; otherwise their names are generated
     const names = columnName === 'address' ? expandRange(node.name, limits.nodes) : { all: [] };
     const keys = allocateRowKeys(all, expanded.all.length - 1);
     const rows = expanded.all.map((value, i): NodeDraft => {

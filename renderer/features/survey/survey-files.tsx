@@ -11,7 +11,7 @@ import { surveyPageMessages } from '../../locales/survey.ts';
 import type { HostState } from '../../store/hosts.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
-/** The files of a survey: the inventory for building a bundle, and documents. */
+/** Buttons that save the results of a survey (a read-only probe of the hosts): the inventory for a bundle build, and reports. */
 export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; readonly disabled: boolean }) {
   const messages = useMessages(surveyPageMessages);
   const language = useLanguage();

@@ -1,6 +1,6 @@
 import { dictionary } from '../../locales/dictionary.ts';
 
-/** Messages of the pages that start practice mode and open a cluster, which are not in the initial load. */
+/** Messages of two lazy-loaded pages: starting practice mode, and opening a cluster. */
 export const startMessages = dictionary({
   en: {
     practiceTitle: 'Practice mode',

@@ -15,7 +15,7 @@ export interface Membership {
   readonly states: readonly EtcdMemberState[];
 }
 
-/** How far a member has joined. */
+/** The stages that a member passes through when it joins. */
 export type MemberStage = 'absent' | 'unstarted' | 'learner' | 'voter';
 
 /** A member and its desired stage (`wanted`); `listed` accepts any stage but `absent`. */
@@ -24,7 +24,10 @@ type DesiredMember = Pick<EtcdMemberResource, 'member' | 'wanted'>;
 const findByAddress = (members: readonly EtcdMember[], address: string): EtcdMember | undefined =>
   members.find(({ peerAddresses }) => peerAddresses.includes(address));
 
-/** A member has no name until its first start. The entry of another member at the same address does not count. */
+/**
+ * Finds the member by its peer address, since a member has no name until its first start. For a removal, a member with a
+ * different name at that address is ignored.
+ */
 function findMember(members: readonly EtcdMember[], { member, wanted }: DesiredMember): EtcdMember | undefined {
   const found = findByAddress(members, member.address);
   return wanted === 'absent' && found !== undefined && found.name !== '' && found.name !== member.name ? undefined : found;

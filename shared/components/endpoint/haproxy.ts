@@ -15,8 +15,8 @@ export const haproxyFiles = ({ name, directory, run }: Balancer) => ({
 });
 
 /**
- * haproxy.cfg with the caller's sections, which include a backend `masters`. The health page is for checks on the same host: it shows the revision of
- * the configuration, and whether any master serves.
+ * haproxy.cfg with the caller's sections, which include a backend `masters`. The health page is for checks on the same host: it
+ * shows the revision of the configuration, and whether any API server is up.
  */
 export function haproxyConfiguration(balancer: Balancer, sections: string): Configuration {
   const text = (revision: string) => `global

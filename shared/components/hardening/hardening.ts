@@ -16,7 +16,7 @@ export interface ApiServerMount {
 export interface HardeningInput {
   /** Such as 34 of Kubernetes 1.34.4. */
   readonly minor: number;
-  /** Namespaces of the cluster's own pods. */
+  /** The namespaces of the cluster's system pods. */
   readonly namespaces: readonly string[];
 }
 
@@ -38,9 +38,9 @@ export interface Hardening {
     readonly resources: readonly Resource[];
     readonly mounts: readonly ApiServerMount[];
   };
-  /** A manifest with roles and their bindings. */
+  /** A manifest with RBAC roles and their bindings. */
   readonly roles?: () => string;
-  /** Whether the endpoint ignores VRRP from hosts that are not masters. */
+  /** Whether Keepalived ignores VRRP adverts from hosts that are not masters. */
   readonly peersOnly?: true;
   /** Kernel settings of every node. */
   readonly sysctls: readonly { readonly key: string; readonly value: string }[];

@@ -2,9 +2,10 @@ import { clusterOperation, states } from '../operation.ts';
 import { drillRequest } from './request.ts';
 import { drillSteps } from './steps.ts';
 
+/** The failover drill: injects faults into a running cluster, and measures each outage. */
 export const drillOperation = clusterOperation(drillRequest, {
   planner: async () => (await import('./drill.ts')).drill,
-  // its own preflight refuses a degraded cluster, with the cause
+  // `degraded` is allowed here so that the drill's own preflight can refuse it and name the cause
   allowedIn: [states.running, states.degraded],
   steps: drillSteps,
   readOnly: true,

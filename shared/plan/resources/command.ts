@@ -10,7 +10,7 @@ export interface CommandResource {
   readonly argv: readonly string[];
   /** After an interrupted attempt, the first matching entry runs instead of `argv`. */
   readonly again?: readonly ResumeCommand[];
-  /** The unit of a command that does a part of this work. If it ran, this command waits for its end and counts as interrupted. */
+  /** The `unit` of an earlier command that does part of this work. If that ran, this command waits for it, then uses `again`. */
   readonly continues?: string;
   /**
    * Splits the command over two steps, so that other steps can follow its start. `launch` is satisfied once the command runs;
@@ -42,8 +42,8 @@ export interface TransientFailure {
 }
 
 /**
- * Preconditions that the host checks in the same request that starts the command. It does not start if the path `absent` exists
- * or, on the first attempt, if the read-only command `silent` prints anything or fails.
+ * Preconditions that the host checks in the same request that starts the command. The command does not start if the path
+ * `absent` exists or, on the first attempt, if the read-only command `silent` prints anything or fails.
  */
 export interface Guard {
   readonly absent: string;
@@ -51,8 +51,8 @@ export interface Guard {
 }
 
 /**
- * The command to run after an interrupted attempt. An entry matches if its read-only `when` exits 0, or always if it has none. If
- * the unconditional entry fails and another one matches by then, the command is run once more.
+ * The command to run after an interrupted attempt. An entry matches if its read-only `when` exits 0; an entry without `when`
+ * always matches. If that unconditional entry fails and another entry matches by then, the command is run once more.
  */
 export interface ResumeCommand {
   readonly when?: readonly string[];
@@ -73,6 +73,7 @@ export const command: ResourceKind<CommandResource> = {
         : `${commandLine(done)} 2>/dev/null | grep -qxF ${quoted(donePrints)}`;
     const before = inputs.map(file.shell);
     const after = inputs.map(({ path }) => `rm -f ${quoted(path)}`);
+    // `already` is a function of the runbook's script that prints "done already"
     return [`if ${check}; then`, 'already', 'else', ...before, commandLine(argv), ...after, 'fi'].join('\n');
   },
 };

@@ -2,7 +2,7 @@ import type { Language, LocalizedText } from '../../model/language.ts';
 
 /** The host-independent part of a resource kind. Observing and reconciling are in electron/engine/resources. */
 export interface ResourceKind<R extends { readonly kind: string }> {
-  /** The first word of its resources' names, if it is not the name of the kind. Journals contain it, so it never changes. */
+  /** The prefix of a resource's name (`file` in `file /etc/hosts`); defaults to the kind. Stored in journals: never change it. */
   readonly namePrefix?: string;
   /** The rest of a resource's name: `/etc/hosts` in `file /etc/hosts`. */
   readonly subject?: (resource: R) => string;
@@ -20,7 +20,7 @@ export interface ResourceKind<R extends { readonly kind: string }> {
   readonly isTest?: true;
   /** Chinese translations of the terms in its diffs, in addition to those in translate.ts. */
   readonly chineseTerms?: Readonly<Record<string, string>>;
-  /** The names of the deferred values in its documents. The runbook's script requires them up front. */
+  /** The names of the values that are filled into a resource's content at run time. The runbook's script requires them. */
   readonly deferredValues?: (resource: R) => readonly string[];
   /** The commands that apply it in the runbook's script. They can use the functions in shared/reports/runbook/script-prelude.ts. */
   readonly shell: (resource: R) => string;

@@ -3,7 +3,7 @@ import { kind, list } from '../../problems/define.ts';
 export type MergeType = 'string' | 'boolean' | 'integer' | 'number' | 'duration' | 'arguments' | 'proxy-mode' | 'list' | 'map';
 export type MergeOption = 'flag' | 'gate' | 'locked-gate' | 'admission-plugin';
 
-/** `applied` marks a setting that would be refused if the cluster did not have it already. */
+/** An invalid override at `path`. `applied` is set if the cluster was already deployed with it, so that it is tolerated. */
 type Refusable = { path: string; applied?: 'yes' };
 
 const ifApplied = {
@@ -45,7 +45,10 @@ const types = {
   },
 };
 
-/** Problems with the overrides in the spec's `merge`. `instead` is a suggested name or path; empty if there is none. */
+/**
+ * Problems with the spec's `merge`: overrides of the kubeadm and containerd configuration, which the texts call "site settings".
+ * `instead` is a suggested name or path; empty if there is none.
+ */
 export const mergeSettingProblems = {
   // an override of a key that Barque manages; `settings`: the spec settings to use for it
   'check.merge-owned': kind<Refusable & { settings: readonly string[] }>({

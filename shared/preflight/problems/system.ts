@@ -1,6 +1,6 @@
 import { kind, list } from '../../problems/define.ts';
 
-/** Whether the version that all hosts support is another minor version than the spec's. */
+/** Whether `newest`, the newest Kubernetes that all hosts can run, has a different minor version than the spec's. */
 const hasOtherMinor = ({ kubernetes, newest }: { kubernetes: string; newest: string }): boolean =>
   newest !== '-' && newest.split('.')[1] !== kubernetes.split('.')[1];
 

@@ -5,12 +5,14 @@ import { limits } from '../../model/limits.ts';
 import { digest, secretName } from '../../model/scalars.ts';
 import { formFields } from '../form-fields.ts';
 
-/** Text as it was typed, not checked yet. Empty if the field was not used. */
+// The schema of a draft: the wizard's unvalidated input. Drafts are stored, so the field names cannot change.
+
+/** Text as the user typed it, not validated yet. Empty if the field was not used. */
 const typed = z.string().max(4096);
 
 const authentication = z.enum(['password', 'key', 'agent', 'keyboard-interactive']);
 
-/** Names of secrets that differ from the default ones, from a spec that was written by hand. */
+/** Custom vault names of secrets, kept from a hand-written spec. */
 const namedSecrets = z.strictObject({
   login: secretName.optional(),
   passphrase: secretName.optional(),
@@ -24,7 +26,7 @@ export const accessDraft = z.strictObject({
   /** Whether the key has a passphrase. */
   passphrase: z.boolean().optional(),
   become: z.enum(['none', 'sudo', 'su']),
-  /** Whether sudo or su uses the login password. If the login has none, sudo is assumed to be passwordless. */
+  /** Whether sudo or su uses the login password. If the login has no password, sudo is assumed to be passwordless. */
   becomeSamePassword: z.boolean(),
   secrets: namedSecrets.optional(),
 });
@@ -41,6 +43,7 @@ const hopDraft = z.strictObject({
 export type HopDraft = z.infer<typeof hopDraft>;
 
 export const bastionDraft = hopDraft.extend({
+  /** For a bastion that logs in to the hosts itself: the login name's template, with `{host}`, `{user}` and `{bastion}`. */
   login: typed.optional(),
   /** A jump host before the bastion. */
   via: hopDraft.optional(),
@@ -107,8 +110,8 @@ export const acceptance = z.strictObject({
   ticket: z.string().max(200).optional(),
   deadline: z.iso.date().optional(),
   /**
-   * The manifest digest of the bundle that the acceptance applies to. One without a digest, as earlier releases wrote it, applies
-   * to no bundle.
+   * The manifest digest of the bundle that the acceptance applies to. Earlier releases wrote no digest; such an acceptance
+   * applies to no bundle.
    */
   manifest: digest.optional(),
 });
@@ -136,7 +139,7 @@ const namedFields = {
   time: z.strictObject({ source: z.enum(['host', 'servers', 'first-master']), servers: typed }),
   /** Names and addresses, separated by commas or lines. */
   extraSans: typed,
-  /** For all certificates that are created; validity in days. */
+  /** The key algorithm of all generated certificates, and the validity in days of CAs (`authorities`) and leaf certificates. */
   certificates: z.strictObject({ algorithm: typed, authorities: typed, leaves: typed }).optional(),
   /** The company's CA that signs the cluster's CAs: its certificate, PEM. Its key is in the vault. */
   parent: z
@@ -170,7 +173,7 @@ const namedFields = {
   accepted: z.array(acceptance),
 };
 
-/** Every other setting with a `form` is an optional field; form-values.ts reads and writes them. */
+/** An optional draft field for each remaining spec setting that has a form field; form-values.ts reads and writes them. */
 const settingFields = Object.fromEntries(
   formFields
     .filter(({ draftField }) => !Object.hasOwn(namedFields, draftField.replace(/\..*/, '')))

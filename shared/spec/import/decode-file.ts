@@ -1,9 +1,9 @@
 import type { FileKind } from '../../problems/file-kinds.ts';
 
-/** Browsers and Node have it (https://encoding.spec.whatwg.org/); the language's own library does not. */
+/** A global in browsers and Node (https://encoding.spec.whatwg.org/), but not declared in TypeScript's ECMAScript library. */
 declare const TextDecoder: new (label?: string, options?: { fatal: boolean }) => { decode: (bytes: Uint8Array) => string };
 
-/** The content of a file: text with its encoding, a workbook for the engine, or something else that cannot be read. */
+/** The content of a file: text with its encoding, an Excel workbook (which the engine parses), or an unsupported file type. */
 export type Decoded =
   | { readonly text: string; readonly encoding: 'UTF-8' | 'UTF-16' | 'GB18030' }
   | { readonly isWorkbook: true }
@@ -13,8 +13,8 @@ const startsWith = (bytes: Uint8Array, ...signature: readonly number[]): boolean
   signature.every((byte, i) => bytes[i] === byte);
 
 /**
- * Decodes a list as Windows, Excel and editors save it: with or without a byte-order mark, in Unicode or in the older Chinese
- * encodings.
+ * Decodes a node list as Windows, Excel and editors save it: with or without a byte-order mark, in Unicode or in the older
+ * Chinese encodings.
  */
 export function decodeFile(bytes: Uint8Array): Decoded {
   if (startsWith(bytes, 0x50, 0x4b, 0x03, 0x04)) return { isWorkbook: true };
@@ -31,7 +31,7 @@ export function decodeFile(bytes: Uint8Array): Decoded {
       // not this encoding
     }
   }
-  // invalid characters are replaced, and reported with the list
+  // invalid bytes become U+FFFD, which is reported when the node list is imported
   return { text: new TextDecoder().decode(bytes), encoding: 'UTF-8' };
 }
 

@@ -30,7 +30,7 @@ interface Dependencies {
   readonly onBytes: OnBytes;
 }
 
-interface Provided {
+interface DownloadedBinaries {
   readonly parts: readonly BinaryPart[];
   /** The download URL, if only the server's own checksum verified it. */
   readonly unpinnedAt?: string;
@@ -40,7 +40,7 @@ interface Provided {
  * Downloads a component, verifies its digest, and extracts its binaries.
  * @throws {ProblemError} `build.*`
  */
-export async function provideBinaries(request: BinaryRequest, deps: Dependencies): Promise<Provided> {
+export async function provideBinaries(request: BinaryRequest, deps: Dependencies): Promise<DownloadedBinaries> {
   const { component, version, arch } = request;
   const { cache, client, mirrors, onBytes } = deps;
   const source = component.url(version, arch);
@@ -67,9 +67,9 @@ export async function provideBinaries(request: BinaryRequest, deps: Dependencies
 }
 
 /**
- * The digest that a download must have: the catalogue's, or else the one in the published checksum file. Over plain HTTP a man in
- * the middle can change both, so there the operator must supply it too. A loopback mirror is the operator's own and may serve
- * custom binaries.
+ * The digest that a download must have: pinned in the catalogue, or else read from the published checksum file. Over plain HTTP
+ * a man in the middle can change both the download and that file, so the digest must also be in `trustedChecksums`. A loopback
+ * mirror is the operator's own and may serve custom binaries.
  */
 async function expectedDigest(
   { component, version, arch }: BinaryRequest,
@@ -114,7 +114,9 @@ export function findChecksum(text: string, fileName: string): string | undefined
 
 interface PackedBinary {
   readonly name: string;
+  /** The uncompressed binary. */
   readonly raw: CachedBlob;
+  /** The gzipped binary, as the bundle stores it. */
   readonly blob: CachedBlob;
 }
 const blobSchema = z.strictObject({ digest, size: z.int().min(0) });

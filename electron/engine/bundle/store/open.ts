@@ -9,7 +9,7 @@ import type { Store } from './store.ts';
 import { openVolumes } from './volumes.ts';
 
 /**
- * Opens what an operator selected: a directory, a `.barque` file, or the first of several parts. The path itself may be a link.
+ * Opens a bundle's storage: a directory, a `.barque` file, or the first part of a split file. The path may be a symlink.
  * @throws {ProblemError} `bundle.missing`, `bundle.not-a-bundle`, `bundle.unsafe`, `bundle.unreadable`, `bundle.not-canonical`
  */
 export async function openStore(selected: string, signal: AbortSignal): Promise<Store> {
@@ -34,7 +34,7 @@ async function isDirectory(path: string): Promise<boolean> {
   }
 }
 
-/** How many names are listed. */
+/** How many directory entries the `bundle.missing` error lists. */
 const maxListedNames = 10;
 
 /** The error for a bundle path that does not exist. It lists the nearest existing directory, bundles first. */

@@ -6,7 +6,7 @@ import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import type { Dial } from '../../ssh/transport.ts';
 import { type ApiRequest, PersistentConnection } from './persistent-connection.ts';
 
-/** Sends the requests of one probe from one node. */
+/** Sends the requests of one availability probe (Kubernetes API, HTTP, TCP or DNS) through one node's SSH connection. */
 export interface Prober {
   /** Returns whether the request succeeded. @throws connection errors; the signal's reason */
   readonly send: (signal: AbortSignal) => Promise<boolean>;

@@ -21,12 +21,12 @@ export function workloadsAvailable(
   master: Node,
   { node, sharedWith }: Extract<HealthCheck, { name: 'workloads-available' }>,
 ): { readonly probe: HealthProbe; readonly diagnose: Diagnose } {
-  let waiting: readonly WorkloadPod[] = [];
+  let unreadyPods: readonly WorkloadPod[] = [];
   const probe: HealthProbe = async (signal) => {
     const [annotation] = await master.request([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
     if (annotation.status !== 0) return [unmet('api-silent')]; // the API server does not answer
-    const before = parseEvictedAnnotation(annotation.output, Date.now());
-    if (Object.keys(before).length === 0) return [];
+    const readyBeforeDrain = parseEvictedAnnotation(annotation.output, Date.now());
+    if (Object.keys(readyBeforeDrain).length === 0) return [];
     const [listed, desired] = await master.request(
       [run(60, quickKubectl(master.layout, ...workloadPodsQuery)), run(60, quickKubectl(master.layout, ...desiredReplicasQuery))],
       signal,
@@ -36,11 +36,12 @@ export function workloadsAvailable(
     // if `sharedWith` names nodes, only workloads that also have a pod on one of them count
     const shared =
       sharedWith && new Set(pods.filter((pod) => pod.node !== node && sharedWith.includes(pod.node)).map(workloadOf));
-    const degraded = findShortfalls(before, pods, desired.output).filter(({ workload }) => shared?.has(workload) !== false);
-    waiting = pods.filter((pod) => !pod.isReady && degraded.some(({ workload }) => workload === workloadOf(pod)));
+    const shortfalls = findShortfalls(readyBeforeDrain, pods, desired.output);
+    const degraded = shortfalls.filter(({ workload }) => shared?.has(workload) !== false);
+    unreadyPods = pods.filter((pod) => !pod.isReady && degraded.some(({ workload }) => workload === workloadOf(pod)));
     return truncateReasons(degraded.map(({ workload, ready, wanted }) => unmet('fewer-ready', `${workload} ${ready}/${wanted}`)));
   };
   const diagnose: Diagnose = () =>
-    Promise.resolve(waiting.slice(0, 20).map(({ namespace, name, state }) => `${namespace}/${name}: ${state}`));
+    Promise.resolve(unreadyPods.slice(0, 20).map(({ namespace, name, state }) => `${namespace}/${name}: ${state}`));
   return { probe, diagnose };
 }

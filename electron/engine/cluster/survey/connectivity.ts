@@ -18,10 +18,10 @@ import { attemptsScript } from './attempts-script.ts';
 const timeoutSeconds = 60;
 const timeoutExitStatus = 124;
 
-/** An attempt's subject is the port, MTU or host name to test. */
+/** Formats one connection test as an argument of `attemptsScript`. `subject` is the port, MTU or host name to test. */
 const formatArgument = ({ kind, what: subject, to: target }: Attempt) => `${kind}:${subject}:${target.nodeAddress}`;
 
-/** Runs the script on a host with these arguments. */
+/** Runs `attemptsScript` on a host with these arguments. */
 export type AttemptRunner = (host: string, attempts: readonly string[]) => Promise<Pick<CommandResult, 'status' | 'output'>>;
 
 /** Returns the attempts that did not succeed. An attempt counts as successful only if the script's progress output covers it. */
@@ -67,13 +67,13 @@ export async function testConnectivity(
     const unsent = all
       .filter(isConsumedByListener)
       .map((one): MissedConnection => ({ flow: formatFlow(one), to: one.to.name, outcome: 'listens' }));
-    return { node, found: [...parseFailures(sent, result), ...unsent] };
+    return { node, failures: [...parseFailures(sent, result), ...unsent] };
   });
   const markListening = (one: MissedConnection): MissedConnection =>
     listening.has(`${one.flow} ${one.to}`) ? { ...one, outcome: 'listens' } : one;
   // `neighbours` holds the failed connections; `as` identifies the settings that were tested
-  for (const { node, found } of results)
-    facts.set(node.name, { ...node.facts, neighbours: { as: connectivityKey(spec, node), missed: found.map(markListening) } });
+  for (const { node, failures } of results)
+    facts.set(node.name, { ...node.facts, neighbours: { as: connectivityKey(spec, node), missed: failures.map(markListening) } });
 }
 
 /**
@@ -87,7 +87,7 @@ export const testFleetConnectivity = (
 ): Promise<void> =>
   testConnectivity(spec, facts, async (host, attempts) => {
     const node = nodes.get(host);
-    if (!node) throw new Error(`there are facts of ${host}, which the fleet does not have`);
+    if (!node) throw new Error(`cannot test connectivity from ${host}: the host is not connected`);
     const [result] = await node.request(
       [run(timeoutSeconds, ['bash', '--norc', '-c', attemptsScript, 'attempts', ...attempts])],
       signal,

@@ -3,6 +3,8 @@ import type { BlobProgress } from '../../../../shared/bundle/distribution/chain.
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { requireSuccess, type NodeRequest, type Payload } from '../../node/request.ts';
 
+// Requests for relaying a bundle's blobs along a chain of hosts: each host stores them and forwards them to the next.
+
 /** Whether a host can receive and send blobs in a relay chain. */
 export interface RelayCapabilities {
   readonly receives: boolean;
@@ -64,8 +66,8 @@ const outcomeByStatus: Readonly<Record<number, RelayResult['outcome']>> = {
 /** Long, because a link may be slow. A stalled transfer is detected by polling the hosts. */
 const RELAY_TIMEOUT_SECONDS = 12 * 3600;
 
-/** Receives the `items` of this relay and forwards them. Resolves when everything was forwarded. */
-export const relay = (token: string, feeder: RelaySender | undefined, payload: Payload): NodeRequest<RelayResult> => ({
+/** Makes the host receive and forward the blobs in the relay's transfer list. Resolves when all have been forwarded. */
+export const relay = (token: string, sender: RelaySender | undefined, payload: Payload): NodeRequest<RelayResult> => ({
   verb: 'relay',
   args: [
     String(payload.size),
@@ -73,7 +75,7 @@ export const relay = (token: string, feeder: RelaySender | undefined, payload: P
       .string()
       .regex(/^[0-9a-f]{16,64}$/)
       .parse(token),
-    ...(feeder === undefined ? [] : [feeder.user, feeder.from.join(','), feeder.key]),
+    ...(sender === undefined ? [] : [sender.user, sender.from.join(','), sender.key]),
   ],
   seconds: RELAY_TIMEOUT_SECONDS,
   long: true,

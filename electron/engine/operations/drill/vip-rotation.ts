@@ -7,7 +7,7 @@ import { removeAddress } from '../../../../shared/operations/drill/scripts.ts';
 
 /** The other masters leave the VRRP election for at most this long, even if Barque is killed. */
 const releaseSeconds = 12;
-/** Time for the previous holder to notice its release marker and receive its successor's adverts. */
+/** Time for the previous VIP holder to notice the `vipRelease` file and receive its successor's adverts. */
 const handoverMs = 2000;
 /** Keepalived needs two passed checks to rejoin the election, and then three missed adverts to claim the VIP. */
 const settleMs = 4000;
@@ -21,7 +21,7 @@ const releaseVip = runMutatingCommand([
 
 /**
  * Moves the VIP to each master that has not held it yet. Only the holder sends VRRP adverts, so this is the only way to find a
- * master whose adverts are lost. Returns the holders as soon as there are several.
+ * master whose adverts are lost. Returns the masters that hold the VIP as soon as more than one does.
  */
 export async function detectSplitBrain(
   nodes: Nodes,

@@ -7,7 +7,7 @@ const namespaces = [
   'xmlns:wps="http://schemas.microsoft.com/office/word/2010/wordprocessingShape"',
 ].join(' ');
 const group = 'http://schemas.microsoft.com/office/word/2010/wordprocessingGroup';
-/** Drawings are measured in EMU. */
+/** Word measures drawings in English Metric Units (EMU). */
 const emu = { perTwip: 635, perHalfPoint: 6350 };
 
 type Box = readonly [x: number, y: number, width: number, height: number];
@@ -17,6 +17,7 @@ const flattenElements = (element: Svg): Svg[] => [
   ...element.children.flatMap((child) => (typeof child === 'string' ? [] : flattenElements(child))),
 ];
 const escapedText = ({ children }: Svg): string => escapeXml(children.filter((child) => typeof child === 'string').join(''));
+/** The DrawingML fill for a colour such as `#1a2b3c`. */
 const paint = (colour: string | number | undefined): string =>
   colour === undefined ? '<a:noFill/>' : `<a:solidFill><a:srgbClr val="${String(colour).slice(1)}"/></a:solidFill>`;
 

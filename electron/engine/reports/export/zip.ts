@@ -13,7 +13,7 @@ const ownerOnly = 0o100600;
 
 /**
  * A ZIP archive of these files in their order. With a passphrase each file is encrypted with AES-256 (WinZip AE-2: supported by
- * 7-Zip and WinZip, not by Windows itself); names and sizes stay readable. Without one the same files give the same bytes.
+ * 7-Zip and WinZip, not by Windows itself); names and sizes stay readable. An unencrypted archive is reproducible.
  */
 export async function buildZip(
   files: readonly ArchiveFile[],

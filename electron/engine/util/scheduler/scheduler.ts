@@ -7,9 +7,9 @@ import { ReadyQueue } from './ready-queue.ts';
 import type { Emit, Limits, StepExecutor, RunResult } from './steps.ts';
 
 /**
- * Runs steps: each once, after its dependencies, by priority, within the limits.
+ * Runs steps: each once, after its dependencies, by priority, within the concurrency limits.
  * When a step fails or `signal` is aborted, nothing new is started. Running steps get `signal` and are waited for. A failed step
- * is part of the result and is not thrown. While the run is paused, nothing new is started and it keeps waiting.
+ * is part of the result and is not thrown. While the run is paused, no step is started and the promise stays pending.
  * Emits `step-started` and `step-finished`; the caller emits the events of the run itself.
  * @throws {ProblemError} `run.plan-broken`, before anything is started.
  */
@@ -21,7 +21,7 @@ export async function runSteps(
   signal: AbortSignal,
   pauseGate?: PauseGate,
 ): Promise<RunResult> {
-  if (!(Math.min(limits.perHost, limits.overall, limits.uploads) >= 1)) throw new RangeError('a limit below 1 lets no step run');
+  if (!(Math.min(limits.perHost, limits.overall, limits.uploads) >= 1)) throw new RangeError('a concurrency limit is below 1');
   const nodes = buildStepGraph(steps);
   const queue = new ReadyQueue(limits);
   for (const node of nodes) if (node.pendingDependencies === 0) queue.add(node);

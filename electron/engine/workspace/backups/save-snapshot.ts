@@ -29,19 +29,26 @@ import { testRestoreDirectory } from '../../../../shared/operations/planner/snap
 
 type SaveSnapshot = NonNullable<ResourceContext['saveBackup']>;
 
-/** Saves a snapshot as a backup. `tested` is false after a failed test restore; otherwise it is read from the host. */
+/**
+ * Saves an etcd snapshot as a backup. Pass `tested: false` after a failed test restore; otherwise the backup counts as tested if
+ * the host has the directory of a test restore.
+ */
 export type SnapshotStore = (...args: [...Parameters<SaveSnapshot>, tested?: false]) => Promise<void>;
 
-/** Copies snapshots of this cluster from its hosts into the workspace. @param nodes the connected hosts, for querying the masters' versions */
+/**
+ * Copies etcd snapshots from the cluster's hosts into the workspace.
+ * @param existingCluster the deployed cluster, as observed at the start of the operation
+ * @param nodes the connected hosts, for querying the masters' versions
+ */
 export function createSnapshotStore(
   workspace: Workspace,
-  found: FoundCluster,
+  existingCluster: FoundCluster,
   nodes: ReadonlyMap<string, Node> = new Map(),
 ): SnapshotStore {
   /** The final names of labelled backups by planned name, so that a transfer resumes under the same name after a lost connection. */
   const names = new Map<string, string>();
   return async (planned, node, signal, progress, tested) => {
-    const { cluster, observed, secretsKey, masters, spec } = found;
+    const { cluster, observed, secretsKey, masters, spec } = existingCluster;
     const others = masters.flatMap(({ name }) => (name === node.host ? [] : (nodes.get(name) ?? [])));
     const source = await querySnapshotSource(planned, spec, node, others, signal);
     if (planned.label !== undefined && !names.has(planned.name)) {
@@ -49,10 +56,10 @@ export function createSnapshotStore(
       names.set(planned.name, formatBackupName(new Date(Math.max(earliest, source.takenAt))));
     }
     const backup = { ...planned, name: names.get(planned.name) ?? planned.name };
-    // a scheduled snapshot may be older than the latest changes
-    const record = (await readRecordAt(workspace, backup.name)) ?? found.record;
+    // use the cluster record from the time of the snapshot: a scheduled snapshot may predate the latest changes
+    const record = (await readRecordAt(workspace, backup.name)) ?? existingCluster.record;
     const member = source.etcd ?? observed.hosts.find(({ host }) => host === node.host)?.etcd;
-    const kubeSystem = kubeSystemUid(found);
+    const kubeSystem = kubeSystemUid(existingCluster);
     const etcd = { version: member?.version ?? '', revision: member?.revision ?? '0' };
     const { kubernetes } = source;
     const origin = { cluster, record, etcd, kubernetes, secretsKey, tested, ...(kubeSystem !== undefined && { kubeSystem }) };
@@ -61,7 +68,7 @@ export function createSnapshotStore(
 }
 
 /** What is known before a snapshot is read: which cluster it belongs to, and what etcd reported about itself. */
-type Origin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record' | 'kubernetes'> & {
+type SnapshotOrigin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record' | 'kubernetes'> & {
   readonly etcd: Pick<Backup['etcd'], 'version' | 'revision'>;
   readonly secretsKey: string | undefined;
   readonly tested: false | undefined;
@@ -72,8 +79,8 @@ const chunksPerRoundTrip = 4;
 
 /**
  * Copies a snapshot from its host into the workspace, encrypts it before it reaches the disk, and removes it from the host. It is
- * verified by a hash on both sides and by the hash that etcd wrote at its end, and then read back from the disk. After a broken connection, only the missing part
- * is copied. A backup that exists already is not changed.
+ * verified by a hash on both sides and by the hash that etcd wrote at its end, and then read back from the disk. After a
+ * broken connection, only the missing part is copied. A backup that exists already is not changed.
  * @param progress is called with the number of bytes that have arrived, and the total
  * @throws {ProblemError} `backup.damaged`, `backup.unreadable`, `backup.no-room-here`, `workspace.*`
  */
@@ -81,7 +88,7 @@ async function saveSnapshot(
   workspace: Workspace,
   node: Node,
   { name, path }: BackupResource,
-  origin: Origin,
+  origin: SnapshotOrigin,
   signal: AbortSignal,
   progress: Parameters<SaveSnapshot>[3],
 ): Promise<void> {
@@ -167,11 +174,11 @@ async function download(
   try {
     onProgress(writer.written);
     while (!writer.complete) {
-      const from = Array.from({ length: chunksPerRoundTrip }, (_, i) => writer.written + i * sealedChunkSize).filter(
-        (at) => at < file.size,
+      const offsets = Array.from({ length: chunksPerRoundTrip }, (_, i) => writer.written + i * sealedChunkSize).filter(
+        (offset) => offset < file.size,
       );
       const chunks = await node.request(
-        from.map((at) => read(path, sealedChunkSize, at)),
+        offsets.map((offset) => read(path, sealedChunkSize, offset)),
         signal,
       );
       for (const chunk of chunks) {

@@ -11,7 +11,7 @@ export interface JournalEnds {
   readonly end: Extract<RunEvent, { type: 'run-finished' }> | undefined;
 }
 
-/** A `run-finished` event contains only a few problems, so a longer line cannot be one. */
+/** A `run-finished` event contains only a few problems, so a line longer than this is some other event. */
 const maxEndBytes = 4 * 1024 * 1024;
 
 /**

@@ -56,8 +56,8 @@ export const chart = application({
       const valuesFile = `${layout.manifests}/${namespace}-${release}.values.yaml`;
       const text = yaml(values);
       const revision = hashRevision(`${digest}\n${text}`);
-      const access = ['--kubeconfig', layout.adminConf, '--namespace', namespace];
-      const kubectl = [`${layout.bin}/kubectl`, ...access, '--request-timeout', '5s', 'get'];
+      const clientFlags = ['--kubeconfig', layout.adminConf, '--namespace', namespace];
+      const kubectl = [`${layout.bin}/kubectl`, ...clientFlags, '--request-timeout', '5s', 'get'];
       return [
         { kind: 'binary', path: archive, mode: 0o644, blob: { digest, size, compression: 'none' }, installed: digest },
         { kind: 'file', path: valuesFile, mode: 0o600, content: text },
@@ -65,12 +65,12 @@ export const chart = application({
           kind: 'command',
           unit: `helm-${namespace}-${release}`,
           argv: [
-            ...[`${layout.bin}/helm`, 'upgrade', '--install', release, archive, ...access, '--create-namespace'],
+            ...[`${layout.bin}/helm`, 'upgrade', '--install', release, archive, ...clientFlags, '--create-namespace'],
             ...['--values', valuesFile, '--labels', `barque=${revision}`, '--wait', '--timeout', `${timeoutMinutes}m`],
           ],
           // the command is skipped if `done` prints `donePrints`
           done: [
-            ...[`${layout.bin}/helm`, 'list', ...access, '--deployed', '--short'],
+            ...[`${layout.bin}/helm`, 'list', ...clientFlags, '--deployed', '--short'],
             ...['--filter', `^${release}$`, '--selector', `barque=${revision}`],
           ],
           donePrints: release,

@@ -11,7 +11,7 @@ export const manifest = application({
   schema: z.strictObject({
     kind: z.literal('manifest'),
     file: setting(partName, { about: { en: 'the manifest in the bundle', zh: '离线包中的清单' } }),
-    /** Without a default, so that recorded specs stay equal. */
+    /** Has no default: a default would make the spec differ from the last applied spec of existing clusters. */
     images: setting(z.array(z.string(), withFormat('list')).optional(), {
       about: {
         en: 'extra images for its pods, in addition to the detected ones',

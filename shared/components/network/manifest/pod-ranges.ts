@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { workload } from '../../../bundle/pods.ts';
 import type { KubernetesObject } from '../../../model/text/kubernetes-yaml.ts';
 
-/** A range of pod addresses that a manifest names. */
+/** A pod CIDR that is set in a CNI plugin's manifest. */
 export interface PodRange {
-  /** The object and the key that has it. */
+  /** Where the CIDR is set: the object's kind and name, and the key. */
   readonly at: string;
   readonly cidr: string;
-  /** `covers`: it must contain the ranges that Kubernetes gives to nodes. `pool`: the plugin takes addresses from it by itself. */
+  /** `covers`: the CIDR must contain every node's podCIDR. `pool`: the plugin's own IPAM allocates addresses from the CIDR. */
   readonly use: 'covers' | 'pool';
 }
 
@@ -38,7 +38,7 @@ function flannelNetwork(settings: unknown): unknown {
   try {
     return flannelSettings.safeParse(JSON.parse(settings)).data?.Network;
   } catch {
-    // it names no range that could be compared; flanneld reports the invalid JSON itself
+    // invalid JSON has no CIDR to compare; flanneld reports the error itself
     return undefined;
   }
 }

@@ -6,7 +6,7 @@ import { asString, getIn } from '../yaml.ts';
 /** The address that `kubeadm config print init-defaults` prints as a placeholder. */
 const placeholder = '1.2.3.4';
 
-/** The documents of kubeadm: the cluster's settings (`ClusterConfiguration`), and the node that they are for. */
+/** Imports a kubeadm config: settings from a ClusterConfiguration, and a master from an Init- or JoinConfiguration. */
 export const kubeadm: DocumentFormat = {
   kind: 'kubeadm',
   recognises: (document) => (asString(getIn(document, 'apiVersion')) ?? '').startsWith('kubeadm.k8s.io/'),
