@@ -23,7 +23,7 @@ const messages = {
   },
 };
 
-/** Opens a session from a command's options, prompting on the terminal. `create` allows a new workspace. */
+/** Opens a session from a command's options, prompting on the terminal. `create` allows creating the workspace. */
 export async function openSession(args: Arguments, console: Console, create: boolean, signal: AbortSignal): Promise<Session> {
   return sessions.openSession(buildSessionOptions(args, console, create, signal), signal);
 }
@@ -44,7 +44,7 @@ export function buildSessionOptions(
     vaultCopy: args.vault,
     vault: vaultAccess(args, console, signal),
     secretsFile: args.secrets,
-    // the node that Barque runs on; taken only from the command line, or a file's author could run commands here as root
+    // the node that Barque runs on; taken only from the command line, or a spec's author could run commands here as root
     local: args.local,
     onFirstContact: (host, fingerprint) => confirmHostKey(args, console, signal, host, fingerprint),
     askSecret: console.interactive ? (name, abort) => console.secret(msg.secret(name), abort) : undefined,
@@ -52,7 +52,7 @@ export function buildSessionOptions(
   };
 }
 
-/** The workspace that `-w` or `-f` names. `create` allows a new one. */
+/** The workspace that `-w` or `-f` names. `create` allows creating it. */
 export const loadWorkspaceFromArgs = async (args: Arguments, create = false): Promise<Workspace> =>
   openWorkspaceAt(parseLocation(args), create);
 

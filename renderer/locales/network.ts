@@ -29,6 +29,7 @@ export const networkMessages = dictionary({
     servers: 'NTP servers',
     skew: (ms: number) => `The clocks of the connected hosts differ from this machine's by up to ${ms} ms`,
     validity: 'Validity of the certificates',
+    // a term is a certificate validity period; `parent` is the company's CA
     terms: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
     otherTerm: 'other',
     termHints: {

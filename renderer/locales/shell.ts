@@ -3,6 +3,7 @@ import { dictionary } from './dictionary.ts';
 
 const en = {
   home: 'All clusters',
+  // keyed by route name; `survey` shows the results of a read-only probe of the hosts
   steps: {
     package: 'Bundle',
     nodes: 'Nodes',
@@ -35,6 +36,7 @@ const en = {
   connect: 'Connect',
   skip: 'Skip to the content',
   opening: 'Opening the cluster…',
+  // `lost…`: the page has lost its connection to the engine
   lost: 'No connection to Barque',
   lostSince: (at: string) =>
     `Barque has ended, or this page cannot reach it. You see the state of the run at ${at}; it may still be in progress.`,

@@ -4,7 +4,7 @@ import { packageChoice } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { extraModulesPackage, systemId } from '../catalog/systems/all.ts';
 
-/** The package names that are requested for one system: `NAME` is for every system, `SYSTEM/NAME` for that one. */
+/** The package names for one system (a distribution, such as rocky9). A choice is `NAME` for all systems, or `SYSTEM/NAME`. */
 export const packagesForSystem = (choices: readonly string[], system: string): string[] => [
   ...new Set(
     choices.flatMap((choice) => {
@@ -49,7 +49,7 @@ export const pinKernelPackages = (choices: readonly string[], hosts: readonly Ho
   ),
 ];
 
-/** Indexes the bundle's packages for a host by the names that it requests. */
+/** Indexes the bundle's packages for a host by the names under which the host requests them. */
 function indexPackages({ parts }: BundleManifest, host: HostPlatform): Map<string, OsPackagePart> {
   const system = systemId(host);
   const { kernel = '' } = host;
@@ -98,7 +98,7 @@ export function selectOsPackages(manifest: BundleManifest, choices: readonly str
 }
 
 /**
- * A `doctor.package-missing` for each requested package that the bundle does not have for a system, or not with all dependencies.
+ * Reports each requested package, and each dependency, that the bundle lacks for one of these hosts.
  */
 export function findMissingPackages(
   manifest: BundleManifest,

@@ -4,8 +4,8 @@ import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 export const controlPlanePods = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /**
- * Prints the images in a master's static pod manifests. They show the actual version, whatever the record says, even while the
- * API server is down.
+ * Prints the images in a master's static pod manifests. They show the actual version, whatever Barque has recorded, even while
+ * the API server is down.
  */
 export const controlPlaneQuery = (layout: HostLayout): string[] => [
   ...['grep', '-h', 'image:'],

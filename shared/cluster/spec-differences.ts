@@ -7,7 +7,7 @@ import { endpointHostAddresses, endpointHostsKey } from '../spec/endpoint-hosts.
 export interface Difference {
   /** Such as `network.nodePorts` or `nodes.m1.labels.tier`. */
   readonly path: string;
-  /** The node that it belongs to, by its name. */
+  /** The name of the node that the setting belongs to; undefined for a cluster-wide setting. */
   readonly node: string | undefined;
   readonly was: string | undefined;
   readonly wanted: string | undefined;
@@ -32,7 +32,10 @@ export function diffSpecs(was: ClusterSpec, wanted: ClusterSpec, nodes: readonly
   ];
 }
 
-/** All settings that are not about one node. `access` and `storage` are compared with the nodes, and endpoint hosts by their addresses. */
+/**
+ * The cluster-wide settings. `access` and `storage` are left out, because they are compared per node. Endpoint hosts (dedicated
+ * load balancers) are compared only by their addresses.
+ */
 const clusterSettings = (spec: ClusterSpec): object => ({
   ...omit({ runtime: defaultRuntime, ...spec }, ['nodes', 'access', 'storage']),
   [endpointHostsKey]: spec[endpointHostsKey] && endpointHostAddresses(spec).toSorted(),

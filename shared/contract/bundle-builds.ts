@@ -12,7 +12,7 @@ const host = z
   .max(300)
   .regex(/^[A-Za-z0-9.-]+(:\d{1,5})?$/);
 
-/** Where to get the OS packages of one system. */
+/** Where to get the OS packages of one Linux distribution. */
 export const systemRequest = z.strictObject({
   /** debian12, rocky9. */
   system: z.string().regex(/^[a-z][a-z0-9.-]{0,62}$/),
@@ -91,7 +91,7 @@ export const buildProgress = z.strictObject({
       unread: z.array(z.strictObject({ chart: z.string(), reason: z.string() })).optional(),
       /** Absent in results stored by earlier releases. */
       ...buildSummary.partial().shape,
-      /** The key that signed it. */
+      /** The key that signed the bundle. */
       signer: z.string().optional(),
     })
     .optional(),
@@ -127,7 +127,7 @@ export const bundleBuilds = {
   'keys.list': call(nothing, z.strictObject({ file: path, keys: z.array(publicKey) })),
   /** Trusts the keys in a file (NAME.pub) from now on. */
   'keys.trust': call(z.strictObject({ path }), z.strictObject({ added: z.array(publicKey) })),
-  /** Trusts a key from now on. The operator has compared it with the owner's. */
+  /** Trusts a key from now on. The operator has verified it with the key's owner. */
   'keys.trustKey': call(z.strictObject({ key: publicKey }), nothing),
   'keys.distrust': call(z.strictObject({ key: publicKey }), nothing),
 };

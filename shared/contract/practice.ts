@@ -4,7 +4,7 @@ import { clusterSummary } from './clusters.ts';
 import { call } from './define.ts';
 import { host, nothing, path } from './scalars.ts';
 
-/** Faults that can be simulated on practice hosts. */
+/** The faults that can be injected into the simulated hosts of practice mode. */
 export const practiceFaults = [
   'wrong-password',
   'disk-full',
@@ -12,9 +12,9 @@ export const practiceFaults = [
   'join-fails',
   'connection-lost',
   'clock-skewed',
-  'address-taken',
-  'helm-removed',
-  'programs-forbidden',
+  'address-taken', // another machine uses the VIP
+  'helm-removed', // security software deletes the helm binary
+  'programs-forbidden', // security software blocks the execution of Barque's binaries
   'power-off',
 ] as const;
 export const practiceFault = z.enum(practiceFaults);

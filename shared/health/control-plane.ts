@@ -12,7 +12,7 @@ import { etcdSettingsPath, etcdUnitOrPod } from './tracked.ts';
 import { manifestPath } from '../model/host-layout.ts';
 import { etcdFilesOn } from '../spec/etcd-files.ts';
 
-/** Whether each static pod of a node, and its etcd member as `etcd`, works now. */
+/** Whether each control plane component of a node is healthy, by static pod name; the etcd member's key is `etcd`. */
 export type Components = ReadonlyMap<string, Answer>;
 
 export const isListeningOn = ({ node }: Pick<ExaminedNode, 'node'>, port: number): boolean =>
@@ -20,17 +20,17 @@ export const isListeningOn = ({ node }: Pick<ExaminedNode, 'node'>, port: number
 
 /**
  * Determines whether each control plane component of a node works: `yes`, `no` or `unknown`.
- * @param faulty the node's files that are lost or expired
+ * @param faultyPaths the paths of the node's missing files and expired certificates
  * @param isNotReady whether the API shows the mirror pod with this name as not Ready
  */
 export function assessComponents(
   examined: ExaminedNode,
-  faulty: ReadonlySet<string>,
+  faultyPaths: ReadonlySet<string>,
   isNotReady: (pod: string) => boolean,
 ): Components {
   const { spec, node, view, tracked, inspection } = examined;
   const { layout } = node;
-  const isAnyFaulty = (...paths: readonly string[]): boolean => paths.some((path) => faulty.has(path));
+  const isAnyFaulty = (...paths: readonly string[]): boolean => paths.some((path) => faultyPaths.has(path));
   // without client binaries or credentials Barque cannot query, and a server that listens may be healthy
   const probeResult = (works: boolean, cannotQuery: boolean, port: number): Answer =>
     works ? 'yes' : cannotQuery && isListeningOn(examined, port) ? 'unknown' : 'no';
@@ -73,6 +73,7 @@ export function componentFindings(
         ? params['path'] === manifestPath(node.layout, consumer)
         : params['unit'] === consumer && code !== 'drift.unit-disabled';
     });
+  // a finding's category is `works` (the cluster works now) or `redundancy` (it would survive another failure)
   const transient = { mayBeTransient: true } as const;
   return [...components].flatMap(([component, works]): Diagnosis[] => {
     const consumer = component === 'etcd' ? etcdUnitOrPod(spec, node.layout) : component;
@@ -91,7 +92,7 @@ export function componentFindings(
   });
 }
 
-/** The flags of a master's etcd member, if they were read. After an interrupted repair the manifest is at another path. */
+/** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest at `markers.repair`. */
 export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), markers.repair]
     .map((path) => inspection.texts.get(path))
@@ -106,15 +107,15 @@ function usesRecordedDirectory(examined: ExaminedNode): boolean {
   return has('ETCD_DATA_DIR=') || (has('--data-dir=') && (!text.includes('hostPath') || has('path: ')));
 }
 
-const damages: Readonly<Record<string, EtcdDamage>> = {
+const damageByCause: Readonly<Record<string, EtcdDamage>> = {
   'etcd-data-damaged': 'damaged',
   'etcd-data-gone': 'missing',
   'etcd-member-removed': 'removed',
 };
 
 /**
- * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence: it takes a missing file or a log
- * line.
+ * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence of damage: that needs a missing
+ * database file or a matching log line.
  */
 export function diagnoseEtcdDamage(examined: ExaminedNode): EtcdDamage | undefined {
   const { spec, node, view, inspection } = examined;
@@ -123,5 +124,5 @@ export function diagnoseEtcdDamage(examined: ExaminedNode): EtcdDamage | undefin
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
-  return findCauses(sinceLastStart).flatMap(({ cause }) => damages[cause.id] ?? [])[0];
+  return findCauses(sinceLastStart).flatMap(({ cause }) => damageByCause[cause.id] ?? [])[0];
 }

@@ -10,7 +10,10 @@ import { declarationOfHost } from '../spec/endpoint-hosts.ts';
 
 const pressures = ['DiskPressure', 'MemoryPressure', 'PIDPressure', 'NetworkUnavailable'];
 
-/** Findings from a Node object. @param identity absent for a node that was joined by hand */
+/**
+ * Health findings from a Node object. Their categories are `works` (the cluster works now) and `upkeep` (maintenance).
+ * @param identity the node's recorded name and address; absent for a node that was joined by hand
+ */
 export function nodeObjectFindings(
   object: KubeNode,
   identity: NodeIdentity | undefined,
@@ -37,7 +40,7 @@ export function nodeObjectFindings(
 
 const loginErrorCodes = /^(root\.|secrets\.|ssh\.(login-|credential-|method-|password-|key-|agent-|secret-))/;
 
-/** Why a host could not be inspected. It counts as failed only if its node is also NotReady. */
+/** Why a host could not be inspected. The finding is critical only if the host's Node is also NotReady. */
 export function unreachableFinding(cause: Problem | undefined, object: Pick<KubeNode, 'ready'> | undefined): Diagnosis {
   const code = cause?.code ?? '';
   if (code.startsWith('ssh.host-key')) return unknown('works', problem('health.login-refused', { reason: 'host-key' }));
@@ -64,12 +67,12 @@ export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
   );
 }
 
-/** Findings about the endpoint hosts. */
+/** Reports endpoint hosts (dedicated load balancers) that are unreachable, or whose backend pool lacks a master. */
 export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
   const { apiServers, problems } = status;
   return endpointHostStatuses(status).flatMap(({ host, state, pool }): Diagnosis[] => {
     const cause = problems.find((one) => one.host === host);
-    // most operations do not connect to them
+    // most operations do not connect to endpoint hosts, so an unknown state is reported only after a connection error
     if (state === 'unknown')
       return cause ? [onHost(host, { ...unreachableFinding(cause, undefined), question: 'redundancy' })] : [];
     const missing = apiServers.map((one) => one.host).filter((master) => !pool.includes(master));
@@ -79,4 +82,5 @@ export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
   });
 }
 
+/** Attributes a finding to a host. */
 export const onHost = (host: string, found: Diagnosis): Diagnosis => ({ ...found, problem: { ...found.problem, host } });

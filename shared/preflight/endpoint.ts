@@ -19,7 +19,10 @@ export const endpoint: HostCheck = {
   },
 };
 
-/** @param candidates the masters or endpoint hosts that are to hold the VIP */
+/**
+ * Reports a VIP that is reserved, in use elsewhere, or outside the subnet. Unlike a `blocker`, a `refusal` cannot be overridden.
+ * @param candidates the masters or dedicated load balancers that are to hold the VIP
+ */
 export function vipFindings(
   vip: string,
   cluster: string,
@@ -41,7 +44,7 @@ export function vipFindings(
   // `answering` has the results of probing the VIP from a host
   const isConflict = ({ address, answers, onlyArp, mac }: SiteNode['facts']['answering'][number]) =>
     address === vip && answers && !(mac !== undefined && (onlyArp ? ownMacs : holderMacs).has(mac));
-  const taken =
+  const addressConflicts =
     holders.length > 0
       ? []
       : nodes
@@ -50,17 +53,17 @@ export function vipFindings(
           .map(({ node, entry }) =>
             refusal(problem('check.vip-taken', { address: vip, mac: entry.mac ?? '?' }, { host: node.name })),
           );
-  const outside = candidates.flatMap(({ name: host, nic, nodeAddress, prefix }) => {
+  const outsideSubnet = candidates.flatMap(({ name: host, nic, nodeAddress, prefix }) => {
     const network = networkCidr(`${nodeAddress}/${prefix}`);
     if (nic === undefined || contains(network, vip)) return [];
     return [blocker(problem('check.vip-outside', { address: vip, network, card: nic.name }, { host }))];
   });
   const reserved = candidates.flatMap((host) => checkReserved(host, vip)).slice(0, 1);
-  return [...reserved, ...onForeignHosts, ...taken, ...outside];
+  return [...reserved, ...onForeignHosts, ...addressConflicts, ...outsideSubnet];
 }
 
 /**
- * Refuses the network, broadcast and gateway addresses. A gateway that is off or does not answer cannot be detected otherwise.
+ * Refuses the network, broadcast and gateway addresses. Probing would miss a gateway that is off or does not answer.
  */
 function checkReserved({ name: host, nic, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
   const network = networkCidr(`${nodeAddress}/${prefix}`);

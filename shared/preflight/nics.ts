@@ -1,9 +1,9 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, refusal } from './check.ts';
 
-/** The node address must be on a NIC of the host, and on the one that the spec names, if it names one. */
+/** The node address must be on a NIC of the host, and on the spec's `interface` if that is set. */
 export const nics: HostCheck = {
-  id: 'cards',
+  id: 'cards', // the released id: network cards
   name: { en: 'NICs', zh: '网卡' },
   run: ({ nodes }) =>
     nodes

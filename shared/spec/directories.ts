@@ -12,6 +12,7 @@ const isWithin = (directory: string, parent: string): boolean => directory === p
 const isWithinAny = (directory: string, parents: readonly string[]): boolean =>
   parents.some((parent) => isWithin(directory, parent));
 
+/** A field of the spec, such as `storage.etcd`, and the directory that it names. */
 type DirectorySetting = readonly [path: string, directory: string];
 
 /** Checks the data directories of a spec: none may be volatile, belong to the operating system, or be nested in another one. */

@@ -3,15 +3,15 @@ import { layout } from '../model/layout.ts';
 
 type Facts = Pick<HostFacts, 'resolver'>;
 
-/** Whether pods can use a host's nameservers as they are: there is one, and none is the host itself. Unknown counts as yes. */
+/** Whether pods can use a host's resolv.conf: it has a nameserver, and no loopback address. True if the file was not read. */
 export const hasUsableNameservers = ({ resolver }: Facts): boolean =>
   resolver === undefined || (resolver.servers.length > 0 && resolver.loopback !== true);
 
 /**
  * The resolv.conf for a node's pods. CoreDNS does not start without a nameserver, and exits on a forwarding loop: inside a pod, a
- * loopback address (such as that of the host's dnsmasq) is the pod itself. So such hosts get a separate file, whose content is
- * `content`. It has the other nameservers or, if there are none (as at many air-gapped sites), the node's address: that refuses
- * queries at once, and cluster names still resolve.
+ * loopback address (such as that of the host's dnsmasq) is the pod itself. Such hosts get a separate file (`content`) with
+ * the other nameservers. If there are none (as at many air-gapped sites), it has the node's address: the node refuses
+ * external queries at once, and cluster names still resolve.
  */
 export const podResolvConf = ({ facts, nodeAddress }: { readonly facts: Facts; readonly nodeAddress: string }) =>
   hasUsableNameservers(facts)

@@ -3,11 +3,12 @@ import type { Command } from '../commands/command.ts';
 import type { CommandDefinition } from './definition.ts';
 import { type OptionDefinition, options } from './options.ts';
 
-/** Options for opening a workspace. The vault of a new one is encrypted with the passphrase. */
+/** Options for opening a workspace. The passphrase encrypts the vault of a new workspace. */
 export const workspace = ['file', 'workspace', 'passphrase'] as const;
 /** Options for connecting to hosts. */
 export const hosts = [...workspace, 'secrets', 'local', 'timeout-factor', 'yes'] as const;
 
+/** The option `--to`, for a command that writes a directory. */
 export const toDirectory: OptionDefinition & { readonly name: string } = {
   ...options.to,
   name: 'to',
@@ -15,6 +16,7 @@ export const toDirectory: OptionDefinition & { readonly name: string } = {
   completes: 'directory',
 };
 
+/** The option `--to`, for a command that writes an Excel workbook. */
 export const toWorkbook: OptionDefinition & { readonly name: string } = {
   ...options.to,
   name: 'to',

@@ -39,15 +39,15 @@ export const probe: Command = async ({ arguments: args, console, signal }) => {
  */
 export const doctor: Command = async ({ arguments: args, console, signal }) => {
   if (args.bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
-  const probeSite = async () => {
+  const probeSpecHosts = async () => {
     const session = await openSession(args, console, true, signal);
     return { spec: session.spec, inventory: await probeHosts(session, undefined, signal) };
   };
-  const site =
+  const target =
     args.inventory === undefined
-      ? await probeSite()
+      ? await probeSpecHosts()
       : { spec: await loadSpecFromArgs(args), inventory: await readInventory(args.inventory) };
-  const { problems, remedy } = await diagnoseBundle(args.bundle, site, signal);
+  const { problems, remedy } = await diagnoseBundle(args.bundle, target, signal);
   if (args.json) console.print(jsonLine({ type: 'doctor', problems, remedy }));
   else if (problems.length === 0) console.print(`${messages[console.language].complete}\n`);
   else {

@@ -10,14 +10,14 @@ import { jsonLine } from '../json-lines.ts';
 import type { Command } from './command.ts';
 
 /** `barque spec new`: prompts for the settings and writes a spec file. */
-export const specNew: Command = async ({ arguments: { operand: list }, console, signal }) => {
+export const specNew: Command = async ({ arguments: { operand: hostListFile }, console, signal }) => {
   if (!console.interactive)
     throw new UsageError({
       en: 'spec new asks questions and needs a terminal; `barque spec example` prints a spec to begin with',
       zh: 'spec new 需要在终端中回答问题；`barque spec example` 可输出配置示例',
     });
   const { promptForSpec } = await import('../new-spec.ts');
-  await promptForSpec(console, { list }, signal);
+  await promptForSpec(console, { list: hostListFile }, signal);
   return exit.success;
 };
 
@@ -45,7 +45,7 @@ export const specCheck: Command = async ({ arguments: args, console }) => {
     warn(console, unknown);
   }
   warnIfEndOfLife(console, version);
-  // only apply knows whether a cluster already runs with these settings, so they are warnings here
+  // problems in the `merge` overrides are only warnings here: only apply knows whether a cluster already runs with them
   for (const mergeProblem of mergeProblems(spec)) warn(console, mergeProblem);
   const masters = spec.nodes.filter((n) => n.roles.includes('master')).length;
   const workers = spec.nodes.length - masters;

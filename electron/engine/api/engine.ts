@@ -24,7 +24,7 @@ import { supportCalls } from './support.ts';
 import type { EngineOptions, EngineState } from './engine-state.ts';
 import { vaultCalls } from './vault.ts';
 
-/** The engine in this process, with the interface of the contract. */
+/** The engine (the back end of the UI) in this process. `api` implements the calls in shared/contract. */
 export interface Engine {
   readonly api: EngineApi<AbortSignal>;
   /** Whether a run is in progress. `onBusy` is called whenever that changes. */

@@ -28,6 +28,7 @@ async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string
   }
 }
 
+/** The engine calls for handing a cluster over to its owner: the summary, the delivery document and the exported files. */
 export const handOverCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof handOver> => ({
   'handOver.summary': async ({ dir, language = 'en', withoutReport = false }, signal) => {
     const { workspace, spec } = await storedCluster(await engine.clusters.get(dir));

@@ -7,6 +7,7 @@ import { createCluster } from './clusters.ts';
 import type { EngineState } from './engine-state.ts';
 import { clusterSummary } from './run-history.ts';
 
+/** The engine calls of practice mode, which runs against simulated hosts. */
 export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof practice> => {
   const getHosts = async (dir: string) => engine.practiceHosts.get(await engine.clusters.get(dir));
   return {

@@ -10,16 +10,17 @@ import { progressStream } from './feed.ts';
 import { openClusterAccess } from './operator.ts';
 import { enqueuePreview } from './plans.ts';
 
+/** The engine calls that preview and start a repair, which restores missing files and stopped services on the nodes. */
 export const repairCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof repair> => ({
   'repair.preview': ({ dir, discardEdits }, signal) =>
     progressStream<OperationPreview>(
-      (put, abort) =>
+      (emit, abort) =>
         enqueuePreview(engine, dir, abort, async () => {
-          const access = await openClusterAccess(engine, dir, put, abort);
+          const access = await openClusterAccess(engine, dir, emit, abort);
           const options = { ...access, request: await repairRequest(access.workspace, { discardEdits }) };
           // `doing` reports the current planning stage
-          const { steps, warnings, notes } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
-          put({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
+          const { steps, warnings, notes } = await planRun(options, { stage: (what) => emit({ type: 'doing', what }) }, abort);
+          emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
         }),
       signal,
     ),

@@ -11,15 +11,15 @@ type SupportItem = Output<'support.make'>;
 export const supportCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof support> => ({
   // creates a support bundle; the final `made` item has its path and size
   'support.make': ({ dir, hideAddresses }, signal) =>
-    progressStream<SupportItem>(async (put, abort) => {
+    progressStream<SupportItem>(async (emit, abort) => {
       const workspace = await engine.clusters.get(dir);
       const spec = await optionalSpec(readCurrentSpec(workspace));
-      const { connectOptions } = await prepareConnections(engine, workspace, put, abort);
+      const { connectOptions } = await prepareConnections(engine, workspace, emit, abort);
       const bundle = await createSupportBundle(
         { workspace, spec, connectOptions },
         { hideAddresses, version: engine.version },
         abort,
       );
-      put({ type: 'made', ...bundle, unreachable: [...bundle.unreachable] });
+      emit({ type: 'made', ...bundle, unreachable: [...bundle.unreachable] });
     }, signal),
 });

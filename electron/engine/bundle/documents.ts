@@ -19,7 +19,7 @@ const maxIssues = 5;
 
 type DocumentSource = Pick<Store, 'path' | 'document' | 'displayPath'>;
 
-/** The parsed documents of a bundle. */
+/** The parsed metadata files (documents) of a bundle: its manifest `barque.json`, its blob list and its signatures. */
 export interface Documents {
   readonly manifest: BundleManifest;
   /** `barque.json` as it was read: what is checked here and signed. */

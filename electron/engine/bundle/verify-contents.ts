@@ -19,8 +19,8 @@ export const verifyWhole = (bundle: Bundle, options: VerifyOptions & { readonly 
   verifyNeeded(bundle, listBlobDigests(bundle.manifest), options);
 
 /**
- * Verifies what a run will send, before it changes anything. If no trusted key signed the bundle, its binaries are decompressed
- * here, so that a decompression bomb never reaches a host.
+ * Verifies the blobs that a run needs, before any host changes. If no trusted key signed the bundle, its binaries are
+ * decompressed here, so that a decompression bomb never reaches a host.
  * @throws {ProblemError} `bundle.*`
  */
 export async function verifyNeeded(
@@ -29,12 +29,12 @@ export async function verifyNeeded(
   { signal, onProgress, programs: forceBinaryCheck = false }: VerifyOptions & { readonly programs?: boolean },
 ): Promise<Verified> {
   const digests = new Set(needed);
-  const decompresses = forceBinaryCheck || !(await isTrusted(bundle));
-  const compressedTotal = decompresses ? compressedBytes(bundle, digests) : 0;
-  const hashed = [...digests].reduce((sum, digest) => sum + bundle.size(digest), 0);
-  const report = (done: number) => onProgress?.({ done, total: hashed + compressedTotal });
+  const checksBinaries = forceBinaryCheck || !(await isTrusted(bundle));
+  const compressedTotal = checksBinaries ? compressedBytes(bundle, digests) : 0;
+  const blobBytes = [...digests].reduce((sum, digest) => sum + bundle.size(digest), 0);
+  const report = (done: number) => onProgress?.({ done, total: blobBytes + compressedTotal });
   await bundle.verify(digests, { signal, onProgress: ({ done }) => report(done) });
   await verifyImages(bundle, digests, signal);
-  if (decompresses) await verifyBinaries(bundle, digests, { signal, onBytes: (done) => report(hashed + done) });
-  return { programs: decompresses };
+  if (checksBinaries) await verifyBinaries(bundle, digests, { signal, onBytes: (done) => report(blobBytes + done) });
+  return { programs: checksBinaries };
 }

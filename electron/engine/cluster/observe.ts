@@ -41,8 +41,8 @@ export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSig
   observeWith(spec, fleet, () => ({ addresses: [] }), signal);
 
 /**
- * Like `observeCluster`, plus the facts that only preflight checks need. These are slow: a host waits a second for each unused
- * address, and benchmarks its disk.
+ * Like `observeCluster`, plus the facts that only preflight checks need. These are slow: a host pings the VIP, which takes a
+ * second if it is unused, and benchmarks its disk.
  */
 export const observeForPreflight = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
   observeWith(spec, fleet, (row) => buildNodeFactsQuery(spec, row), signal);
@@ -70,7 +70,7 @@ async function observeWith(
   const facts = new Map<string, HostFacts>();
   const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<HostView> => {
     const node = fleet.nodes.get(row.name);
-    // `signs` are the traces of a Kubernetes installation; `mark` is the cluster uid in the host's marker file
+    // `signs` are the paths on the host that a Kubernetes installation has left
     if (node === undefined) return { host: row.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
     const result = await observeHost(spec, row, node, { ...query, ...nodeQuery(row) }, signal);
     facts.set(row.name, result.facts);
@@ -100,7 +100,7 @@ async function observeHost(
     view: {
       host: row.name,
       reached: true,
-      ...(facts.cluster !== undefined && { mark: facts.cluster }),
+      ...(facts.cluster !== undefined && { mark: facts.cluster }), // the cluster uid in the host's marker file
       signs: tracePaths.filter((path) => facts.present.includes(path)),
       completed: facts.present.includes(barqueFiles.completed), // the host has the marker of a finished deployment
       kubeadmStarted: kubeadm.state !== 'none',

@@ -19,7 +19,7 @@ export interface ConnectionContext {
   /** Masks every secret that was used, or added with `addToMask`. */
   readonly maskSecrets: Mask;
   readonly addToMask: (values: Iterable<string>) => void;
-  /** The holder's name for leases: `user@machine`. */
+  /** The operator's identity, `user@machine`, which is recorded as the holder of a lease. */
   readonly who: string;
 }
 

@@ -31,8 +31,8 @@ function readSections({ programs, paths, addresses, accounts = [], disk }: Facts
 }
 
 /**
- * Probes a host in one round trip. If the helper is not running yet it is started first, so that this does not distort the
- * measurement of the clock.
+ * Gathers a host's facts in one round trip. An earlier request starts the node helper (Barque's script on the host), so that
+ * its start-up time does not distort the measurement of the clock skew.
  * @throws {ProblemError} `node.*`, `ssh.*`, `root.*`
  */
 export async function probe(node: Node, query: FactsQuery, signal: AbortSignal): Promise<HostFacts> {

@@ -34,7 +34,7 @@ export async function writeHandoverFiles({
   readonly spec: ClusterSpec;
 }): Promise<void> {
   const pki = await writeAdminKubeconfig(workspace, spec);
-  if (!pki) throw new Error('a finished deployment has its certificates');
+  if (!pki) throw new Error('the workspace has no admin kubeconfig after the deployment');
 
   const certificates = Object.entries(pki.certificates).map(([name, pem]) => [join('certificates', name), pem] as const);
   const configuration = plan.steps.flatMap(({ host, resources }) =>
@@ -42,8 +42,8 @@ export async function writeHandoverFiles({
       if (!('content' in resource)) return [];
       if (containsSecret(resource.content)) return [];
       const text = typeof resource.content === 'string' ? resource.content : undefined;
-      // certificates are exported already
-      // Windows allows no colon in a name, and the files may be copied there
+      // content with placeholders is skipped: its certificates are exported above
+      // colons are replaced, because the files may be copied to Windows
       return text === undefined ? [] : [[join('hosts', host, resource.path.replaceAll(':', '_')), text] as const];
     }),
   );

@@ -11,14 +11,14 @@ import type { ResourceContext } from './context.ts';
 
 export const sha256 = (content: Buffer | string): string => `sha256:${createHash('sha256').update(content).digest('hex')}`;
 
-/** Renders a document with its deferred values resolved. The result may contain secrets, so it is never shown. */
+/** Renders a file's content, filling in its placeholders for secrets and certificates. The result must never be shown. */
 export async function render(content: Content, { resolve }: Pick<ResourceContext, 'resolve'>): Promise<Buffer> {
   if (typeof content === 'string') return Buffer.from(content, 'utf8');
   const parts = await Promise.all(content.map((part) => (typeof part === 'string' ? Promise.resolve(part) : resolve(part))));
   return Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'utf8') : part)));
 }
 
-/** Renders the documents of a host's resources. */
+/** Renders the content of each of a host's resources that has any. */
 export async function renderAll(
   resources: readonly Resource[],
   context: Pick<ResourceContext, 'resolve'>,
@@ -38,8 +38,8 @@ const ownFiles: readonly string[] = [
 ];
 
 /**
- * Decides whether the original file at a path is backed up (`keep`): not in Barque's own directories (`own`), and never if it may
- * contain a private key (`secret`).
+ * Decides whether a file is backed up before Barque overwrites it. `keep`: it is. `own`: it is not, because it belongs to Barque.
+ * `secret`: it is not, because it may contain a private key.
  */
 export const classifyOwnership = (path: string): Ownership => {
   if (ownFiles.includes(path) || ownRoots.some((root) => path.startsWith(root))) return 'own';

@@ -41,6 +41,7 @@ const digestQuery = ({ path }: ManifestResource, layout: HostLayout): ResourceQu
   argv: kubectl(layout, 'get', '-f', path, '-o', `go-template=${template}`),
 });
 
+/** Reconciles a Kubernetes manifest. `probes` reads its file on the master, and `runs` kubectl to get its objects' digests. */
 export const manifest: SlowKind<ManifestResource> = {
   probes: (resource, layout) => ({ paths: [resource.path], runs: [digestQuery(resource, layout)] }),
   differences: (resource, current): Difference[] => {
@@ -78,7 +79,7 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
   // check before writing the file, because an operator might use the file to delete its objects
   await assertNoConflicts(resource, context);
   await node.request([put(path, mode, Buffer.from(annotate(content).text), classifyOwnership(path))], signal);
-  // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
+  // The server refuses unknown fields in any case. kubectl's validation would wait seconds for the OpenAPI documents.
   const apply = kubectl(
     context.node.layout,
     'apply',
@@ -108,7 +109,8 @@ async function assertNoConflicts({ path, content }: ManifestResource, { node, em
   for (;;) {
     const existing = await queryExistingObjects(node, wanted, signal);
     if (!('failed' in existing)) {
-      // another class that Barque owns may stop being the default later in this run; the preflight has compared them all
+      // skip Barque's other StorageClasses and IngressClasses: they may stop being the default later in this run, and the
+      // preflight has compared them all
       const classes = existing.classes.filter(
         ({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name),
       );

@@ -8,6 +8,7 @@ const normalizeSpaces = (value: string): string => value.trim().replace(/\s+/g, 
 const isAtLeast = (found: string | undefined, minimum: string): boolean =>
   found !== undefined && /^\d{1,20}$/.test(found) && BigInt(found) >= BigInt(minimum);
 
+/** Reconciles a kernel parameter: `probes` says what to read from the host, and `changes` how to set it. */
 export const sysctl: QuickKind<SysctlResource> = {
   probes: ({ key }) => ({ sysctls: [key] }),
   differences: ({ key, value, atLeast }, { observed }) => {

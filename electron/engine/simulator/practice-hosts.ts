@@ -30,13 +30,13 @@ import { readSaved, type Saved } from './saved/read.ts';
 import { type KeyPair, newKeyPair } from '../ssh/ssh-key-pair.ts';
 import { formatFingerprint, openSshPort, type SshPort } from './connection/ssh-port.ts';
 
-/** The options of practice hosts. */
+/** The options for starting practice hosts, the simulated servers of practice mode. */
 export interface PracticeOptions {
-  /** Their own directory, for the practice bundle and their saved state. */
+  /** The directory for the practice bundle and the hosts' saved state. */
   readonly dir: string;
   readonly masters: number;
   readonly workers: number;
-  /** How many times faster than real time they run; 1 takes as long as real hosts. */
+  /** The speed of the simulation as a multiple of real time; 1 takes as long as real hosts. */
   readonly speed: number;
   /** Hosts in addition to those of the spec, for adding and replacing nodes; none by default. */
   readonly spares?: number;
@@ -99,7 +99,7 @@ const network = { prefix: 16, gateway: '10.90.0.1', vip: '10.90.0.10' };
 interface RunningHost {
   readonly machine: Machine;
   readonly hostKey: KeyPair;
-  /** Its host key after a simulated change. */
+  /** The host key that is presented during the fault `host-key-changed`. */
   readonly otherKey: KeyPair;
   readonly port: SshPort;
 }
@@ -114,7 +114,7 @@ export async function startPracticeHosts(
 ): Promise<PracticeHosts> {
   const password = randomBytes(9).toString('base64url');
   const practice: SavedPractice = { schema: practiceSchema, ...size, now: 0, password, login: newKeyPair('ed25519'), etcds: [] };
-  return open(resolve(dir), { practice, hosts: new Map() }, spares, signal);
+  return launchHosts(resolve(dir), { practice, hosts: new Map() }, spares, signal);
 }
 
 /**
@@ -124,10 +124,10 @@ export async function startPracticeHosts(
  */
 export async function restorePracticeHosts(dir: string, signal: AbortSignal, spares = 0): Promise<PracticeHosts | undefined> {
   const saved = await readSaved(resolve(dir));
-  return saved && open(resolve(dir), saved, spares, signal);
+  return saved && launchHosts(resolve(dir), saved, spares, signal);
 }
 
-async function open(
+async function launchHosts(
   dir: string,
   { practice: saved, hosts: savedHosts, v1 }: Saved,
   spares: number,
@@ -268,16 +268,16 @@ function createMachines({ masters, workers }: SavedPractice, spares: number, clo
     prefix: network.prefix,
     gateway: network.gateway,
   };
-  const count = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
+  const oneTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
   return [
-    ...count(masters).map(
+    ...oneTo(masters).map(
       (i) => new Machine({ ...size, name: `master-${i}`, role: 'master', address: `10.90.0.${10 + i}` }, clock),
     ),
-    ...count(workers).map((i) => {
+    ...oneTo(workers).map((i) => {
       const address = `10.90.${1 + Math.floor((i - 1) / 250)}.${((i - 1) % 250) + 1}`;
       return new Machine({ ...size, name: `worker-${i}`, role: 'worker', address }, clock);
     }),
-    ...count(spares).map(
+    ...oneTo(spares).map(
       (i) => new Machine({ ...size, name: `spare-${i}`, role: 'worker', address: `10.90.0.${100 + i}` }, clock),
     ),
   ];

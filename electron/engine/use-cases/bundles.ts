@@ -25,13 +25,13 @@ export const inspectBundle = (path: string, signal: AbortSignal): Promise<Bundle
 export interface VerifiedBundle extends BundleInfo {
   readonly blobs: number;
   readonly bytes: number;
-  /** Whether programs were decompressed and compared with the manifest. */
+  /** Whether binaries were decompressed and compared with the manifest. */
   readonly programs: boolean;
 }
 
 /**
  * Verifies every blob of a bundle. Does not check whether its signer is trusted: see `signatureProblems`.
- * @param options `programs` decompresses programs even if a trusted key signed them
+ * @param options `programs` decompresses the binaries even if a trusted key signed them
  * @throws {ProblemError} `bundle.*`
  */
 export const verifyBundle = (
@@ -45,7 +45,7 @@ export const verifyBundle = (
     return { ...toBundleInfo(bundle), blobs: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0), programs };
   });
 
-/** Empty if a trusted key signed the bundle. @param practice whether it is meant for a practice cluster */
+/** Empty if a trusted key signed the bundle. @param practice whether the bundle is for a simulated cluster */
 export const signatureProblems = async (bundle: BundleInfo, practice = false): Promise<Problem[]> =>
   (await signatureFindings(bundle, practice)).map(({ problem }) => problem);
 

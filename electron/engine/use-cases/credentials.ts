@@ -34,6 +34,7 @@ export const listTokens = (access: ClusterAccess, signal: AbortSignal): Promise<
 export const deleteToken = (access: ClusterAccess, id: string, signal: AbortSignal): Promise<void> =>
   withMasters(access, signal, (fleet) => tokens.deleteToken(fleet, id, signal));
 
+/** Runs `work` with SSH connections to the masters (`fleet`). */
 const withMasters = <T>(
   { spec, connectOptions }: ClusterAccess,
   signal: AbortSignal,
@@ -42,7 +43,7 @@ const withMasters = <T>(
 
 /**
  * Creates a kubeconfig for a user. Contacts no host.
- * @param open called after the request was checked, since it may ask for a passphrase
+ * @param open opens the workspace; called only after the request is validated, because it may ask for a passphrase
  * @throws {ProblemError} `kubeconfig.*`, `vault.*`
  */
 export async function createKubeconfig(

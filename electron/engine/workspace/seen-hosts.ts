@@ -13,12 +13,12 @@ const seenHosts = z.strictObject({
 
 const fileOf = (dir: string) => join(dir, 'seen-hosts.json');
 
-/** The facts of hosts from their latest survey; empty before the first. */
+/** The hosts' facts from their latest survey (a read-only probe); empty if no host was probed yet. */
 export const readSeenHosts = async (dir: string): Promise<StoredHostFacts[]> =>
   (await readOwnedJson(fileOf(dir), seenHosts))?.hosts ?? [];
 
 /**
- * Saves the facts of a survey together with earlier ones of other hosts that still exist. An unreadable file is replaced.
+ * Saves the facts of the surveyed hosts, and keeps the stored facts of the others in `allHosts`. An unreadable file is replaced.
  * @param allHosts the names of all hosts
  */
 export async function saveSeenHosts(

@@ -5,16 +5,16 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { clusterMessages } from '../../locales/cluster.ts';
 import { useMessages } from '../../locales/language.tsx';
 
-interface VaultSystemProps {
+interface VaultKeyringProps {
   readonly dir: string;
   readonly status: Output<'vault.status'>;
   readonly onChanged: () => void;
 }
 
 /** Lets the operating system's keyring unlock an encrypted vault in addition to its passphrase, and revokes that. */
-export function VaultKeyringButton({ dir, status: { state, system, protectors }, onChanged }: VaultSystemProps) {
+export function VaultKeyringButton({ dir, status: { state, system, protectors }, onChanged }: VaultKeyringProps) {
   const messages = useMessages(clusterMessages);
-  // `system` is the id of this machine's keyring, if any; `protectors` are the ids of those that can unlock the vault
+  // `system` is the id of this machine's keyring, if any; `protectors` are the ids of the keyrings that can unlock the vault
   const trusted = system !== undefined && protectors.includes(system);
   const trust = useAction(async (engine, signal) => {
     await engine['vault.trustSystem']({ dir, trusted: !trusted }, signal);

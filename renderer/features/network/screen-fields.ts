@@ -3,7 +3,7 @@ import { fieldsOf } from '../../../shared/components/fields.ts';
 import type { FieldLocation } from '../../../shared/spec/draft/field-location.ts';
 import { fieldsIn, formFields } from '../../../shared/spec/form-fields.ts';
 
-/** The fields with editors of their own. */
+/** The fields with hand-written controls; those of `formFields` are generated from the schema. */
 const customFieldPattern =
   /^(endpoint|network|podNetwork|time|parent|backup|registry|volumes|nfsExport|addressPool|applications|more)/;
 
@@ -17,6 +17,7 @@ export const isAdvanced = (field: string): boolean => advancedFields.has(field);
 // `parent` is the parent CA, and `more` the YAML for settings without a field
 const advancedFields = new Set([
   ...['parent', 'more'],
+  // without a panel, `fieldsIn` returns the advanced fields
   ...fieldsIn().map(({ draftField }) => draftField),
   ...networkChoices.flatMap((choice) =>
     fieldsOf(choice).flatMap(({ key, labels }) => (labels?.advanced ? [`network.${key}`] : [])),

@@ -17,7 +17,7 @@ export function continueRoute({ dir, stage, stands: isDeployed, condition }: Clu
   // open the overview for a draft with a condition (such as deleted), and for a deployed cluster whose latest run failed
   if (stage === 'draft' ? condition !== undefined : isDeployed && stage === 'failed') return { page: 'cluster', dir };
   switch (stage) {
-    case 'survey':
+    case 'survey': // the hosts are only being probed, before there is a bundle
       return { page: 'cluster', dir, step: 'survey' };
     case 'draft':
       return { page: 'cluster', dir, step: bundleStep };
@@ -32,7 +32,7 @@ export function continueRoute({ dir, stage, stands: isDeployed, condition }: Clu
 
 type Clusters = readonly ClusterSummary[];
 
-/** Whether its run is in progress or was interrupted, which is probably why the operator is back. */
+/** Whether the cluster's run is in progress or was interrupted, which is probably why the operator is back. */
 export const isUnfinished = ({ stage }: ClusterSummary): boolean => stage === 'interrupted' || stage === 'running';
 
 /** Whether the run waits for the operator to resume it. */
@@ -75,6 +75,7 @@ function Unfinished({ cluster, isPrimary }: { readonly cluster: ClusterSummary; 
   const { stage, stands: isDeployed, run } = cluster;
   const stopped = run?.outcome === 'cancelled' ? 'cancelled' : 'interrupted';
   const runState = stage === 'interrupted' ? stopped : run?.paused === true ? 'paused' : 'running';
+  // the `later…` titles are for an operation on a deployed cluster
   const { title, lead } = {
     interrupted: { title: isDeployed ? messages.laterInterrupted : messages.interrupted, lead: messages.interruptedLead },
     cancelled: { title: isDeployed ? messages.laterCancelled : messages.cancelled, lead: messages.interruptedLead },

@@ -14,6 +14,7 @@ export interface NodeScanData {
 }
 
 type Result = Pick<ScannedItem, 'subject' | 'state' | 'found' | 'wanted'>;
+/** A check of the CIS Kubernetes Benchmark; `id` is its number there. */
 interface Item {
   readonly id: string;
   readonly on: 'masters' | 'nodes';
@@ -27,10 +28,10 @@ const result = (subject: string, found: string | undefined, wanted: string, pass
   wanted,
 });
 
-/** The two benchmark items for a file: its maximum permissions, and its owner. `mode` and `owner` are their numbers. */
-const file = (on: Item['on'], mode: string, owner: string, path: string, maxMode = 0o600): Item[] => [
+/** The two benchmark items for a file: its maximum permissions, and its owner. */
+const file = (on: Item['on'], modeId: string, ownerId: string, path: string, maxMode = 0o600): Item[] => [
   {
-    id: mode,
+    id: modeId,
     on,
     check: ({ files }) => {
       const found = files.get(path);
@@ -39,7 +40,7 @@ const file = (on: Item['on'], mode: string, owner: string, path: string, maxMode
     },
   },
   {
-    id: owner,
+    id: ownerId,
     on,
     check: ({ files }) => {
       const found = files.get(path);
@@ -104,11 +105,11 @@ const kubelet = (id: string, setting: string, wanted: string, passes: Predicate)
 });
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 
-const [api, manager, scheduler] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+const [api, controllerManager, scheduler] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /** The files to scan, besides those whose paths depend on the spec. */
 export const scannedFiles = (layout: HostLayout): string[] => [
-  ...[api, manager, scheduler, 'etcd'].map((pod) => manifestPath(layout, pod)),
+  ...[api, controllerManager, scheduler, 'etcd'].map((pod) => manifestPath(layout, pod)),
   ...[layout.adminConf, layout.schedulerConf, layout.controllerManagerConf, layout.kubeletConf],
   ...[layout.kubernetesPki, `${layout.kubernetesPki}/ca.crt`, `${layout.kubernetesPki}/ca.key`],
   ...[layout.kubeletDropIn, layout.kubeletConfig],
@@ -124,7 +125,7 @@ export interface ScanPaths {
 /** The CIS benchmark items that can be checked from files and settings. */
 export const buildBenchmarkItems = ({ layout, etcdData, cni }: ScanPaths): readonly Item[] => [
   ...file('masters', '1.1.1', '1.1.2', manifestPath(layout, api)),
-  ...file('masters', '1.1.3', '1.1.4', manifestPath(layout, manager)),
+  ...file('masters', '1.1.3', '1.1.4', manifestPath(layout, controllerManager)),
   ...file('masters', '1.1.5', '1.1.6', manifestPath(layout, scheduler)),
   ...file('masters', '1.1.7', '1.1.8', manifestPath(layout, 'etcd')),
   ...file('nodes', '1.1.9', '1.1.10', cni),
@@ -158,11 +159,11 @@ export const buildBenchmarkItems = ({ layout, etcdData, cni }: ScanPaths): reado
   flag('1.2.26', api, 'etcd-cafile', 'set', isSet),
   flag('1.2.27', api, 'encryption-provider-config', 'set', isSet),
   flag('1.2.29', api, 'tls-cipher-suites', 'ECDHE, GCM or ChaCha20', hasOnlyStrongCiphers),
-  flag('1.3.2', manager, 'profiling', 'false', is('false')),
-  flag('1.3.3', manager, 'use-service-account-credentials', 'true', is('true')),
-  flag('1.3.4', manager, 'service-account-private-key-file', 'set', isSet),
-  flag('1.3.5', manager, 'root-ca-file', 'set', isSet),
-  flag('1.3.7', manager, 'bind-address', '127.0.0.1', is('127.0.0.1')),
+  flag('1.3.2', controllerManager, 'profiling', 'false', is('false')),
+  flag('1.3.3', controllerManager, 'use-service-account-credentials', 'true', is('true')),
+  flag('1.3.4', controllerManager, 'service-account-private-key-file', 'set', isSet),
+  flag('1.3.5', controllerManager, 'root-ca-file', 'set', isSet),
+  flag('1.3.7', controllerManager, 'bind-address', '127.0.0.1', is('127.0.0.1')),
   flag('1.4.1', scheduler, 'profiling', 'false', is('false')),
   flag('1.4.2', scheduler, 'bind-address', '127.0.0.1', is('127.0.0.1')),
   flag('2.1', 'etcd', 'cert-file', 'set', isSet),

@@ -8,14 +8,14 @@ import type { LocalizedText } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, FieldLabels, Peer, ComponentContext, StepPlanner, Port } from '../component.ts';
 import type { ExtraHosts } from './extra-hosts.ts';
 
-/** The VIP that the endpoint's own hosts hold, and its port. */
+/** The VIP and port of endpoint hosts (dedicated load balancers that are not nodes). */
 export interface VirtualService {
   readonly address: string;
   readonly port: number;
   readonly virtualRouterId: number;
 }
 
-/** A static pod of an endpoint. */
+/** A static pod that serves the control plane endpoint, such as Keepalived. */
 export interface EndpointPod {
   readonly name: string;
   /** The nodes that run it. */
@@ -32,23 +32,23 @@ export interface EndpointPod {
 export interface EndpointPart {
   /** The VIP, which one master holds at a time; absent if the masters do not hold it. */
   readonly vip?: string;
-  /** Its name, if it has one besides its address. It is in the nodes' /etc/hosts and in the API server's certificate. */
+  /** The endpoint's DNS name, if any. It is in the nodes' /etc/hosts and in the API server's certificate. */
   readonly name?: string;
-  /** The lines for the nodes' /etc/hosts by which they find it. */
+  /** The lines for the nodes' /etc/hosts that resolve the endpoint's name. */
   readonly hosts?: (masters: readonly Peer[]) => readonly string[];
-  /** Whether only the nodes know its address: other clients use a master's. */
+  /** Whether the endpoint is reachable only from the nodes; other clients use a master's address. */
   readonly onNodesOnly?: true;
   /** The address of the external load balancer, which has to know every master. */
   readonly balancer?: string;
-  /** Present if its `extraHosts` hold the address. */
+  /** Present if dedicated load balancers (`extraHosts`) hold the VIP. */
   readonly virtualService?: VirtualService;
   /** The port that every API server listens on. */
   readonly apiPort: number;
-  /** The ports that it needs on the workers. */
+  /** The ports that the endpoint needs on the workers. */
   readonly workerPorts?: readonly Port[];
   /** Whether the masters elect the holder of the VIP by VRRP. */
   readonly vrrp?: true;
-  /** Flags that it needs of the API servers. */
+  /** The kube-apiserver flags that the endpoint needs. */
   readonly apiServerFlags?: Readonly<Record<string, string>>;
   readonly pods?: readonly EndpointPod[];
   readonly steps: StepPlanner;
@@ -71,20 +71,20 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<EndpointPart, Id, Schema> & {
     /** The hint for the address field. */
     readonly addressHint: LocalizedText;
-    /** The resources that remove it from a host before the kubelet has run there. */
+    /** The resources that remove the endpoint from a host before the kubelet has run there. */
     readonly leftovers: readonly Resource[];
-    /** The hosts that run its images, if not the masters. */
+    /** The hosts that run the endpoint's images, if not the masters. */
     readonly runsOn?: 'workers' | 'extra-hosts';
-    /** Its hosts that are not nodes. */
+    /** The endpoint's dedicated load balancers, which are not nodes. */
     readonly extraHosts?: ExtraHosts;
-    /** Its entries in a node's directories `layout.config` and `layout.run`, which a reset deletes. */
+    /** The endpoint's entries in a node's directories `layout.config` and `layout.run`, which a reset deletes. */
     readonly ownedNames?: { readonly config: readonly string[]; readonly run?: readonly string[] };
     /**
      * The file in which a master records the configuration that is in use, so that `peers` can be updated without a restart.
-     * Masters that were deployed by an earlier Barque have no such file; there the endpoint's part is restarted.
+     * Masters that were deployed by an earlier Barque have no such file; there the endpoint is restarted.
      */
     readonly revisionFile?: string;
-    /** The name of its static pod on the masters. */
+    /** The name of the endpoint's static pod on the masters. */
     readonly pod?: string;
   },
 ) => definition;

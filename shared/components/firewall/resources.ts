@@ -13,11 +13,11 @@ export const firewallPaths = {
 } as const;
 export const firewallUnit = 'barque-firewall.service';
 
-/** Every firewall that Barque can open. */
+/** The host firewalls in which Barque can open ports. */
 export const firewalls: readonly Firewall[] = Object.values(all);
 
 /**
- * Makes a host's running firewalls allow these rules, now and after each restart, and removes rules that Barque added earlier.
+ * Makes a host's running firewalls allow these rules, now and after each restart, and removes Barque's obsolete rules.
  */
 export function firewallResources(running: readonly string[], rules: readonly Rule[]): Resource[] {
   const active = firewalls.filter(({ id }) => running.includes(id));

@@ -22,11 +22,11 @@ interface Member {
   readonly etcd: EtcdView | undefined;
   /** In bytes. */
   readonly quota: number | undefined;
-  /** Whether an earlier attempt of this request has defragmented it. */
+  /** Whether an earlier attempt of this request has defragmented the member. */
   readonly isDone: boolean;
 }
 
-/** Gets a marker file for the request once the master's member is defragmented. */
+/** Once a master's member is defragmented, a marker file named after the request's time is created here. */
 const progressDirectory = `${barqueFiles.state}/defrag`;
 const isDoneQuery = (requestedAt: string): string[] => ['test', '-f', `${progressDirectory}/${requestedAt}`];
 
@@ -44,17 +44,17 @@ export const defrag: Planner<DefragRequest> = {
     masters.flatMap(({ name: host, layout }) =>
       [isDoneQuery(requestedAt), etcdQuotaQuery(layout)].map((argv) => ({ host, argv })),
     ),
-  plan: (cluster, { ordered: requestedAt }, answerTo) => {
+  plan: (cluster, { ordered: requestedAt }, resultOf) => {
     const members = cluster.masters.map((node): Member => {
       const etcd = cluster.observed.hosts.find(({ host }) => host === node.name)?.etcd;
-      const quota = etcd?.quota ?? parseEtcdQuota(answerTo({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
-      return { node, etcd, quota, isDone: answerTo({ host: node.name, argv: isDoneQuery(requestedAt) }).status === 0 };
+      const quota = etcd?.quota ?? parseEtcdQuota(resultOf({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
+      return { node, etcd, quota, isDone: resultOf({ host: node.name, argv: isDoneQuery(requestedAt) }).status === 0 };
     });
-    const refused = findBlockers(cluster, members);
+    const blockers = findBlockers(cluster, members);
     return {
-      refused,
+      refused: blockers,
       warnings: members.length < 3 ? [problem('etcd.defrag-blocks', { members: members.length })] : [],
-      steps: refused.length > 0 ? [] : buildSteps(cluster, members, requestedAt),
+      steps: blockers.length > 0 ? [] : buildSteps(cluster, members, requestedAt),
       recordOnSuccess: (record) => record,
     };
   },
@@ -81,6 +81,7 @@ function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: 
 /** Members that are done come first, and the etcd leader last. */
 const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
+/** Plans the compaction, the rolling defragmentation and the disarming of NOSPACE. `cluster.first` is a responsive master. */
 function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
   const pki = etcdClientPki(cluster.spec, cluster.first.layout);
   const timeoutSeconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
@@ -114,7 +115,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
   const memberSteps = etcdRollingUpdate(cluster, nodesInOrder, update, (node) =>
     members.some((member) => member.node === node && member.isDone) ? [] : defragResources(node),
   );
-  // before the sizes are checked: if they are still too large, the user deletes objects, and a resumed run must start over
+  // delete the markers before the quota check: if it fails, the user deletes objects, and a resumed run must defragment again
   const markerCleanup = nodesInOrder.map((node): StepDraft => ({
     phase: 'etcd',
     kind: kinds.clearProgress,

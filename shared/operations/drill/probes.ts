@@ -3,7 +3,7 @@ import { yaml } from '../../model/text/yaml.ts';
 import type { Probe } from '../run/availability.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 
-/** Labels every drill's namespace, so that a later drill deletes what a killed one has left. */
+/** Labels the namespace of every drill (failover test), so that a later drill can delete the namespace of a killed one. */
 export const drillLabel = 'barque/drill';
 const port = 8080;
 /** The pods of a drill that was killed end after this time. */
@@ -75,8 +75,9 @@ export const addressesQuery = (namespace: string): string[] => [
 ];
 
 /**
- * Builds the probes that a node sends during a fault. Reused connections go to the faulty node if possible, which is the worst
- * case.
+ * Builds the probes that `sender` sends during a fault on `victim`. Reused connections go to the victim if possible, which is
+ * the worst case.
+ * @param addresses the output of `addressesQuery`
  */
 export function buildDrillProbes(setup: DrillSetup, sender: DrillNode, victim: DrillNode, addresses: string): Probe[] {
   const { endpoint, namespace, isBalanced } = setup;

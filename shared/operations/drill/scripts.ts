@@ -1,9 +1,9 @@
 import { quoted } from '../../model/text/shell-quoting.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
-// See: ip-xfrm(8), systemd-run(1).
+// The shell scripts with which a drill (a failover test) injects faults into a host. See: ip-xfrm(8), systemd-run(1).
 
-/** Exists from before a fault until it has healed. A boot deletes it, as it ends every fault. */
+/** Exists on a host while a fault is active. A reboot ends every fault, and also deletes this directory. */
 export const faultDirectory = `${barqueFiles.run}/fault`;
 export const healScript = `${faultDirectory}/heal`;
 const armedMarker = `${faultDirectory}/armed`;
@@ -49,7 +49,7 @@ export function isolateHost(sshPorts: readonly number[], podSubnet: string, seco
     `src 0.0.0.0/0 dst ${podSubnet} dir out`,
   ];
   const blocked = ['in', 'out', 'fwd'].map((dir) => `${any} dir ${dir}`);
-  // one process each, so that the directions are cut together
+  // a single `ip -batch` process, so that all directions are blocked at the same time
   const batch = (lines: readonly string[], options = '') =>
     `printf 'xfrm policy %s\\n' ${lines.map(quoted).join(' ')} | ip ${options}-batch -`;
   return {

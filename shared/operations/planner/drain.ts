@@ -61,21 +61,22 @@ export interface DrainOptions {
   readonly isHostLost?: boolean;
   /** How long each drain waits, in seconds. */
   readonly seconds?: number;
-  /** The time of the answers, in ms since the epoch. Without it every terminating pod counts as stuck. */
+  /** When the queries ran, in ms since the epoch. Without it every terminating pod counts as stuck. */
   readonly now?: number;
 }
 
 /**
  * Reports what draining these nodes would lose or be blocked by. A failed query blocks the drain, because it does not show that
- * nothing is lost.
+ * nothing is lost. The result's `refused` lists the blockers.
+ * @param resultOf looks up the result of one of `drainQueries`
  */
 export function checkDrain(
   { name: master, layout }: Master,
   nodes: readonly DrainedNode[],
-  answerTo: AnswerTo,
+  resultOf: AnswerTo,
   { losePods = false, isHostLost = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<Intent, 'refused' | 'warnings'> {
-  const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
+  const answer = (argv: readonly string[]): HostQueryResult => resultOf({ host: master, argv });
   const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
   const nodeImages = parseNodeImages(answer(nodeImagesQuery(layout)).output);
   // `leave.` is the prefix of the problem codes of a drain or a node removal
@@ -138,7 +139,7 @@ export function cordonedNodeWarnings(answer: HostQueryResult): Problem[] {
 }
 
 /**
- * Moves nodes that an interrupted rolling update left cordoned to the front: their workloads are a replica short until then.
+ * Moves nodes that an interrupted rolling update left cordoned to the front: their workloads may lack a replica.
  * @param answer to `cordonsQuery`
  */
 export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) => DrainedNode, answer: HostQueryResult): T[] {
@@ -147,7 +148,10 @@ export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) =>
   return updates.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
 }
 
-/** Waits until the workloads that were evicted from a node are as available as before. @param sharedWith only those with pods on these nodes */
+/**
+ * Waits until the workloads that were evicted from a node are as available as before.
+ * @param sharedWith limits the wait to workloads that also have pods on these nodes
+ */
 export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: readonly string[]): Resource =>
   healthCheck({ name: 'workloads-available', node: hostname, ...(sharedWith && { sharedWith }) }, drainSeconds);
 

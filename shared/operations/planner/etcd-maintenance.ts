@@ -13,7 +13,7 @@ import type { HostLayout } from '../../model/host-layout.ts';
 /** The timeout in seconds for rewriting a database of this size in bytes. It assumes a slow disk with 5 MB/s. */
 export const rewriteTimeoutSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
 
-/** etcdctl for a command whose timeout Barque enforces. Its default timeout is 5 s. */
+/** The etcdctl command line without etcdctl's default timeout of 5 s; Barque enforces the step's timeout instead. */
 export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): string[] => [
   layout.etcdctl,
   ...etcdctlAccess(pki),
@@ -21,8 +21,8 @@ export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): 
 ];
 
 /**
- * A rolling update of etcd that also works under NOSPACE. One at a time, each member releases the VIP and the leadership, and is
- * changed while all others serve.
+ * A rolling update of etcd that also works under NOSPACE. One at a time, each master releases the VIP and the etcd
+ * leadership, and its member is changed while all others serve.
  * @param masters all masters, in update order
  * @param changesFor the changes to a member; empty if it only has to return to service
  */

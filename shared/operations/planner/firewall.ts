@@ -13,7 +13,7 @@ export const nodeFirewallResources = (site: Site, node: SiteNode): Resource[] =>
     ? []
     : firewallResources(node.facts.firewalls, nodeFirewallRules(site, node));
 
-/** The rules for a node's firewalls: each flow from its clients' addresses, and pod traffic in both directions. */
+/** The rules for a node's firewalls: each required port from its clients' addresses, and pod traffic in both directions. */
 export function nodeFirewallRules(
   {
     spec,

@@ -9,7 +9,7 @@ import type { StepDraft } from './step.ts';
 
 /**
  * Phase 6: imports the images that each node needs and pins them, so that nothing is ever pulled. In a new cluster, a master first
- * imports those that kubeadm needs, and the others while its control plane starts.
+ * imports kubeadm's images, and the other images while its control plane starts.
  */
 export function images(site: Site): StepDraft[] {
   const { spec, bundle, nodes, scope } = site;
@@ -21,12 +21,12 @@ export function images(site: Site): StepDraft[] {
     });
     const all = imagesForNode(node, spec, workloadImages);
     if (scope.kind !== 'create' || !node.master) return [importStep(core.images, all, core.runtime)];
-    const early = imagesForNode(node, spec, []).filter((name) => name !== repositories.busybox);
+    const kubeadmImages = imagesForNode(node, spec, []).filter((name) => name !== repositories.busybox);
     return [
-      importStep(core.controlPlaneImages, early, core.runtime),
+      importStep(core.controlPlaneImages, kubeadmImages, core.runtime),
       importStep(
         core.images,
-        all.filter((name) => !early.includes(name)),
+        all.filter((name) => !kubeadmImages.includes(name)),
         core.controlPlaneImages,
       ),
     ];

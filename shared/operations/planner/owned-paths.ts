@@ -6,8 +6,8 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
 
-// The paths that Barque and Kubernetes create on a host. Cleaning deletes nothing else, and spares even these if they existed
-// before.
+// The paths that Barque and Kubernetes create on a host. A reset deletes nothing else, and keeps even these paths if they
+// existed before the deployment.
 
 /** A directory, and shell patterns for the cluster's entries in it. The directory itself is removed once it is empty. */
 export type OwnedPaths = readonly [directory: string, name: string, ...more: string[]];
@@ -22,16 +22,17 @@ const anyCharacters = (length: number): string => '?'.repeat(length);
 export const tempFilePattern = '.barque.*';
 /** Adds the temporary files left by an interrupted automatic certificate renewal. */
 const withRenewalTempFiles = (...names: string[]): string[] => names.flatMap((name) => [name, `${name}.renewed`]);
-const pairs = (...stems: string[]): string[] => withRenewalTempFiles(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
+const keyPairs = (...stems: string[]): string[] =>
+  withRenewalTempFiles(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
 
-const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
-const endpointPods = endpointChoices.flatMap(({ leftovers }) =>
+const controlPlaneManifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
+const endpointManifests = endpointChoices.flatMap(({ leftovers }) =>
   leftovers.flatMap((one) => (one.kind === 'absent' && parentOf(one.path) === layout.staticPods ? [baseName(one.path)] : [])),
 );
 const endpointNames = (directory: 'config' | 'run'): string[] =>
   endpointChoices.flatMap(({ ownedNames }) => ownedNames?.[directory] ?? []);
 
-function kubelet(directory: string): OwnedPaths[] {
+function kubeletPaths(directory: string): OwnedPaths[] {
   const states = ['cpu_manager', 'memory_manager', 'dra_manager', 'pod_status_manager', 'allocated_pods', 'actuated_pods'];
   const names = [
     ...[
@@ -57,7 +58,7 @@ function kubelet(directory: string): OwnedPaths[] {
   ];
 }
 
-function etcd(spec: ClusterSpec, { storage }: Host): OwnedPaths[] {
+function etcdPaths(spec: ClusterSpec, { storage }: Host): OwnedPaths[] {
   const { directory, ca, server, peer, client, environment } = etcdFiles(spec);
   const files = [ca, ...[server, peer, client].flatMap(({ certificate, key }) => [certificate, key])].map(baseName);
   const external: OwnedPaths[] = [
@@ -67,7 +68,7 @@ function etcd(spec: ClusterSpec, { storage }: Host): OwnedPaths[] {
   return [
     [storage.etcd, 'member', 'barque-before-*', 'barque-restore-*'],
     ...(spec.etcd.topology === 'external' ? external : []),
-    [`${layout.kubernetesPki}/etcd`, tempFilePattern, ...pairs('ca', 'server', 'peer', 'healthcheck-client')],
+    [`${layout.kubernetesPki}/etcd`, tempFilePattern, ...keyPairs('ca', 'server', 'peer', 'healthcheck-client')],
   ];
 }
 
@@ -76,10 +77,10 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
   const { storage, master } = node;
   const kubeconfigs = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'];
   const all: OwnedPaths[] = [
-    ...(master ? etcd(spec, node) : []),
+    ...(master ? etcdPaths(spec, node) : []),
     [storage.containerd, 'io.containerd.*', 'tmpmounts'],
     // kubeadm writes into the default directory regardless of the kubelet's root directory
-    ...[...new Set([storage.kubelet, defaultStorage.kubelet])].flatMap(kubelet),
+    ...[...new Set([storage.kubelet, defaultStorage.kubelet])].flatMap(kubeletPaths),
     // namespace, name and uid of a pod
     [storage.logs, `*_*_${anyCharacters(32)}`, `*_*_${[8, 4, 4, 4, 12].map(anyCharacters).join('-')}`],
     ['/var/log/containers', `*_*_*-${anyCharacters(64)}.log`],
@@ -89,7 +90,7 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
       `/usr/libexec/kubernetes${subpath}`,
       tempFilePattern,
     ]),
-    [layout.staticPods, tempFilePattern, ...controlPlane, ...endpointPods],
+    [layout.staticPods, tempFilePattern, ...controlPlaneManifests, ...endpointManifests],
     [
       '/etc/kubernetes/hardening',
       tempFilePattern,
@@ -101,7 +102,7 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
     [
       layout.kubernetesPki,
       tempFilePattern,
-      ...pairs('ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-ca', 'front-proxy-client'),
+      ...keyPairs('ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-ca', 'front-proxy-client'),
       ...['sa.key', 'sa.pub', 'decryption.yaml', baseName(layout.kubernetesAnchor)],
     ],
     ['/etc/kubernetes/tmp', 'kubeadm-*'],
@@ -151,8 +152,9 @@ export const statePaths: readonly OwnedPaths[] = [
   [layout.state, 'before', baseName(layout.clusterMarker)],
 ];
 
-/** The directories that are inventoried before a node first uses them. */
+/** The directories whose entries are recorded before a node first uses them, so that a reset keeps those entries. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
+  // `traces` are what the CNI plugin leaves on a host; for a directory `tree`, `of` starts with its path
   const cniDirectories = resolveNetwork(spec.network.plugin).traces.flatMap((one) =>
     one.what === 'tree' ? one.of.slice(0, 1) : [],
   );

@@ -16,7 +16,10 @@ import { previousDataPath } from '../restore/new-member.ts';
 import { restartApiServer, type RepairTarget, reconnectApiServer, type RepairContext, restartUnitOnce } from './node.ts';
 import * as kinds from './steps.ts';
 
-/** Rewrites a member's environment file or manifest so that it joins these members. Manual edits are preserved. */
+/**
+ * Rewrites an etcd member's environment file or manifest so that it joins an existing cluster. Manual edits are preserved.
+ * @param members the value for `--initial-cluster`
+ */
 export const withJoinSettings = (settings: string, members: string): string =>
   settings
     .replace(/^(ETCD_INITIAL_CLUSTER_STATE=|\s*- ["']?--initial-cluster-state=).*\n/gm, '')
@@ -26,19 +29,19 @@ export const withJoinSettings = (settings: string, members: string): string =>
       (_, item: string) => `${item}--initial-cluster=${members}\n${item}--initial-cluster-state=existing`,
     );
 
-/** Keeps the kubelet from starting a stacked member, which would bootstrap a new cluster without its data. */
+/** Moves a stacked member's manifest aside: started without its data, the member would bootstrap a new cluster. */
 export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
   spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: markers.repair }] : [];
 
-/** Builds the member's configuration for rejoining; undefined if it is missing and only a bundle could restore it. */
-function buildJoinSettings({ site, source }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
+/** Builds the member's configuration for rejoining; undefined if the file is missing and restoring it needs a bundle. */
+function buildJoinSettings({ site, source: restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
   const path = etcdSettingsPath(site.spec, layout);
   const members = initialCluster(site.masters.map(memberName));
   const current = findEtcdSettings(target);
   const mode = target.inspection.files.get(path)?.mode ?? 0o600;
   const resources =
     current === undefined
-      ? source(target, { path, kind: 'config', required: true })
+      ? restoreFile(target, { path, kind: 'config', required: true })
       : [{ kind: 'file', path, mode, content: current } as const];
   return resources?.map((one) =>
     one.kind === 'file' && one.path === path && typeof one.content === 'string'
@@ -73,6 +76,7 @@ export function planMemberRebuild(
     { phase: 'etcd', node },
     { phase: 'etcd', node: donor, target: node },
   ] as const;
+  // while this marker exists, the member may start without data
   const removeBootstrapMarker: Resource = { kind: 'absent', path: layout.etcdFounding };
   const promotion: StepDraft = { ...onDonor, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
   const path = etcdSettingsPath(spec, layout);

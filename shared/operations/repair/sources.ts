@@ -44,9 +44,10 @@ const file = (path: string, content: FileResource['content'], mode = 0o644): Fil
 });
 
 /**
- * Restores a file from the node's baseline, so that it is exactly as before. Without a copy there, it is generated as in a
- * deployment.
- * @param hasBundle whether the site's bundle has the running version
+ * Restores a file from the node's baseline (the saved copies of its files as Barque and kubeadm wrote them). A file without
+ * such a copy is generated as in a deployment.
+ * @param site the spec, the hosts' facts and the bundle
+ * @param hasBundle whether that bundle has the running Kubernetes version
  * @param hasUniformVersion false during an upgrade, when the spec does not say which version a node has
  */
 export function createFileSource(site: Site, hasBundle: boolean, hasUniformVersion: boolean): FileSource {
@@ -73,7 +74,7 @@ const leafResources = (leaf: Leaf, path: string): Resource[] => [
     : []),
 ];
 
-/** The files and binaries of a deployment, by host and path. */
+/** The resources for all files and binaries that a deployment installs, keyed by `HOST PATH`. */
 function deployedFiles(site: Site, hasBundle: boolean): Map<string, Resource> {
   const { spec, nodes } = site;
   const planners = [
@@ -101,8 +102,8 @@ function deployedFiles(site: Site, hasBundle: boolean): Map<string, Resource> {
 }
 
 /**
- * Regenerates a file of kubeadm. The kubelet's files are rendered here, because kubeadm needs the API for them, or overwrites
- * both.
+ * Regenerates a file that kubeadm wrote. Barque renders the kubelet's files itself, because kubeadm would need the API server,
+ * or would overwrite both config.yaml and kubeadm-flags.env.
  */
 function regenerateKubeadmFile(site: Site, node: SiteNode, path: string): Resource[] | undefined {
   const { spec } = site;
@@ -122,14 +123,15 @@ function regenerateKubeadmFile(site: Site, node: SiteNode, path: string): Resour
     case layout.kubeletInstanceConfig:
       return [file(path, `containerRuntimeEndpoint: "${socket}"\n`)];
     case `${layout.kubernetesPki}/ca.crt`: {
+      // if a company CA signed the Kubernetes CA, workers trust a self-signed certificate with the same key (the anchor)
       const name = spec.certificates.parent && !node.master ? kubernetesAnchor : pkiNames.kubernetesAuthority.certificate;
       return [file(path, [certificate(name)])];
     }
     case manifestPath(layout, 'etcd'):
-      return writeManifest('etcd', ['etcd', 'local'], stackedEtcdDocuments(site, node).content);
+      return kubeadmPhaseResources('etcd', ['etcd', 'local'], stackedEtcdDocuments(site, node).content);
   }
   const pod = controlPlanePods.find((one) => manifestPath(layout, one) === path);
-  return pod && writeManifest(pod, ['control-plane', pod.replace('kube-', '')], controlPlaneDocuments(site, node));
+  return pod && kubeadmPhaseResources(pod, ['control-plane', pod.replace('kube-', '')], controlPlaneDocuments(site, node));
 }
 
 /** The KubeletConfiguration defaults of kubeadm that differ from the kubelet's own. */
@@ -151,7 +153,7 @@ function kubeletFlags({ spec, bootstrapMaster }: Site, node: SiteNode, socket: s
   );
 }
 
-function writeManifest(pod: string, phase: readonly string[], documents: FileResource['content']): Resource[] {
+function kubeadmPhaseResources(pod: string, phase: readonly string[], documents: FileResource['content']): Resource[] {
   const config = `${workDirectory}/${pod}.yaml`;
   return [
     patchDirectoryResource,

@@ -24,6 +24,7 @@ import { parseRemovedApis } from './removed-apis.ts';
 import { removedSettings } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
+/** The blockers (`refused`) and the warnings of a check. */
 type Findings = Pick<Intent, 'refused' | 'warnings'>;
 
 const startMetric = 'process_start_time_seconds';
@@ -65,11 +66,14 @@ export function unavailableNodes({ unreachable, state, nodes }: FoundCluster, in
   return [...new Set(hosts)].map((host) => problem('node.unavailable', {}, { host }));
 }
 
-/** The oldest minor version among the kubelets and a version of the control plane. */
+/** The oldest minor version among the kubelets' versions and `from`, the control plane's version before the upgrade. */
 export const oldestMinor = (installed: readonly Installed[], from: string): number =>
   Math.min(...installed.map(({ kubelet = from }) => minorOf(kubelet)), minorOf(from));
 
-/** An upgrade writes the recorded settings, which would undo what an unfinished apply has changed. */
+/**
+ * Reports an unfinished apply: an upgrade writes the last fully applied settings, which would undo its changes. This blocks the
+ * upgrade only while the apply can still be finished, that is, before any master was upgraded.
+ */
 export function checkUnfinishedApply({ record }: FoundCluster, installed: readonly Installed[]): Findings {
   const attempted = (record.attempted ?? []).map((spec) => withVersion(spec, record.spec.kubernetes.version));
   const paths = [...new Set(attempted.flatMap((spec) => diffSpecs(record.spec, spec, []).map(({ path }) => path)))];
@@ -89,7 +93,7 @@ export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
 
 /**
  * DaemonSets also replace their pods on unmanaged nodes, which do not have the new images.
- * @param site with the spec of the target
+ * @param site the hosts, with the spec and the bundle of the target version
  */
 export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly KubeNode[]): Problem[] {
   if (nodes.length === 0) return [];
@@ -104,7 +108,7 @@ export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly
 
 /**
  * Checks the hosts and the spec against the target version's requirements.
- * @param site with the spec of the target
+ * @param site the hosts, with the spec and the bundle of the target version
  */
 export function checkUpgradeRequirements(site: Site, installed: readonly Installed[], { from }: UpgradePath): Findings {
   const { spec, nodes } = site;
@@ -145,7 +149,7 @@ export function checkUpgradeRequirements(site: Site, installed: readonly Install
 /** The free space required in addition to the images, in bytes. */
 export const headroomBytes = 2 ** 30;
 
-/** An image is on the disk three times for a while: as it was sent, in containerd's store, and unpacked to about three times that size. */
+/** The peak disk usage of importing images: the upload, the copy in containerd's store, and about 3 times that size unpacked. */
 export function imageDiskBytes(images: readonly ImagePart[]): number {
   const sizes = new Map(images.flatMap(({ blobs }) => blobs).map(({ digest, size }) => [digest, size]));
   return 5 * [...sizes.values()].reduce((sum, size) => sum + size, 0);
@@ -161,15 +165,16 @@ function checkDiskSpace({ spec, bundle }: Site, { node, pinnedImages }: Installe
   return free !== undefined && free < needed ? [problem('upgrade.no-room', { path, free, needed }, { host: node.name })] : [];
 }
 
+/** Reports static pod manifests that were edited after kubeadm wrote them. */
 export const editedManifests = (installed: readonly Installed[]): Problem[] =>
   installed
     .filter(({ edited, isControlPlaneUnfinished }) => edited.length > 0 && !isControlPlaneUnfinished)
     .map(({ node, edited: paths }) => problem('upgrade.edited-manifests', { paths }, { host: node.name }));
 
-/** The APIs that clients have used and that the target does not serve. */
-export function checkRemovedApis(cluster: FoundCluster, version: string, answerTo: AnswerTo): Problem[] {
+/** The APIs that clients have used and that the target version does not serve. */
+export function checkRemovedApis(cluster: FoundCluster, version: string, resultOf: AnswerTo): Problem[] {
   return cluster.masters.flatMap((master) => {
-    const { status, output } = answerTo({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) });
+    const { status, output } = resultOf({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) });
     const started = Number(new RegExp(`^${startMetric} (\\S+)$`, 'm').exec(output)?.[1]);
     if (status !== 0 || !Number.isFinite(started)) return [problem('upgrade.apis-unknown', {}, { host: master.name })];
     const apis = parseRemovedApis(output, minorOf(version)).map(({ api: name, minor }) => `${name} (1.${minor})`);
@@ -179,9 +184,9 @@ export function checkRemovedApis(cluster: FoundCluster, version: string, answerT
 }
 
 /** The workloads that are down while their only pod moves. */
-export function singleReplicaWarnings({ first }: FoundCluster, answerTo: AnswerTo): Problem[] {
+export function singleReplicaWarnings({ first }: FoundCluster, resultOf: AnswerTo): Problem[] {
   const workloads = [
-    ...answerTo({ host: first.name, argv: replicasQuery }).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
+    ...resultOf({ host: first.name, argv: replicasQuery }).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
   ].map(([, name = '']) => name);
   return workloads.length === 0 ? [] : [problem('upgrade.single-replicas', { workloads })];
 }

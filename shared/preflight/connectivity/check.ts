@@ -5,7 +5,7 @@ import { isNew, connectivityKey } from './attempts.ts';
 
 const name = missedConnection.shape.to;
 
-/** One node's failed or untested connections, grouped by flow and outcome. */
+/** A gap in connectivity: the nodes that one node failed to reach or did not test, for one protocol and port (`flow`). */
 const gap = missedConnection.extend({ from: name, to: z.array(name) });
 export type Gap = z.infer<typeof gap>;
 
@@ -46,15 +46,15 @@ export function findGaps({ spec, nodes }: SpecAndNodes): Gap[] {
 /** Collects the results from the nodes' facts. Undefined if fewer than two nodes were tested. */
 export function buildConnectivityCheck(site: SpecAndNodes): ConnectivityCheck | undefined {
   // `neighbours` is a node's connectivity result, and `as` the key that it was tested under
-  const tookPart = (node: SiteNode) => node.facts.neighbours?.as === connectivityKey(site.spec, node);
-  const present = new Set(site.nodes.filter(tookPart));
-  if (present.size < 2) return undefined;
+  const wasTested = (node: SiteNode) => node.facts.neighbours?.as === connectivityKey(site.spec, node);
+  const testedNodes = new Set(site.nodes.filter(wasTested));
+  if (testedNodes.size < 2) return undefined;
   const skews = site.nodes.map(({ facts }) => facts.skewMs).sort((a, b) => a - b);
   const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
   return {
     nodes: site.nodes.map((node) => ({
       name: node.name,
-      state: !present.has(node) ? 'absent' : isNew(node) ? 'new' : 'existing',
+      state: !testedNodes.has(node) ? 'absent' : isNew(node) ? 'new' : 'existing',
       clockMs: node.facts.skewMs - median,
     })),
     gaps: findGaps(site),

@@ -4,6 +4,8 @@ import type { NamedNode } from '../../spec/resolve.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
 import { type ClassicSite, versions } from './site.ts';
 
+// etcd's files in the manual Kubernetes 1.10 ("classic") procedure, which Barque documents but does not run.
+
 /** /etc/etcd.env, without settings that etcd 3.1 does not know: it would warn about each. */
 export const etcdSettings = ({ spec, masters }: ClassicSite, node: NamedNode): string =>
   formatContent(etcdEnvironment({ spec, masters, cluster: spec.name }, node, versions.etcd)).replace(
@@ -11,7 +13,7 @@ export const etcdSettings = ({ spec, masters }: ClassicSite, node: NamedNode): s
     '',
   );
 
-/** With Type=notify the first member would be starting until the second one runs, and the procedure would wait for it. */
+/** etcd's systemd unit. With Type=notify, `systemctl start` on the first member would block until a second member runs. */
 export const etcdService = ({ spec }: ClassicSite): string => `[Unit]
 Description=etcd
 After=network-online.target

@@ -47,10 +47,11 @@ const fillerWords = new Set(
     ' ',
   ),
 );
+/** Words for a host that is both a master and a worker. */
 const bothKeywords = new Set(['both', 'all', 'single', 'mixed', '混合', '两者']);
 
 /** The machine that runs an installer. Not `ansible_nodes` or `deploy-node1`, which are its targets. */
-const deployer =
+const deployerPattern =
   /^\s*(?:k8s[_-])?(?:ansible|deploy(?:ment)?|运维机|操作机|中控机)(?:[\s_-]?(?:control(?:ler)?|server|host|machine|node|主控|控制|管理|节点|主机|机|端)){0,3}\s*$/;
 
 const isKnown = (word: string): boolean => roleByKeyword.has(word) || weakKeywords.has(word) || fillerWords.has(word);
@@ -68,7 +69,7 @@ const tokenize = (phrase: string): string[] =>
       /(?<![a-z])(lb|haproxy|nginx|keepalived)[_-](?:master|backup|slave)|(loadbalancer)[\s_-]{1,3}(?:master|backup|slave)/g,
       '$1$2',
     )
-    .replace(deployer, 'deployer')
+    .replace(deployerPattern, 'deployer')
     .replace(/(\p{Script=Han})(?=[a-z])|([a-z])(?=\p{Script=Han})/gu, '$1$2 ')
     .split(/[\s_.-]+/)
     .map((word) => (isKnown(word) ? word : word.replace(/\d+$/, '')))
@@ -86,7 +87,7 @@ export function parseHostRoles(input: string): ReadonlySet<HostRole> | undefined
     .toLowerCase()
     .replace(/ ?[*×] ?\d+$/, '');
   const withoutRemarks = text.replace(/\([^()]*\)/g, '');
-  // `Control Plane (Primary)`, `Worker (optional)`: a remark counts if it is understood
+  // `Control Plane (Primary)`, `Worker (optional)`: text in parentheses is ignored if it has an unknown word
   return parseRoleWords(text.replace(/[()]/g, ' ')) ?? (withoutRemarks === text ? undefined : parseRoleWords(withoutRemarks));
 }
 
@@ -128,13 +129,13 @@ export function parseNodeRoles(input: string): Roles | undefined {
 /** Whether a host's own name says that it is a master, such as k8s-master-01. */
 export const isMasterByName = (name: string): boolean => {
   // a location or a project may precede `k8s`: bj-k8s-master01
-  const first = name
+  const shortName = name
     .toLowerCase()
     .replace(/\..*/, '')
-    // hosts are also counted by letters: master-a, cp-b1
+    // hosts may be numbered with letters: master-a, cp-b1
     .replace(/[-_][a-z]\d*$/, '-1')
     .replace(/^(?:(?!master|control).)*?(?=k8s|k3s|kube)/, '');
-  return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(first) && (parseHostRoles(first)?.has('master') ?? false);
+  return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(shortName) && (parseHostRoles(shortName)?.has('master') ?? false);
 };
 
 /** Whether a role only says "control node", as guides call both a master and the machine that runs Ansible. */
@@ -149,8 +150,8 @@ export const isExplicitMaster = (role: string): boolean => /master|control[\s_-]
 /** Infers from a host's name that it is not a node, and returns its role: `harbor`, `k8s-vip`. */
 export function nonNodeRoleByName(name: string): Exclude<HostRole, 'master' | 'worker'> | undefined {
   // `apiserver.cluster.local` and `k8s-api` name the API endpoint, which may be one of the masters
-  const first = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
-  const roles = parseHostRoles(first);
+  const shortName = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
+  const roles = parseHostRoles(shortName);
   if (roles === undefined || toNodeRoles(roles) !== undefined) return undefined;
   return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((role) => roles.has(role));
 }

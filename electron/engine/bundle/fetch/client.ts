@@ -58,32 +58,32 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
       if (status >= 300 && status < 400 && location !== undefined) {
         const next = new URL(location, url);
         // never redirect from HTTPS to HTTP
-        if (url.protocol === 'https:' && next.protocol !== 'https:') throw refused(url, status);
+        if (url.protocol === 'https:' && next.protocol !== 'https:') throw statusError(url, status);
         url = next;
         hops++;
       } else if (status === 401 && !challenged) {
         challenged = true;
-        // a token that is refused now has expired
+        // if a token was sent, it has expired: request a new one
         authorizations.set(authScope(url), await authorize(url, challenge, authorization));
-      } else if (status === 401) throw noLogin(url);
+      } else if (status === 401) throw loginError(url);
       else {
         const wait = Number(response.headers['retry-after']);
         if (status === 429 && wait > 0) await sleep(Math.min(wait, maxRetryAfterSeconds) * 1000, undefined, { signal });
-        throw refused(url, status);
+        throw statusError(url, status);
       }
     }
     // too many redirects
-    throw refused(start, 310);
+    throw statusError(start, 310);
   }
   /** Docker Hub serves `docker.io` images from `registry-1.docker.io`. */
   const findLogin = ({ host }: URL) =>
     logins.get(host) ?? (host === 'registry-1.docker.io' ? logins.get('docker.io') : undefined);
   /** The error for a failed authentication; `known` says whether a login for the host was supplied. */
-  const noLogin = (url: URL) =>
+  const loginError = (url: URL) =>
     new ProblemError(problem('build.login', { host: url.host, known: findLogin(url) ? 'yes' : 'no' }));
 
   /**
-   * A login belongs to a host; a registry token belongs to one repository on it, which is the first two path segments after v2.
+   * A login belongs to a host; a registry token belongs to one repository, the path between /v2/ and /manifests or /blobs.
    */
   const authScope = ({ origin, pathname }: URL): string => {
     const repository = /^\/v2\/(.+)\/(?:manifests|blobs)\//.exec(pathname)?.[1];
@@ -100,11 +100,11 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
     const realm = /^bearer\b/i.test(challenge) ? parameter(challenge, 'realm') : undefined;
     if (realm === undefined) {
       if (basic !== undefined) return basic;
-      throw noLogin(url);
+      throw loginError(url);
     }
     const tokenUrl = new URL(realm);
     // the login is not sent over HTTP if the registry itself uses HTTPS
-    if (tokenUrl.protocol !== 'https:' && url.protocol === 'https:') throw refused(tokenUrl, 401);
+    if (tokenUrl.protocol !== 'https:' && url.protocol === 'https:') throw statusError(tokenUrl, 401);
     for (const name of ['service', 'scope'] as const) {
       const value = parameter(challenge, name);
       if (value !== undefined) tokenUrl.searchParams.set(name, value);
@@ -120,8 +120,8 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
   async function fetchToken(realm: URL, authorization: string | undefined, registry: URL): Promise<string> {
     const response = await get(realm, authorization === undefined ? {} : { authorization }, signal, env);
     const bytes = await readBody(response, realm, 1024 * 1024);
-    if (response.status === 429 || response.status >= 500) throw refused(realm, response.status);
-    if (response.status !== 200) throw noLogin(registry);
+    if (response.status === 429 || response.status >= 500) throw statusError(realm, response.status);
+    if (response.status !== 200) throw loginError(registry);
     const { data } = token.safeParse(tryParseJson(bytes.toString()));
     const found = data?.token ?? data?.access_token;
     if (found === undefined)
@@ -185,6 +185,6 @@ export const unreachable = (url: URL, error: unknown): ProblemError => {
   return new ProblemError(problem('build.unreachable', { url: redactUrl(url), reason }));
 };
 
-const refused = (url: URL, status: number) => new ProblemError(problem('build.refused', { url: redactUrl(url), status }));
+const statusError = (url: URL, status: number) => new ProblemError(problem('build.refused', { url: redactUrl(url), status }));
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const parameter = (challenge: string, name: string) => new RegExp(`[ ,]${name}="([^"]*)"`, 'i').exec(challenge)?.[1];

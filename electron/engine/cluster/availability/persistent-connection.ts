@@ -65,7 +65,7 @@ export class PersistentConnection {
   async #connectToServer(): Promise<ClientHttp2Session> {
     const { servedBy } = this;
     this.servedBy = undefined;
-    // keep them open until the end, or a least-connections load balancer would pick the same server again
+    // connections to the wrong API server stay open for now, or a least-connections load balancer would pick that server again
     const wrongBackends: ClientHttp2Session[] = [];
     try {
       for (;;) {

@@ -19,31 +19,31 @@ import { certificatesQuery } from '../certificates/inventory.ts';
 import { runListing, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
 import { parseCertificatePem } from '../../secrets/pki/inspect.ts';
 
-type Subject = Omit<inspection.ExaminedNode, 'inspection'>;
+/** A node before its inspection: the spec, the node's observed state, and the files, units and static pods to check. */
+type NodeToInspect = Omit<inspection.ExaminedNode, 'inspection'>;
 
 /**
  * Reads what the health check needs from a node. This takes one round trip, whatever the cluster's size, and more only if the
- * first shows a symptom.
- * @param sendsQueries false for simulated hosts, which have no network
+ * node shows a symptom.
+ * @param shouldProbeDns false for simulated hosts, which have no network
  * @throws {ProblemError} as `Node.request`
  */
 export async function inspectNode(
-  subject: Subject,
+  target: NodeToInspect,
   host: Node,
-  sendsQueries: boolean,
+  shouldProbeDns: boolean,
   signal: AbortSignal,
 ): Promise<inspection.ExaminedNode> {
-  // `resolves`: whether the cluster's DNS answers
-  const [state, resolves] = await Promise.all([
-    readNodeState(subject, host, signal),
-    sendsQueries ? probeClusterDns(subject, host, signal) : undefined,
+  const [state, isDnsWorking] = await Promise.all([
+    readNodeState(target, host, signal),
+    shouldProbeDns ? probeClusterDns(target, host, signal) : undefined,
   ]);
-  const examined = { ...subject, inspection: { ...state, resolves } };
+  const examined = { ...target, inspection: { ...state, resolves: isDnsWorking } };
   const { files, logs } = selectFollowUps(examined);
   if (files.length + logs.length === 0) return examined;
   const texts = await readTexts(host, files, signal);
   const tails = await host.request(
-    logs.map((component) => run(10, inspection.logQuery(component, subject.node))),
+    logs.map((component) => run(10, inspection.logQuery(component, target.node))),
     signal,
   );
   const details = {
@@ -52,7 +52,7 @@ export async function inspectNode(
       logs.map((component, index) => [component, extractEvidence(inspection.parseContainerLog(tails[index]?.output ?? ''), 400)]),
     ),
   };
-  return { ...subject, inspection: { ...examined.inspection, ...details } };
+  return { ...target, inspection: { ...examined.inspection, ...details } };
 }
 
 async function readTexts(host: Node, files: readonly string[], signal: AbortSignal): Promise<[string, string][]> {
@@ -65,7 +65,7 @@ async function readTexts(host: Node, files: readonly string[], signal: AbortSign
 }
 
 async function readNodeState(
-  { spec, node, tracked }: Subject,
+  { spec, node, tracked }: NodeToInspect,
   host: Node,
   signal: AbortSignal,
 ): Promise<Omit<inspection.Inspection, 'resolves'>> {
@@ -73,7 +73,8 @@ async function readNodeState(
   const mountUnits = inspection
     .dataDirectories(node)
     .map((path) => inspection.mountUnitPath(findMount(path, facts.mounts)?.path ?? '/'));
-  const markers = [...Object.values(inspection.markers), ...mountUnits, inspection.etcdDatabase(node)];
+  // untracked files whose existence or size reveals the host's state
+  const indicatorPaths = [...Object.values(inspection.markers), ...mountUnits, inspection.etcdDatabase(node)];
   const pathsWithCertificate = (format: TrackedFile['certificate']): string[] =>
     tracked.files.flatMap(({ path, certificate }) => (certificate === format ? [path] : []));
   const [pemWithKey = ''] = pathsWithCertificate('with-key');
@@ -86,7 +87,7 @@ async function readNodeState(
   ];
   const endpointName = resolveEndpoint(spec.endpoint).onNodesOnly ? spec.endpoint.address : undefined;
   const searches = [
-    // the line with the key stays on the host
+    // read only the certificate from each kubeconfig, so that the private key stays on the host
     ...(node.master ? [['grep', '-H', 'client-certificate-data:', ...pathsWithCertificate('kubeconfig')]] : []),
     ...(endpointName === undefined ? [] : [['grep', '-H', `^[^#]* ${endpointName}`, '/etc/hosts']]),
   ];
@@ -100,18 +101,18 @@ async function readNodeState(
     texts,
     clientPem,
     moduleStates,
-    values,
+    sysctlValues,
     swap,
     mounts,
     address,
     ...searchOutputs
   ] = await host.request(
     [
-      ...trackedFileRequests(tracked.files, markers),
+      ...trackedFileRequests(tracked.files, indicatorPaths),
       runListing(['ls', node.layout.staticPods]),
       queryUnits(tracked.units),
       runListing(inspection.runningQuery(node.layout)),
-      // one request for all of them, because each costs the host several processes
+      // one grep for all these files, because each request costs the host several processes
       runListing(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
       runListing(certificatesQuery(pemWithKey)),
       queryModules(wantedModules),
@@ -147,12 +148,12 @@ async function readNodeState(
     // without the list of built-in modules, a module that has no parameters cannot be detected
     unloadedModules: wantedModules.filter((name, index) => moduleStates[index] === 'missing' && name !== 'nf_conntrack'),
     disabledSysctls: wantedSysctls.flatMap(({ key, value }, index) =>
-      values[index] === value || (key.includes('ip6') && values[index] === undefined) ? [] : [key],
+      sysctlValues[index] === value || (key.includes('ip6') && sysctlValues[index] === undefined) ? [] : [key],
     ),
     swapUnits: parseSwapUnits(swap),
     mounted: new Set((mounts?.toString('utf8') ?? '').split('\n').flatMap((line) => line.split(' ')[1] ?? [])),
     isAddressDynamic: / dynamic /.test(address.output),
-    // whether /etc/hosts has the API endpoint's name, if it needs it
+    // false if the API endpoint's name needs an entry in /etc/hosts and has none
     knowsEndpoint: endpointName === undefined || linesOfFile(searchOutputs.join('\n'), '/etc/hosts').length > 0,
   };
 }
@@ -195,7 +196,7 @@ const dnsTimeoutMs = 1500;
  * refuses port forwarding, or the host has no route to a Service address.
  */
 async function probeClusterDns(
-  { spec: { network }, node }: Subject,
+  { spec: { network }, node }: NodeToInspect,
   { dial, speed }: Node,
   signal: AbortSignal,
 ): Promise<boolean | undefined> {

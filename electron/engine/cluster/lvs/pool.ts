@@ -5,7 +5,7 @@ import { run } from '../../node/verbs.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { HealthProbe, Nodes } from '../health/probe.ts';
 
-/** Checks that each LVS director forwards to every master. */
+/** Checks that each LVS director (load balancer host) has every master as a backend. Returns the missing pairs. */
 export const lvsPool =
   (nodes: Nodes, { service, hosts, masters }: Extract<HealthCheck, { name: 'lvs-pool' }>): HealthProbe =>
   async (signal, report) => {

@@ -13,7 +13,7 @@ import { ChainDistributor, type BlobDistributor } from './supply.ts';
 import type { ChainMember } from './transfer.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-/** A distribution of verified blobs to hosts of this run. */
+/** The inputs for distributing a bundle's verified blobs (image layers and binaries) to the hosts of a run. */
 export interface Distribution {
   readonly nodes: readonly SiteNode[];
   readonly fleet: Pick<Fleet, 'nodes'>;
@@ -28,7 +28,7 @@ export interface Distribution {
  * `auto`, saves enough time. Undefined if each host should receive everything from the operator's machine.
  */
 export async function startBlobDistribution(
-  { nodes, fleet, blobs, wants: needs, distribution }: Distribution,
+  { nodes, fleet, blobs, wants: requiredByHost, distribution }: Distribution,
   signal: AbortSignal,
 ): Promise<BlobDistributor | undefined> {
   const [senders, receivers, wants] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
@@ -42,12 +42,12 @@ export async function startBlobDistribution(
       const [capabilities, store, inContainerd] = answers;
       if (capabilities.sends) senders.add(name);
       if (capabilities.receives) receivers.add(name);
-      const missing = needs.get(name)?.filter((digest) => !inContainerd.has(digest)) ?? [];
+      const missing = requiredByHost.get(name)?.filter((digest) => !inContainerd.has(digest)) ?? [];
       if (missing.some((digest) => !store.held.get(digest)?.complete)) wants.set(name, missing);
     }),
   );
   // keep the order of importance, whichever host answered first
-  const byPriority = new Map([...needs.keys()].flatMap((host) => [[host, wants.get(host)] as const]).filter(hasDigests));
+  const byPriority = new Map([...requiredByHost.keys()].flatMap((host) => [[host, wants.get(host)] as const]).filter(hasDigests));
   const [first] = byPriority.keys();
   if (first === undefined || byPriority.size < 2 || senders.size === 0) return undefined;
   const node = members.get(first)?.node;
@@ -63,13 +63,14 @@ function toMemberEntry(
   node: Node | undefined,
 ): [string, ChainMember][] {
   if (!node) return [];
-  // the source addresses that the host may connect from; `cards` are its NICs
+  // the source addresses from which this host may connect to other hosts; `cards` are its NICs
   const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((nic) => nic.addresses.map((one) => one.address))])];
   return [
     [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: from.slice(0, 16) }],
   ];
 }
 
+/** The bytes that the operator's machine uploads: `direct` to every host, or `chained`, each blob once for the hosts to relay. */
 function estimateLoad(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): UploadVolume {
   const sum = (digests: Iterable<string>) => [...digests].reduce((bytes, digest) => bytes + blobs.size(digest), 0);
   const all = [...wants.values()].flat();

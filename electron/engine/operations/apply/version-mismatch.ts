@@ -5,7 +5,8 @@ import type { Fleet } from '../../hosts/fleet.ts';
 import { run } from '../../node/verbs.ts';
 
 /**
- * Apply installs the manifests and binaries of the spec's version, which would downgrade a master that runs a newer one.
+ * Throws if a master runs another Kubernetes version than the spec's: apply would install the spec's version, and so downgrade
+ * a master that was already upgraded.
  * @throws {ProblemError} `upgrade.unfinished`
  */
 export async function refuseVersionMismatch({ spec, masters }: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {

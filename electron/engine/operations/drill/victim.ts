@@ -22,7 +22,7 @@ import { ctr } from '../../../../shared/model/host-layout.ts';
 const keepalivedPidsQuery = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
 /**
- * Picks the host where a fault hurts most: the VIP's holder, or else the etcd leader.
+ * Picks the host where the fault of a drill (a failover test) hurts most: the VIP's holder, or else the etcd leader.
  * @throws {ProblemError} `drill.not-injected`
  */
 export async function pickVictim(
@@ -86,6 +86,7 @@ export async function buildBreakages(
     );
   };
   const dropVip = async (): Promise<FaultCommands[]> => {
+    // the VIP is on the endpoint hosts (dedicated load balancers) if there are any, and otherwise on the masters
     const { vip, endpointHosts } = setup;
     if (vip === undefined || !(endpointHosts.length === 0 ? victim.master : endpointHosts.includes(victim))) return [];
     const pids = victim.master
@@ -110,7 +111,7 @@ export async function buildBreakages(
       return [...(await dropVip()), isolateHost(setup.sshPorts, setup.podSubnet, setup.seconds)];
     case 'reboot':
       return [rebootHost];
-    case 'unplug':
+    case 'unplug': // the operator unplugs the host by hand
       return [];
   }
 }

@@ -10,7 +10,7 @@ import { read } from '../../node/verbs.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 
 /** A file on a master, and the name under which the workspace stores its content. */
-interface MaterialFile {
+interface PkiFile {
   readonly path: string;
   readonly certificate?: string;
   readonly secret?: string;
@@ -21,7 +21,7 @@ const maxFileBytes = 64 * 1024;
 
 /**
  * Reads a cluster's PKI from its masters: the CAs, and every leaf certificate that is stored beside its key. The CA key of an
- * external etcd is only there with automatic renewal. Changes nothing.
+ * external etcd is on the masters only if automatic renewal is enabled. Changes nothing.
  */
 export async function readPkiFromMasters(site: Site, { nodes }: Pick<Fleet, 'nodes'>, signal: AbortSignal): Promise<ClusterPki> {
   const pki: ClusterPki = { certificates: {}, secrets: {} };
@@ -47,7 +47,7 @@ export async function readPkiFromMasters(site: Site, { nodes }: Pick<Fleet, 'nod
   return pki;
 }
 
-function authorityFiles({ spec }: Site): MaterialFile[] {
+function authorityFiles({ spec }: Site): PkiFile[] {
   const pki = layout.kubernetesPki;
   const { etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount } = pkiNames;
   const stacked = spec.etcd.topology === 'stacked';
@@ -65,7 +65,7 @@ function authorityFiles({ spec }: Site): MaterialFile[] {
   ];
 }
 
-const leafFiles = (site: Site, host: string): MaterialFile[] =>
+const leafFiles = (site: Site, host: string): PkiFile[] =>
   listLeafCertificates(site).flatMap(({ on, group, names }) =>
     // `on` is where the certificate is installed; `pair` means separate certificate and key files
     on?.host === host && on.storage.as === 'pair' && group !== 'kubelet'

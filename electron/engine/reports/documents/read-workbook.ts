@@ -4,7 +4,7 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { unpackBounded } from './bounded-archive.ts';
 import { parseMerges, sheetPaths, withMergesFilled, type Merge } from './merged-cells.ts';
 
-/** Limits for a workbook. It may have titles and notes besides its nodes. */
+/** Limits for a workbook. A sheet may have rows with titles and notes besides the rows of nodes. */
 const max = { sheets: 20, rows: limits.nodes + 100, cells: 65, text: 4096, lastRow: 20_000, lastColumn: 512 };
 
 /**
@@ -36,7 +36,7 @@ export async function readWorkbook(content: Uint8Array, signal: AbortSignal): Pr
   }
 }
 
-/** The parser allocates a grid up to the farthest cell, however few cells there are, so its position is checked first. */
+/** The parser allocates a grid up to the farthest cell, however few cells there are, so cell positions are checked first. */
 function checkExtent(sheet: string): void {
   for (const [, value = ''] of sheet.matchAll(/\s(?:r|ref)\s*=\s*["']([^"']*)/g)) {
     for (const corner of value.split(':')) {

@@ -36,6 +36,7 @@ export interface ExportInputs {
 export async function collectExportFiles(workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> {
   const { spec, report, certificates, secrets, passphrase } = inputs;
   const cluster = clusterFromSpec(spec);
+  // `classic`: etcd's certificates under the file names of a manual installation with cfssl
   const classic = layoutFiles('etcd-pem', cfsslLayout(cluster), certificates, secrets);
   const admin = secrets === undefined ? [] : adminFiles(report.cluster.endpoint, certificates, secrets, passphrase);
   const readme = {
@@ -70,7 +71,7 @@ export async function collectExportFiles(workspace: Workspace, inputs: ExportInp
 
 const textFile = (path: string, content: string): ArchiveFile => ({ path, content: Buffer.from(content) });
 
-/** The files of a certificate layout that the workspace has, in one directory per node. */
+/** Arranges the available certificates and keys under their paths on the hosts (`layout`), in one directory per node. */
 const layoutFiles = (
   root: string,
   layout: readonly LayoutFile[],
@@ -82,12 +83,12 @@ const layoutFiles = (
     return content === undefined ? [] : [textFile(`${root}/${host}${path}`, content)];
   });
 
-/** The files that the plan's shell script refers to (`runbookShell`). */
+/** The certificates and secrets that the plan reads from `values/` when it is run as a shell script (`runbookShell`). */
 const valueFiles = (contents: Readonly<Record<string, string>>): ArchiveFile[] =>
   Object.entries(contents).map(([name, content]) => textFile(`values/${name}`, content));
 
 /**
- * Join credentials for running the script manually: the same for all nodes, valid for a day. Empty if the workspace no longer
+ * Join credentials for running that script by hand: the same for all nodes, valid for a day. Empty if the workspace no longer
  * has the CA's key.
  */
 async function manualJoinCredentials(spec: ClusterSpec, pki: ClusterPki): Promise<Readonly<Record<string, string>>> {

@@ -11,9 +11,9 @@ export interface Identity {
   readonly organizations?: readonly string[];
   readonly sans: AlternativeNames;
   readonly purposes: readonly [Purpose, ...Purpose[]];
-  /** How long it is valid, in milliseconds from the operator's clock. */
+  /** How long the certificate is valid, in milliseconds from its creation. */
   readonly lifetime: number;
-  /** The certificate is renewed when fewer than this many milliseconds are left. */
+  /** The renewal margin: the certificate is renewed when fewer than this many milliseconds are left. */
   readonly margin: number;
 }
 
@@ -31,11 +31,11 @@ const buildExtensions = (identity: Identity, publicKey: KeyObject, issuer: X509C
     extensions.authorityKeyIdentifier(keyIdentifierOf(issuer)),
   );
 
-/** Creates a key and a certificate, signed by `authority`, which it does not outlive. `clock` is the operator's. */
+/** Creates a key and a certificate, signed by `authority`. The certificate expires no later than that CA. */
 export async function issue(
   authority: Authority,
   identity: Identity,
-  clock: Date,
+  now: Date,
   algorithm: KeySource = 'rsa-2048',
 ): Promise<KeyedCertificate> {
   const issuer = new X509Certificate(authority.certificate);
@@ -45,7 +45,7 @@ export async function issue(
       subject: buildSubject(identity),
       issuer: authorityName(issuer),
       publicKey,
-      validity: capValidity(validFor(identity.lifetime, clock), issuer),
+      validity: capValidity(validFor(identity.lifetime, now), issuer),
       extensions: buildExtensions(identity, publicKey, issuer),
     },
     createPrivateKey(authority.key),
@@ -55,13 +55,13 @@ export async function issue(
 
 /**
  * Whether a certificate can be reused: apart from its key it equals what `issue` would create, `authority` signed it, and it is
- * valid from `clock` until past the renewal margin or until its CA expires.
+ * valid from `now` until past the renewal margin or until its CA expires.
  */
 export function isCurrent(
   leaf: KeyedCertificate,
   authority: Pick<Authority, 'certificate'>,
   identity: Identity,
-  clock: Date,
+  now: Date,
 ): boolean {
   try {
     const certificate = new X509Certificate(leaf.certificate);
@@ -77,9 +77,9 @@ export function isCurrent(
       certificate.checkPrivateKey(privateKey) &&
       certificate.checkIssued(issuer) &&
       certificate.verify(issuer.publicKey) &&
-      Date.parse(certificate.validFrom) <= clock.getTime() &&
-      end > clock.getTime() &&
-      (end - clock.getTime() >= identity.margin || end === Date.parse(issuer.validTo))
+      Date.parse(certificate.validFrom) <= now.getTime() &&
+      end > now.getTime() &&
+      (end - now.getTime() >= identity.margin || end === Date.parse(issuer.validTo))
     );
   } catch {
     return false; // Unreadable certificates are replaced.

@@ -1,3 +1,5 @@
+// The simulator's side of the wire protocol of the node helper, the shell script that serves Barque's requests on a host.
+
 /** Reads lines and blocks from a stream of bytes, like a shell's `read` and dd. */
 export class Input {
   readonly #chunks: AsyncIterator<Buffer>;
@@ -11,26 +13,26 @@ export class Input {
   async line(): Promise<string | undefined> {
     for (let from = 0; ;) {
       const end = this.#rest.indexOf(10, from);
-      if (end >= 0) return this.#take(end + 1).toString('latin1', 0, end);
+      if (end >= 0) return this.#consume(end + 1).toString('latin1', 0, end);
       from = this.#rest.length;
       if (!(await this.#readChunk()) || from > maxLineBytes) return undefined;
     }
   }
 
-  /** The next bytes; undefined if the input ends before. */
+  /** The next bytes; undefined if the input has fewer. */
   async bytes(size: number): Promise<Buffer | undefined> {
     const parts: Buffer[] = [];
     let missing = size;
     while (missing > 0) {
       if (this.#rest.length === 0 && !(await this.#readChunk())) return undefined;
-      const part = this.#take(Math.min(missing, this.#rest.length));
+      const part = this.#consume(Math.min(missing, this.#rest.length));
       parts.push(part);
       missing -= part.length;
     }
     return Buffer.concat(parts);
   }
 
-  #take(size: number): Buffer {
+  #consume(size: number): Buffer {
     const taken = this.#rest.subarray(0, size);
     this.#rest = this.#rest.subarray(size);
     return taken;

@@ -3,11 +3,11 @@ import { KubeView } from './kube-view.ts';
 import { parseKubectlArgs } from './kubectl-args.ts';
 import { connectToServer } from './kubectl-server.ts';
 
-/** The kind of object in which Helm stores a release, with the labels that it got. */
+/** Helm stores each release in a Secret. The simulator keeps only the release's `--labels` in it. */
 const kind = 'Secret';
 const prefix = 'sh.helm.release.v1.';
 
-/** helm with the commands that Barque uses. It stores releases; what is in their charts does not run. */
+/** Simulates the helm commands that Barque uses. Releases are recorded, but their charts are not deployed. */
 export const helm: Program = (call) => {
   const { argv, cluster, machine, print, printError } = call;
   const args = parseKubectlArgs(argv);

@@ -100,7 +100,7 @@ export class SealedWriter {
   /** Appends the next chunk: `sealedChunkSize` bytes, or the remainder. @throws {ProblemError} `workspace.unusable` */
   async write(content: Buffer): Promise<void> {
     if (content.length !== chunkLength(this.#target, this.#chunksWritten))
-      throw new RangeError(`a chunk of ${content.length} bytes`);
+      throw new RangeError(`unexpected chunk size: ${content.length} bytes`);
     const sealed = seal(this.#target.key, content, associatedData(this.#target, this.#chunksWritten));
     await this.#wrapIoError(async () => {
       // on a disk that fills up, a write is short first, and only the next one fails

@@ -8,8 +8,8 @@ const header = /^k8s:enc:((?:aescbc|aesgcm|secretbox|kms):v\d:[\w.-]{1,80}):/;
 const maxKeys = 20;
 
 /**
- * Finds the names of the encryption-at-rest keys in a snapshot, chunk by chunk. Earlier revisions and freed pages count too, so it may name a key
- * that is not needed any more, but never misses one.
+ * Finds the names of the encryption-at-rest keys in an etcd snapshot, chunk by chunk. Earlier revisions and freed pages count
+ * too, so the scan may report a key that is not needed any more, but never misses one.
  */
 export class SecretsScan {
   readonly #keys = new Set<string>();

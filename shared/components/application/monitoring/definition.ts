@@ -37,7 +37,7 @@ export const monitoring = application({
   resolve: ({ storageClass, gigabytes, verifyKubelets }) => {
     const config = prometheusConfig(gigabytes, verifyKubelets);
     const storage = `${gigabytes}Gi`;
-    // a claim's class cannot be changed, nor in most classes its size
+    // a PVC's StorageClass is immutable, and often its size too, so a change needs a PVC with a new name
     const claimName = `${name}-${storageClass ?? ''}-${gigabytes}`;
     const claim = {
       ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { ...metadata, name: claimName } },
@@ -71,7 +71,7 @@ export const monitoring = application({
               { name: 'data', ...data },
             ],
           },
-          // it reads its configuration only when it starts
+          // restarts the pod when the configuration changes: Prometheus reads it only at start-up
           annotations: { 'barque/settings': hashRevision(config) },
           objects: [
             { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'prometheus.yaml': config } },

@@ -12,7 +12,7 @@ export const nginx: Balancer = { name: 'keepalived-nginx', directory, run };
 export const nginxFiles = {
   config: `${directory}/nginx.conf`,
   script: `${directory}/run-nginx`,
-  /** One line: its revision, then the addresses of the masters. */
+  /** One line: a hash of the masters' addresses (the revision), then the addresses. */
   masters: `${directory}/nginx-masters`,
   pod: `${layout.staticPods}/${nginx.name}.yaml`,
   /** The file that nginx.conf includes. The script substitutes another path for each NGINX; earlier releases' scripts write it. */
@@ -50,7 +50,7 @@ stream {
 }
 `;
 
-/** The masters that may get connections: not those that have left the cluster. */
+/** Renders `nginxFiles.masters`, the list of backends. Masters that were removed from the cluster are left out. */
 export function nginxMasters(masters: readonly Peer[]): Configuration {
   const addresses = [...new Set(masters.flatMap(({ nodeAddress, gone: isRemoved }) => (isRemoved ? [] : [nodeAddress])))].join(
     ' ',
@@ -61,13 +61,13 @@ export function nginxMasters(masters: readonly Peer[]): Configuration {
 
 /**
  * The pod's script. It does three things that NGINX cannot:
- * - NGINX cannot wait for an address that another master has, so it runs only while this master has it. Until it has started, the master's own
- *   API server answers.
- * - Without NGINX Plus it only notices a master that accepts no connections, and not one that has lost its etcd. So the script polls
- *   each one's /readyz. If none is ready, the master's own API server gets the connections.
- * - It cannot close the connections to one server, on which Kubernetes' clients would wait for 45 s. So each master that is ready has an NGINX of
- *   its own, which exits when that master fails. They share the port, and the kernel spreads the connections over them. Until a
- *   failure is noticed, new connections go to the other masters as backups.
+ * - NGINX cannot bind the VIP while another master holds it, so the script runs NGINX only on the VIP's holder. Until NGINX has
+ *   started, the local API server answers.
+ * - Open source NGINX only notices a backend that refuses connections, not an API server that has lost its etcd. So the script
+ *   polls each master's /readyz. If no master is ready, the local API server gets the connections.
+ * - NGINX cannot close the connections to one failed backend, on which client-go would wait for 45 s. So the script runs one
+ *   NGINX per ready master, and stops it when that master fails. These processes share the port, and the kernel spreads the
+ *   connections over them. Until a failure is noticed, new connections go to the other masters as backups.
  *
  * An unreachable master is detected after 2 s at most. One that is slow in the TLS handshake but accepts connections gets a second, longer try.
  *

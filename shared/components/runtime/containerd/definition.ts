@@ -32,7 +32,7 @@ const criProbe: ReadinessProbe = {
   timeoutSeconds: 60,
 };
 
-/** Barque's own containerd. It does not touch another one on the host. */
+/** Barque's own containerd. A containerd that is already installed on the host is left alone. */
 export const containerd = runtime({
   id: 'containerd',
   schema: z.strictObject({
@@ -76,7 +76,7 @@ export const containerd = runtime({
         { kind: 'file', path: layout.containerdConfig, mode: 0o644, content: config },
         { kind: 'file', path: unit, mode: 0o644, content: containerdUnit(root) },
         ...registryFiles(context, mirror),
-        // otherwise containerd would create it, and it would not be recorded as Barque's
+        // otherwise containerd would create this directory, which would then not be recorded as Barque's
         { kind: 'directory', path: '/etc/cni/net.d', mode: 0o755 },
         {
           kind: 'service',
@@ -88,17 +88,17 @@ export const containerd = runtime({
         },
       ];
     },
-    // containerd reads them at every pull, so it needs no restart
+    // containerd reads the hosts.toml files at every pull, so it needs no restart
     servers: hostsFiles,
   }),
 });
 
-/** One directory for each kind of registry, so that everything about a previous one, including its login, is deleted at once. */
+/** One directory per kind of registry, so that a previous registry's files, including its login, are deleted together. */
 const hostsDirectory = (kind: string): string => `${layout.registryHosts}/${kind}`;
 
 /**
- * containerd's registry configuration: the names that the mirror serves (those of the bundle's images and its own) and its CA. Files of a
- * previous registry are deleted.
+ * containerd's registry configuration: the mirror's CA, and a hosts.toml for the mirror itself and for each registry of the
+ * bundle's images. Files of a previous registry are deleted.
  */
 function registryFiles(context: ComponentContext, mirror: Mirror | undefined): Resource[] {
   const unwanted = Object.keys(registries)

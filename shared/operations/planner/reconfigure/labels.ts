@@ -10,14 +10,14 @@ import { isSetByKubelet } from '../../../templates/kubeadm.ts';
 import type { StepDraft } from '../step.ts';
 
 /**
- * Sets the spec's labels and taints, and removes those of previous specs. Labels and taints set by others are preserved. It works
- * for offline nodes too, since it only uses the API.
+ * Sets the spec's labels and taints, and removes those of previous specs. Labels and taints set by others are preserved. The
+ * steps run kubectl on a responsive master (`site.first`), so they work for offline nodes too.
  */
 export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: readonly StepId[]): StepDraft[] {
   return nodes.flatMap((node): StepDraft[] => {
     const previous = site.previousSpecs.flatMap((spec) => spec.nodes.filter(({ name }) => name === node.name));
     const resource = buildLabelsResource(node, previous);
-    if (previous.every((row) => isSame(row, node))) return [];
+    if (previous.every((nodeSpec) => hasSameLabelsAndTaints(nodeSpec, node))) return [];
     const phase = node.master ? 'control-plane' : 'workers';
     return [{ phase, kind: kinds.changeLabels, node: site.first, target: node, needs, resources: [resource] }];
   });
@@ -28,13 +28,13 @@ export const topologyLabels = ({ nodes, first }: Site): StepDraft[] =>
   nodes.flatMap((node): StepDraft[] => {
     const labels = Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label)));
     if (Object.keys(labels).length === 0) return [];
-    const none = { taints: [], unwanted: { labels: [], taints: [] } };
+    const noTaintsOrRemovals = { taints: [], unwanted: { labels: [], taints: [] } };
     return [
       {
         phase: node.master ? 'control-plane' : 'workers',
         ...{ kind: kinds.changeLabels, node: first, target: node },
         needs: [stepId(node === first ? core.init : core.join, node)],
-        resources: [{ kind: 'labels', node: node.hostname, labels, ...none }],
+        resources: [{ kind: 'labels', node: node.hostname, labels, ...noTaintsOrRemovals }],
       },
     ];
   });
@@ -43,8 +43,8 @@ type Labelled = Pick<NodeSpec, 'labels' | 'taints'>;
 
 function buildLabelsResource({ hostname, labels, taints }: NamedNode, previous: readonly Labelled[]): LabelsResource {
   const wanted = new Set(taints.map(taintName));
-  const unwanted = new Map(previous.flatMap((row) => row.taints.map((taint) => [taintName(taint), taint] as const)));
-  const keys = new Set(previous.flatMap((row) => Object.keys(row.labels)));
+  const unwanted = new Map(previous.flatMap((nodeSpec) => nodeSpec.taints.map((taint) => [taintName(taint), taint] as const)));
+  const keys = new Set(previous.flatMap((nodeSpec) => Object.keys(nodeSpec.labels)));
   return {
     kind: 'labels',
     node: hostname,
@@ -57,6 +57,6 @@ function buildLabelsResource({ hostname, labels, taints }: NamedNode, previous: 
   };
 }
 
-const isSame = (a: Labelled, b: Labelled): boolean => serialize(a) === serialize(b);
+const hasSameLabelsAndTaints = (a: Labelled, b: Labelled): boolean => serialize(a) === serialize(b);
 const serialize = ({ labels, taints }: Labelled): string =>
   JSON.stringify([Object.entries(labels).sort(), taints.map(({ key, value, effect }) => [key, value, effect]).sort()]);

@@ -29,7 +29,7 @@ export function readHostConnection(name: string, variables: Variables): FoundHos
   return {
     name: isAddress(name) && hostname !== '' ? hostname : name,
     hostname,
-    // an address that a template fills in later must not be replaced by another one
+    // if `ansible_host` is a template that cannot be resolved, leave the address empty rather than guess
     address: address ?? (hasHostVariable ? '' : isAddress(name) ? name : (internalAddress ?? '')),
     port: variables.text('ansible_port', 'ansible_ssh_port') ?? '',
     nodeAddress: internalAddress ?? '',
@@ -41,7 +41,7 @@ export function readHostConnection(name: string, variables: Variables): FoundHos
 }
 
 function readLogin(variables: Variables): Pick<FoundHost, 'login'> {
-  // mark these as used: a user other than root always becomes root
+  // reading these variables keeps them from being reported as unused; Barque always escalates to root anyway
   variables.raw('ansible_become');
   variables.raw('ansible_sudo');
   const method = variables.text('ansible_become_method');
@@ -54,7 +54,7 @@ function readLogin(variables: Variables): Pick<FoundHost, 'login'> {
   });
 }
 
-/** The jump host in the arguments of ssh. Arguments without one are irrelevant to Barque. */
+/** The jump host in the arguments of ssh. Other ssh arguments are irrelevant to Barque. */
 function readBastion(variables: Variables): { readonly bastion?: FoundBastion } {
   for (const name of ['ansible_ssh_common_args', 'ansible_ssh_extra_args', 'ansible_ssh_args']) {
     const args = variables.peek(name);

@@ -13,7 +13,7 @@ import { isRowNumber, type Cell, type Row, type MappedRow } from './row.ts';
 /** A row may have a few other cells, such as the memory. A sentence with an address in it has more. */
 const maxUnknownCells = 4;
 
-/** A filled cell; `role` is what it means as a role. */
+/** A non-empty cell; `role` is set if its text can be parsed as a node role. */
 interface Word extends Cell {
   readonly role: Roles | undefined;
 }
@@ -30,8 +30,8 @@ const looksLikeName = ({ text }: Cell): boolean =>
 /** Whether an unused word is a remark about the host. Other words, such as `ansible`, may be users. */
 const isRemark = (text: string): boolean => /\p{Script=Han}|^\W?vip\W?$/iu.test(text);
 
-/** Whether two words are a user and a password. `hunter2` is no user, because numbers are usual in passwords. */
-function areLogin({ text: user }: Cell, { text: password }: Cell, hasName: boolean): boolean {
+/** Whether two words are a user and a password. `hunter2` is not taken for a user, because digits suggest a password. */
+function areUserAndPassword({ text: user }: Cell, { text: password }: Cell, hasName: boolean): boolean {
   // `4C8G` is the size of a host, `web.example.com` another name of `web`
   const isPassword = /^[!-~]+$/.test(password) && !/^(\d+(c|[mgt]i?b?))+$/i.test(password) && !password.startsWith(`${user}.`);
   if (hasName) return isPassword && /^([a-z_-]+|k8s|(root|admin|user|ops)0?\d)$/.test(user);
@@ -47,7 +47,7 @@ interface Parts {
   readonly after: readonly Word[];
 }
 
-/** The filled cells of a row, without its number and without a comment at its end. Without an address, it is no host. */
+/** The filled cells of a row, without its number and without a comment at its end. Undefined if it has no address. */
 function splitRow({ cells, at }: Row): Parts | undefined {
   // after a user, `#` may begin a password
   const isComment = (text: string, i: number) =>
@@ -73,7 +73,7 @@ function splitRow({ cells, at }: Row): Parts | undefined {
 interface Conventions {
   /** Words that occur in several rows, and therefore are not names. */
   readonly repeated: ReadonlySet<string>;
-  /** Whether words such as `master` are names too: next to `node1` they are, but not if one is repeated. */
+  /** Whether bare roles such as `master` are host names: they are if another row has `node1`, unless a role is repeated. */
   readonly areRolesNames: boolean;
   readonly areRolesRepeated: boolean;
   readonly hasSeveralRows: boolean;
@@ -134,7 +134,7 @@ function guessColumns({ addresses, before, after }: Parts, conventions: Conventi
     const [first, second, ...others] = after.filter((word) => unassigned.has(word) && word.role === undefined);
     const areAdjacent = first && second && others.length === 0 && after[after.indexOf(first) + 1] === second;
     if (user || isUserAtAddress || !areAdjacent) return;
-    if (!areLogin(first, second, before.length > 0 || cells.has('name'))) return;
+    if (!areUserAndPassword(first, second, before.length > 0 || cells.has('name'))) return;
     assign('user', first);
     assign('password', second);
   };
