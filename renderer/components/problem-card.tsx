@@ -28,7 +28,10 @@ export interface ProblemCardProps {
   readonly children?: ReactNode;
 }
 
-/** A problem: what happened and where, the known cause, what was found and expected, what to do, and the output of the host. */
+/**
+ * Shows a problem: what happened and where, the known cause, what was found and expected, what to do, and the host's output. A
+ * notice, such as a health finding, shows `found` and `expected` as plain sentences without labels.
+ */
 export function ProblemCard({
   problem,
   others = [],

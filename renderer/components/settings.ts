@@ -12,7 +12,7 @@ import { shellMessages } from '../locales/shell.ts';
 import { bundleStep, type StepName } from '../router/route.ts';
 import { endpointHostsKey } from '../../shared/spec/endpoint-hosts.ts';
 
-/** Where a setting is entered: the wizard's step, the labels that lead to its field, and the field, if it has one. */
+/** Where a setting is entered: the wizard's step, the breadcrumb of labels, and the form field's id, if any. */
 export interface Setting {
   readonly step: StepName;
   readonly label: readonly string[];
@@ -62,6 +62,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     networkField('endpoint.kind', endpoint),
     networkField('endpoint.address', endpoint, network.address),
     networkField('endpoint.name', endpoint, network.name),
+    // the address lists of dedicated load balancer hosts, such as LVS directors
     ...declaredHosts.map(({ labels }) => networkField(`endpoint.${endpointHostsKey}`, endpoint, labels.field.label[language])),
     networkField('endpoint.port', endpoint, network.port),
     // the field is only shown if there are several CNI plugins
@@ -90,7 +91,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
   return Object.fromEntries(all);
 }
 
-/** Whether a name in a text is a path in the spec, or in a row of its nodes. */
+/** Whether a name quoted in a message is a path in the spec or in one of its `nodes` entries. */
 export const isSetting = (name: string): boolean => {
   const [first = ''] = name.split('.');
   return /^[A-Za-z.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, first) || Object.hasOwn(nodeSpec.shape, first));

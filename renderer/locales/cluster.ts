@@ -1,8 +1,8 @@
 import type { FoundCertificate } from '../../shared/contract/certificates.ts';
 import { type Dictionary, dictionary } from './dictionary.ts';
 
-/** The names of keyrings, by the ids in electron/desktop/keyring.ts. */
-const systems: Dictionary<Readonly<Record<string, string>>> = {
+/** The names of the OS keyrings ("system" in the keys below), by the ids in electron/desktop/keyring.ts. */
+const keyringNames: Dictionary<Readonly<Record<string, string>>> = {
   en: { keychain: 'its keychain', dpapi: 'Windows data protection', 'secret-service': 'the keyring of its desktop' },
   zh: { keychain: '系统钥匙串', dpapi: 'Windows 数据保护', 'secret-service': '桌面密钥环' },
 };
@@ -17,7 +17,7 @@ const en = {
   noKeys: 'no keys on this computer',
   secrets: (n: number) => (n === 1 ? '1 secret' : `${n} secrets`),
   protectors: (names: string) => `can also be unlocked with ${names}`,
-  system: (name: string) => systems.en[name] ?? name,
+  system: (name: string) => keyringNames.en[name] ?? name,
   trustSystem: (system: string) => `Let this computer unlock it too (${system})`,
   distrustSystem: (system: string) => `No longer let this computer unlock it (${system})`,
   unlockBySystem: (system: string) => `Unlock with this computer (${system})`,
@@ -103,7 +103,7 @@ export const clusterMessages = dictionary({
     noKeys: '本机已没有密钥',
     secrets: (n) => `${n} 个密码或密钥`,
     protectors: (names) => `也可由以下方式打开：${names}`,
-    system: (name) => systems.zh[name] ?? name,
+    system: (name) => keyringNames.zh[name] ?? name,
     trustSystem: (system) => `允许本机系统打开（${system}）`,
     distrustSystem: (system) => `不再允许本机系统打开（${system}）`,
     unlockBySystem: (system) => `用本机系统解锁（${system}）`,

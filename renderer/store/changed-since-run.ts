@@ -12,7 +12,7 @@ export function hasChangedSinceRun({
   bundle,
   summary: { run },
 }: Pick<ClusterState, 'draft' | 'bundle' | 'summary'>): boolean {
-  // only an unsuccessful deployment has one
+  // `ordered` is the run's request, which is present only after an unsuccessful deployment
   const runRequest = run?.ordered;
   if (runRequest === undefined || bundle.state !== 'open') return false;
   const { settings: runRevision, manifest: runBundleDigest } = runRequest;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { KubernetesObject } from '../model/text/kubernetes-yaml.ts';
 import { parseImageReference, formatImageReference } from './reference.ts';
 
-// a key without a value, as templates leave it, is null
+// Helm templates may leave a key without a value, which YAML reads as null
 const container = z.looseObject({
   name: z.string(),
   image: z.string(),
@@ -42,7 +42,7 @@ export function containersOf(object: KubernetesObject): readonly z.infer<typeof 
 export interface PodRequirements {
   /** Full names, as containerd stores them. */
   readonly images: readonly string[];
-  /** Names that no image in a bundle can have: a digest without a tag, or a variable of a template. */
+  /** Image references that cannot be bundled: a digest without a tag, or an unexpanded template variable. */
   readonly unknown: readonly string[];
   readonly namespaces: readonly string[];
   /** The Deployments, DaemonSets and StatefulSets that are expected to have running pods. */
@@ -51,14 +51,14 @@ export interface PodRequirements {
 
 const selectsAllNodes = (labels: Readonly<Record<string, string>>): boolean =>
   Object.entries(labels).every(([key, value]) => key === 'kubernetes.io/os' && value === 'linux');
-const forSomeNodes = z.union([
+const nodeRestrictedPodSpec = z.union([
   z.object({ nodeSelector: z.record(z.string(), z.string()).refine((labels) => !selectsAllNodes(labels)) }),
   z.object({ affinity: z.object({ nodeAffinity: z.looseObject({}) }) }),
 ]);
 /** A workload that may legitimately have no pods: it has zero replicas, or selects only some nodes. */
 const mayHaveNoPods = z.union([
   z.object({ spec: z.object({ replicas: z.literal(0) }) }),
-  z.object({ kind: z.literal('DaemonSet'), spec: z.object({ template: z.object({ spec: forSomeNodes }) }) }),
+  z.object({ kind: z.literal('DaemonSet'), spec: z.object({ template: z.object({ spec: nodeRestrictedPodSpec }) }) }),
 ]);
 
 const longRunningKinds = ['Deployment', 'DaemonSet', 'StatefulSet'];

@@ -3,7 +3,7 @@ import { nodeIdentity, type NodeIdentity } from '../model/identity.ts';
 import { address, hostname } from '../model/scalars.ts';
 import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 
-/** The last observed state of a cluster. Older data must never replace it. */
+/** A cluster's identity and etcd revision as last observed, to recognise another cluster or older etcd data. */
 export const lastSeen = z.strictObject({
   /** The uid of the namespace kube-system. */
   uid: z.string().max(300),
@@ -29,7 +29,7 @@ export const maxGenerations = 100;
 export const recordSchema = 'barque-cluster-record/v2';
 
 /**
- * What this workspace knows of its cluster (`cluster-record.json`).
+ * What this workspace knows of its cluster (`cluster-record.json`). Keys and stages are stored names. The stages:
  * - `preparing`: `kubeadm init` was not started yet, so every setting can still be corrected.
  * - `founding`: bootstrap has started, so the cluster may have data.
  * - `standing`: a deployment has finished; the cluster is running.
@@ -51,8 +51,8 @@ export const clusterRecord = z.strictObject({
   /** The steps that the operator skipped. The next apply retries them. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
   /**
-   * Addresses of masters and endpoint hosts that were removed while powered off. They may return, and must then learn which host
-   * holds the endpoint.
+   * Addresses of masters and endpoint hosts (dedicated load balancers) that were removed while powered off. They may return, and
+   * must then learn which host holds the VIP.
    */
   gone: z.array(address).max(100).optional(),
   /** The latest restore that was started: its request time (`ordered`), and the revision that etcd starts with afterwards. */

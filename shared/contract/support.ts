@@ -13,8 +13,9 @@ export const support = {
   'support.make': stream(
     z.strictObject({ dir: path, hideAddresses: z.boolean() }),
     z.discriminatedUnion('type', [
+      /** A prompt for the operator while connecting to the hosts. */
       z.strictObject({ type: z.literal('question'), question }),
-      /** The last item. */
+      /** The last item: the zip was written. */
       z.strictObject({ type: z.literal('made'), path, size: z.number(), unreachable: z.array(problem) }),
     ]),
   ),

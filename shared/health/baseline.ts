@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { digest } from '../model/scalars.ts';
 import type { TrackedFile } from './tracked.ts';
 
-/** A larger file is compared, but no copy of it is kept. In bytes. */
+/** The largest file whose content the baseline stores; larger files are compared only by digest. */
 export const maxCopyBytes = 256 * 1024;
 export const maxBaselineBytes = 4 * 1024 * 1024;
 
 const entry = z.strictObject({
-  /** This and the next three fields exist only for configuration files. */
+  /** Only configuration files have any of these fields; for other files the entry is empty. */
   digest: digest.optional(),
   mode: z.int().min(0).max(0o777).optional(),
   text: z.string().max(maxCopyBytes).optional(),
@@ -20,7 +20,7 @@ export type BaselineEntry = z.infer<typeof entry>;
 export const baseline = z.strictObject({
   schema: z.literal('barque-baseline/v1'),
   files: z.record(z.string(), entry),
-  /** The files at the start of a run that is in progress or was killed. Any difference from these was made by that run. */
+  /** The digests by path at the start of a run that is in progress or was killed. Later changes count as made by that run. */
   pending: z.record(z.string(), z.string()).optional(),
 });
 export type Baseline = z.infer<typeof baseline>;

@@ -28,9 +28,9 @@ export const hostname = z
   .string(withFormat('hostname'))
   .max(63, { ...withFormat('hostname'), abort: true })
   .regex(hostnamePattern, withFormat('hostname'));
-const upTo63 = z.string(withFormat('dnsName')).max(63, { ...withFormat('dnsName'), abort: true });
-export const clusterName = upTo63.regex(hostnamePattern, withFormat('dnsName'));
-export const dnsName = upTo63.regex(domainPattern, withFormat('dnsName'));
+const boundedName = z.string(withFormat('dnsName')).max(63, { ...withFormat('dnsName'), abort: true });
+export const clusterName = boundedName.regex(hostnamePattern, withFormat('dnsName'));
+export const dnsName = boundedName.regex(domainPattern, withFormat('dnsName'));
 export const addressOrName = z.union([address, dnsName], withFormat('addressOrName'));
 /** The name of a NIC on Linux (IFNAMSIZ 16), limited to characters that need no quoting. */
 export const interfaceName = z.string(withFormat('interface')).regex(/^[A-Za-z0-9._@-]{1,15}$/, withFormat('interface'));
@@ -38,6 +38,7 @@ export const interfaceName = z.string(withFormat('interface')).regex(/^[A-Za-z0-
 export const path = z.string(withFormat('path')).regex(/^(\/(?!\.\.?(\/|$))[A-Za-z0-9._@%+=,-]+)+$/, withFormat('path'));
 /** A user of a host or a registry; also DOMAIN\\name and name@domain. */
 export const user = z.string(withFormat('user')).regex(/^[^\s:\p{C}]{1,128}$/u, withFormat('user'));
+/** The name by which a spec refers to a password or key; not a Kubernetes Secret. */
 export const secretName = z.string(withFormat('secretName')).regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, withFormat('secretName'));
 /** One to eight PEM certificates, with nothing between them. */
 export const certificatePem = z
@@ -56,7 +57,7 @@ export const repositoryPath = z
   .string(withFormat('repositoryPath'))
   .max(200, { ...withFormat('repositoryPath'), abort: true })
   .regex(/^[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*$/, withFormat('repositoryPath'));
-/** An OS package: `chrony` for every system, `rocky9/conntrack-tools` for one. */
+/** An OS package: `chrony` for every distribution, `rocky9/conntrack-tools` for Rocky Linux 9 only. */
 export const packageChoice = z
   .string(withFormat('packageChoice'))
   .regex(/^([a-z][a-z0-9.-]{0,62}\/)?[A-Za-z0-9][A-Za-z0-9._+~-]{0,127}$/, withFormat('packageChoice'));

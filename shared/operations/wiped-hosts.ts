@@ -2,10 +2,13 @@ import { type Problem, problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import type { FoundCluster } from './operation.ts';
 
-/** Treats hosts whose disks were wiped as unreachable: they answer, but have nothing that an operation could start or change. */
+/**
+ * Marks hosts whose disks were wiped as unreachable in the observed cluster. They answer over SSH, but have none of a node's
+ * files (`signs`), so an operation has nothing to start or change there.
+ */
 export function excludeWipedHosts(cluster: FoundCluster): FoundCluster {
   const { nodes, masters, workers, unreachable, first, observed } = cluster;
-  const hostsWithFiles = new Set(observed.hosts.filter(({ signs: traces }) => traces.length > 0).map(({ host }) => host));
+  const hostsWithFiles = new Set(observed.hosts.filter(({ signs }) => signs.length > 0).map(({ host }) => host));
   const hasFiles = ({ name }: SiteNode) => hostsWithFiles.has(name);
   return {
     ...cluster,

@@ -29,6 +29,7 @@ export const kernel: HostCheck = {
       // how kubeadm treats a kernel below its minimum
       const below = skipsSystemVerification(site, node) ? 'warned' : rule.below;
       const kernelProblem = problem('check.kernel', { found, needs: rule.least, kubernetes, newest, below }, { host: node.name });
+      // unlike a blocker, a refusal cannot be overridden by the operator
       return [below === 'refused' ? refusal(kernelProblem) : warning(kernelProblem)];
     };
     const checkOptions = (node: SiteNode) => {

@@ -5,13 +5,13 @@ import { problem, type Problem } from '../problems/problem.ts';
 import { blocker, type DraftFix, type HostCheck } from './check.ts';
 
 const subnets = ['podSubnet', 'serviceSubnet'] as const;
-/** Networks that few sites use, in the order in which they are suggested; the defaults first. */
+/** Rarely used subnets, in the order in which they are suggested; the defaults first. */
 const candidates = {
   podSubnet: ['10.244.0.0/16', '10.233.64.0/18', '172.30.0.0/16', '10.128.0.0/14', '192.168.128.0/17', '100.64.0.0/16'],
   serviceSubnet: ['10.96.0.0/12', '10.233.0.0/18', '172.29.0.0/16', '10.112.0.0/16', '192.168.64.0/18', '100.65.0.0/16'],
 } as const;
 
-/** Finds overlaps between the cluster's subnets and a host's. The finding is the same for all hosts in a subnet. */
+/** Finds overlaps between the cluster's subnets and a host's NICs (`card`). The finding is the same for all hosts in a subnet. */
 export const networkOverlaps = (
   network: { readonly podSubnet: string; readonly serviceSubnet: string },
   host: string,

@@ -7,7 +7,7 @@ import { explain, explainForUi, type Problem } from '../problems/problem.ts';
 import { type DocumentTime, formatLocalTime } from './local-time.ts';
 import { recordMessages } from './record-messages.ts';
 
-/** The result of the health check run for a document, or the problems that prevented it. `at` is in ms since the epoch. */
+/** The result of the health check run for a document, or the `obstacles` that kept it from running. `at`: ms since the epoch. */
 export type CurrentHealth = { readonly at: number } & (
   | { readonly report: HealthReport; readonly nodes: { readonly ready: number; readonly all: number } | undefined }
   | { readonly obstacles: readonly Problem[] }
@@ -33,7 +33,7 @@ export function formatHealthResult(health: CurrentHealth, generatedAt: DocumentT
   return 'report' in health ? msg.checked(at, healthLabels[language].verdicts[health.report.verdict]) : msg.unchecked(at);
 }
 
-/** The lines below the result. */
+/** The lines below the result: whether the cluster works, survives the loss of a master and comes back after a reboot. */
 export function healthDetails(health: CurrentHealth, language: Language): string[] {
   const msg = recordMessages[language].health;
   if ('obstacles' in health) return [formatObstacles(health.obstacles, language), msg.earlierTests];
@@ -49,6 +49,7 @@ export function healthDetails(health: CurrentHealth, language: Language): string
   ];
 }
 
+/** A row of the findings table. Its keys are tags in Word templates; `cure` is the remedy. */
 export type FindingRow = Readonly<Record<keyof (typeof recordMessages)['en']['findingColumns'], string>>;
 
 /**

@@ -9,9 +9,9 @@ export interface ReadmeContent {
   readonly endpoint: string;
   /** Whether the export contains private keys. */
   readonly keys: boolean;
-  /** Whether it contains the keys as a PKCS#12 file, which needs a passphrase. */
+  /** Whether the export contains the admin key as a PKCS#12 file, which needs a passphrase. */
   readonly pkcs12: boolean;
-  /** Whether it also contains etcd's files under the classic names. */
+  /** Whether the export also contains etcd's certificates under cfssl-style names (`ca.pem`, `peer.pem`). */
   readonly classic: boolean;
 }
 

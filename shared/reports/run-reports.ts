@@ -3,7 +3,7 @@ import { drillReport } from './drill/report.ts';
 import type { RunReport } from './run-report.ts';
 import type { RunState } from '../operations/run/state.ts';
 
-/** The operations whose runs have a report of their own: one line each. */
+/** The operations whose runs have a report of their own. */
 export const runReports: Readonly<Partial<Record<RunOperation, RunReport>>> = { drill: drillReport };
 
 /** The latest run of each of these operations that has results. */

@@ -45,7 +45,8 @@ function parseDocuments(text: string): unknown[] {
 }
 
 /**
- * Differences between the uploaded configuration and the spec, as `PATH: ACTUAL != DESIRED`. Undefined if that could not be read.
+ * Differences between the uploaded configuration and the spec, as `PATH: ACTUAL != DESIRED`. Undefined if `uploaded` is invalid.
+ * @param first the first master
  * @param uploaded the output of `uploadedConfigQuery`
  */
 export function diffUploadedConfig(cluster: Cluster, first: NamedNode, uploaded: string): string[] | undefined {

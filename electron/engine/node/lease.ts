@@ -7,7 +7,8 @@ import { requireSuccess, type Answer, type NodeRequest } from './request.ts';
 import type { Node } from './node.ts';
 
 /**
- * A host's lease. `life`: the holder is connected (`alive`), disconnected with commands still running (`busy`), or `gone`.
+ * A host's lease, which lets one run at a time change the host. `life`: the holder is connected (`alive`), disconnected with
+ * commands still running (`busy`), or `gone`.
  */
 export interface Lease {
   /** The workspace's uid. */
@@ -22,7 +23,7 @@ export interface Lease {
 
 /** How long to wait for an earlier run of the same workspace whose session has not ended yet, in seconds. */
 const OWN_RUN_WAIT_SECONDS = 10;
-/** How long to wait for an automatic renewal that may only be reading its certificates, as it does after each boot. */
+/** How long to wait for the automatic certificate renewal, which may only be checking expiry dates, as after each boot. */
 const RENEWAL_WAIT_SECONDS = 30;
 
 const identifier = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
@@ -56,9 +57,9 @@ export const queryHostLease = (): NodeRequest<Lease | undefined> => ({
 });
 
 /**
- * Takes a host's lease for one run. It is held until it is released, or until the connection has ended and no supervised command
- * runs any more. The same run may take it again. Another run of the same workspace takes over from a dead one, including its
- * commands.
+ * Takes a host's lease for one run. It is held until it is released, or until the connection has ended and no background command
+ * runs any more. The same run may take it again. A later run of the same workspace takes over the lease and the commands of a
+ * disconnected run.
  * @throws {ProblemError} `node.held`, with the name of the holder; `node.renewing` if that is the master's automatic certificate renewal
  */
 export async function takeLease(node: Node, owner: string, run: string, who: string, signal: AbortSignal): Promise<void> {

@@ -4,7 +4,7 @@ import { classifyOwnership } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
-/** Ensures that nothing exists at a path. */
+/** Ensures that nothing exists at a path. As a `QuickKind`, it is batched with other resources. */
 export const absent: QuickKind<AbsentResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: ({ path }, current) => differs('type', observedPath(current, path).type, 'missing'),

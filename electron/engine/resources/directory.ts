@@ -3,9 +3,10 @@ import { mkdir } from '../node/verbs.ts';
 import type { QuickKind } from './kind.ts';
 import { diffFileAttributes, observedPath } from './path-state.ts';
 
-/** A directory may be a link to another one, for example on a larger disk. */
+/** Appends `/.` so that a symlink is followed: the directory may have been moved to a larger disk. */
 const followingLinks = (path: string): string => `${path}/.`;
 
+/** Ensures that a directory exists with its mode. As a `QuickKind`, it is batched with other resources. */
 export const directory: QuickKind<DirectoryResource> = {
   probes: ({ path }) => ({ paths: [followingLinks(path)] }),
   differences: ({ path, mode }, current) => diffFileAttributes('directory', observedPath(current, followingLinks(path)), mode),

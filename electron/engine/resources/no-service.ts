@@ -4,7 +4,7 @@ import { removeService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
-/** Ensures that a systemd unit is stopped and its file is removed. */
+/** Ensures that a systemd unit is stopped and its file is removed. As a `QuickKind`, it is batched with other resources. */
 export const noService: QuickKind<NoServiceResource> = {
   probes: ({ unit }) => ({ units: [unit], paths: [unitPath(unit)] }),
   differences: ({ unit }, current) => {

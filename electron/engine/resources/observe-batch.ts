@@ -3,14 +3,19 @@ import type { ResourceContext } from './context.ts';
 import type { DiffInput } from './kind.ts';
 import { buildProbeRequests, type Probes } from './probes.ts';
 
-/** Runs these probes in one round trip, after the requests in `first`. @throws as `Node.request` */
+/**
+ * Reads the current state of several resources from a host in one round trip.
+ * @param contents the rendered content of each resource, passed through for the comparison
+ * @param precedingRequests run first, in the same round trip
+ * @throws as `Node.request`
+ */
 export async function observeBatch(
   probes: readonly Probes[],
   contents: DiffInput['contents'],
   { node, signal }: Pick<ResourceContext, 'node' | 'signal'>,
-  first: readonly NodeRequest<void>[] = [],
+  precedingRequests: readonly NodeRequest<void>[] = [],
 ): Promise<DiffInput> {
   const { requests, observed } = buildProbeRequests(probes);
-  await node.request([...first, ...requests], signal);
+  await node.request([...precedingRequests, ...requests], signal);
   return { layout: node.layout, observed, contents };
 }

@@ -23,14 +23,14 @@ export const watchedFilesDigest = ({ watch }: ServiceResource, current: DiffInpu
 /** The timeout of a service's readiness probe. */
 const PROBE_TIMEOUT_SECONDS = 10;
 
-/** What must be observed to know the state of a service. `serves` is its readiness probe. */
+/** What to read from the host for a service: its unit, its files, and the result (`runs`) of its readiness probe (`serves`). */
 export const serviceProbes = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
   units: [unit],
   paths: watch,
   runs: started && serves ? [{ seconds: PROBE_TIMEOUT_SECONDS, argv: serves.argv }] : [],
 });
 
-/** The differences between a service and what is wanted. */
+/** The differences between a service's actual and desired state. */
 export function diffService(resource: ServiceResource, current: DiffInput): Difference[] {
   const unit = current.observed.units.get(resource.unit);
   if (!unit || unit.load === 'not-found') return [{ aspect: 'unit', found: 'not found', wanted: 'loaded' }];
@@ -81,8 +81,8 @@ const isStarting = ({ active, sub, job }: UnitState): boolean =>
   job || ((active === 'activating' || active === 'reloading') && !sub.startsWith('auto-restart'));
 
 /**
- * A service that Barque has started has a stamp until the next reboot. Without a stamp, the times of files and start are
- * compared.
+ * Finds watched files that changed after the service started. When Barque starts a service, it records their digest (`stamp`)
+ * until the next reboot. Without a stamp, the files' change times are compared with the unit's start time.
  */
 function diffWatchedFiles(resource: ServiceResource, unit: UnitState, current: DiffInput): Difference[] {
   if (resource.watch.length === 0) return [];

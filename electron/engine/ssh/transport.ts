@@ -1,15 +1,17 @@
 import type { Duplex } from 'node:stream';
 import type { Problem } from '../../../shared/problems/problem.ts';
 
-/** A script for a root shell. It prints `ready` and a newline, ignores input lines up to `begin`, and then starts its work. */
+/** A script for a root shell, with the two marker lines of its handshake. */
 export interface RootScript {
   /** A constant without single quotes, so that it can be quoted with them. */
   readonly text: string;
+  /** The line that the script prints first. */
   readonly ready: string;
+  /** The script discards its input up to this line, and then starts its work. */
   readonly begin: string;
 }
 
-/** How a root process ended. Both are null if the connection ended first. */
+/** How a root process ended. `code` and `signal` are null if the connection ended first. */
 export interface ExitStatus {
   readonly code: number | null;
   readonly signal: string | null;
@@ -17,7 +19,7 @@ export interface ExitStatus {
   readonly stderr: string;
 }
 
-/** A root process on a host, after `ready` and `begin`. It transfers every byte unchanged in both directions. */
+/** A root process on a host, after the handshake. It transfers every byte unchanged in both directions. */
 export interface RootStream {
   /**
    * Resolves when the connection has accepted the chunk, which waits while the host does not read.
@@ -36,7 +38,7 @@ export interface RootStream {
 
 export type Dial = (to: { readonly address: string; readonly port: number }, signal: AbortSignal) => Promise<Duplex>;
 
-/** A host on which Barque can become root. */
+/** A connection to a host on which Barque can become root. */
 export interface Transport {
   /** The host's name in the spec. */
   readonly host: string;

@@ -61,5 +61,8 @@ export async function exportSheet(sheet: Parameters<typeof buildWorkbook>[0][num
   await writeDurably(to, await buildWorkbook([sheet]), 0o644);
 }
 
-/** Writes the manual Kubernetes 1.10 procedure for the nodes of a spec, and returns its directory. @throws {ProblemError} `export.unwritable` */
+/**
+ * Writes the "classic" procedure, a manual installation of Kubernetes 1.10 on the nodes of a spec, and returns its directory.
+ * @throws {ProblemError} `export.unwritable`
+ */
 export const exportClassic = (spec: ClusterSpec, to: string): Promise<string> => writeClassic(spec, to, new Date());

@@ -37,17 +37,17 @@ export async function takeLease(dir: string, run: string): Promise<Lease> {
 const heldError = (path: string, { process: { pid, machine }, user, since, purpose }: LockHolder): ProblemError =>
   new ProblemError(problem('workspace.held', { path, pid, machine, user, since, run: purpose }));
 
-/** Whether any process is executing this run. A damaged lease counts as none. */
+/** Whether a process on this machine is executing this run. A damaged lease counts as none. */
 export async function isInProgress(dir: string, run: string): Promise<boolean> {
   const holder = await findLockHolder(join(dir, 'lease.json')).catch(() => undefined);
-  // whether a process on another machine still works cannot be known here
+  // the lock's `purpose` is the run id; a process on another machine cannot be checked for liveness
   return holder?.purpose === run && holder.process.machine === hostname();
 }
 
 /**
  * Throws if the workspace's lease is held.
  * @param by whose lease counts; `others` ignores this process, whose tasks share one vault object
- * @throws {ProblemError} `workspace.held` if a process works with the workspace
+ * @throws {ProblemError} `workspace.held` if a process holds the lease
  */
 export async function refuseIfLocked(dir: string, by: 'anybody' | 'others' = 'anybody'): Promise<void> {
   const path = join(dir, 'lease.json');

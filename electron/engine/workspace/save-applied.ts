@@ -13,8 +13,8 @@ import type { Workspace } from './workspace.ts';
 type SpecStore = Pick<Workspace, 'readSpec' | 'saveSpec' | 'readDraft' | 'saveDraft'>;
 
 /**
- * Stores the spec that is applied now, and merges its changes into the draft. Otherwise the UI would offer to revert what the
- * command line has changed. Pending edits of other fields are preserved.
+ * Stores the spec that is applied now, and merges its changes into the wizard's draft. Otherwise the UI would offer to revert
+ * what the command line has changed. Pending edits of other fields are preserved.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function saveApplied(
@@ -36,8 +36,8 @@ export async function saveApplied(
 const specDocument = z.looseObject({ kubernetes: z.looseObject({ version: z.unknown() }).optional() });
 
 /**
- * Stores the version, the bundle and any changed `merge` of an upgraded cluster in its spec and its draft. The operator's own spec file
- * is not changed.
+ * Stores the version, the bundle and any changed configuration overrides (`merge`) of an upgraded cluster in its spec and its
+ * draft. The operator's own spec file is not changed.
  */
 export async function saveUpgraded(
   workspace: SpecStore,

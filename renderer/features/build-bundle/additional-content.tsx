@@ -11,7 +11,7 @@ import type { FormSectionProps } from './form-sections.tsx';
 
 const systemIds = Object.keys(systems);
 
-/** Additional content: images, charts, files, OS packages. */
+/** The form for a bundle's additional content: images, charts, files, and OS packages for each distribution ("system"). */
 export function AdditionalContent({ form, change }: FormSectionProps) {
   const messages = useMessages(buildBundleMessages);
   const listInput = (field: 'images' | 'charts' | 'files' | 'packages', hint: string) => (
@@ -25,13 +25,13 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
       spellCheck={false}
     />
   );
-  const replace = (index: number, system: SystemForm | undefined) =>
+  const replaceSystem = (index: number, system: SystemForm | undefined) =>
     change({ systems: form.systems.flatMap((one, i) => (i === index ? (system ?? []) : one)) });
   const systemLabel = (id: string) => {
     const { name = id, isTested = false } = systems[id] ?? {};
     return isTested ? name : `${name} (${messages.untested})`;
   };
-  const unused = systemIds.filter((name) => !form.systems.some(({ system }) => system === name));
+  const unusedSystems = systemIds.filter((name) => !form.systems.some(({ system }) => system === name));
   return (
     <Panel title={messages.more}>
       <div className="stack">
@@ -46,20 +46,20 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
               <CloseButton
                 size="xs"
                 aria-label={messages.systemRemove(system.system)}
-                onClick={() => replace(index, undefined)}
+                onClick={() => replaceSystem(index, undefined)}
               />
             </legend>
             <Select
               label={messages.system}
               value={system.system}
-              data={[system.system, ...unused].map((value) => ({ value, label: systemLabel(value) }))}
-              onChange={(value) => value !== null && replace(index, { ...system, system: value })}
+              data={[system.system, ...unusedSystems].map((value) => ({ value, label: systemLabel(value) }))}
+              onChange={(value) => value !== null && replaceSystem(index, { ...system, system: value })}
             />
             <Textarea
               label={messages.repositories}
               description={messages.repositoriesHint}
               value={system.repositories}
-              onChange={(event) => replace(index, { ...system, repositories: event.currentTarget.value })}
+              onChange={(event) => replaceSystem(index, { ...system, repositories: event.currentTarget.value })}
               autosize
               minRows={1}
               spellCheck={false}
@@ -69,7 +69,7 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
                 title={messages.isoChoose}
                 target="file"
                 onSelect={(path) =>
-                  replace(index, { ...system, repositories: [...splitLines(system.repositories), path].join('\n') })
+                  replaceSystem(index, { ...system, repositories: [...splitLines(system.repositories), path].join('\n') })
                 }
                 size="compact-sm"
               >
@@ -80,7 +80,7 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
               label={messages.repositoryKeys}
               target="file"
               value={system.keys}
-              change={(keys) => replace(index, { ...system, keys })}
+              change={(keys) => replaceSystem(index, { ...system, keys })}
             />
             {splitLines(system.repositories).some((text) => parseRepositorySource(text)?.kind === 'iso') && (
               <PathInput
@@ -88,7 +88,7 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
                 description={messages.isoSumsHint}
                 target="file"
                 value={system.isoSums}
-                change={(isoSums) => replace(index, { ...system, isoSums })}
+                change={(isoSums) => replaceSystem(index, { ...system, isoSums })}
               />
             )}
           </fieldset>
@@ -96,8 +96,8 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
         <div>
           <Button
             variant="default"
-            disabled={unused.length === 0}
-            onClick={() => change({ systems: [...form.systems, emptySystem(unused[0] ?? '')] })}
+            disabled={unusedSystems.length === 0}
+            onClick={() => change({ systems: [...form.systems, emptySystem(unusedSystems[0] ?? '')] })}
           >
             {messages.systemAdd}
           </Button>

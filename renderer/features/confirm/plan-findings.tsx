@@ -14,7 +14,10 @@ interface Props {
   readonly onReplan: () => void;
 }
 
-/** Findings from the engine, which also queries the cluster. Blockers can be accepted here, as on the *Checks* page. */
+/**
+ * The preflight findings that came up during planning. Blockers can be accepted here, as on the *Checks* page. Probing the hosts
+ * again (`survey`) is done by planning again.
+ */
 export function PlanFindings({ findings, onReplan }: Props) {
   const accepted = useAccepted();
   const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);

@@ -45,7 +45,7 @@ export function RequestedChanges({ changes }: { readonly changes: readonly Pendi
   const messages = useMessages(consoleMessages).pending;
   const language = useLanguage();
   if (changes.length === 0) return null;
-  const toCells = (change: PendingChange): readonly [what: string, before: string, after: string, refused?: string] => {
+  const toCells = (change: PendingChange): readonly [what: string, before: string, after: string, blocker?: string] => {
     if (change.kind === 'add-node') return [messages.addNode(change.node), '–', `${change.roles.join(', ')} · ${change.address}`];
     // 'missing-row': a node of the cluster was deleted from the node table, which does not remove it
     if (change.kind === 'missing-row') return [messages.missingRow(change.node), change.node, '–', messages.removeInstead];
@@ -60,14 +60,15 @@ export function RequestedChanges({ changes }: { readonly changes: readonly Pendi
       title={messages.requested}
       headers={[messages.what, messages.before, messages.after]}
       rows={changes.map(toCells)}
+      // changes with a blocker have a fourth cell, and come first in a truncated list
       urgency={(cells) => cells.length}
     >
-      {([what, before, after, refused], index) => (
+      {([what, before, after, blocker], index) => (
         <tr key={index}>
           <td className="long">{what}</td>
           <td className="long quiet">{before}</td>
           <td className="long">
-            <strong>{after}</strong> {refused !== undefined && <span className="chip bad">{refused}</span>}
+            <strong>{after}</strong> {blocker !== undefined && <span className="chip bad">{blocker}</span>}
           </td>
         </tr>
       )}
@@ -75,7 +76,7 @@ export function RequestedChanges({ changes }: { readonly changes: readonly Pendi
   );
 }
 
-/** Before the first deployment: what cannot be changed after it. */
+/** Lists the settings that become immutable with the first deployment. */
 export function PermanentSettings({ settings }: { readonly settings: readonly PermanentSetting[] }) {
   const messages = useMessages(consoleMessages).pending;
   const language = useLanguage();

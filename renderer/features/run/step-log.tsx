@@ -26,8 +26,8 @@ interface LogSource {
 }
 
 /**
- * The whole output of one step. Pages are loaded as they come into view, the engine searches them, and new lines appear while it
- * runs.
+ * The whole output of one step. Pages are loaded as they come into view, a search reads all pages from the engine, and new lines
+ * appear while the step runs.
  */
 export function StepLog({
   source,
@@ -166,6 +166,7 @@ export function StepLog({
         <div style={{ height, position: 'relative' }}>
           {virtualRows.map(({ index, start }) => {
             const line = lineAt(index);
+            // `telling` is the CSS class of a line with a known cause
             const classNames = [
               index === currentMatch && 'current',
               line !== undefined && causeLines.includes(line.line) && 'telling',

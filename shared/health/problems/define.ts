@@ -11,11 +11,14 @@ const toProblemTexts = ([what, found, expected, ...remedies]: FindingTexts): Pro
   remedies,
 });
 
+/** Defines a kind of health finding from its English and Chinese texts. */
 export const finding = <P extends ProblemParams = Record<string, never>>(
   en: (params: P) => FindingTexts,
   zh: (params: P) => FindingTexts,
 ): ProblemKind<P> =>
   kind<P>({ retry: false, isNotice: true, en: (p) => toProblemTexts(en(p)), zh: (p) => toProblemTexts(zh(p)) });
+
+// Remedies that several findings share, worded for the command line (`cli`) and for the UI (`window`).
 
 export const repair = {
   en: { cli: 'Run `barque repair`', window: 'Choose “Repair” on the page “Overview”' },

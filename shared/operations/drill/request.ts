@@ -3,10 +3,10 @@ import { timedFaults } from '../../plan/resources/fault.ts';
 import { backupName } from '../../cluster/backups/backup.ts';
 import { monitorFields } from '../monitor-fields.ts';
 
-/** Faults are injected one at a time, and the outages that they cause are measured. */
+/** Requests a failover drill: faults are injected one at a time, and the outages that they cause are measured. */
 export const drillRequest = z.object({
   operation: z.literal('drill'),
-  /** When it was requested. */
+  /** When the drill was requested, as a UTC timestamp in the format of backup names. The key is stored under this name. */
   ordered: backupName,
   /** By default all faults that apply to the cluster. */
   faults: z.array(z.enum(timedFaults)).max(timedFaults.length).optional(),

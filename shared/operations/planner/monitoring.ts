@@ -17,13 +17,16 @@ export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery
   ],
 });
 
-/** Probes the API through its endpoint, the cluster's DNS, and the Services that the request names. */
+/**
+ * Plans the availability probes for a run: the API through its endpoint, the cluster's DNS, and the Services that the request
+ * names. `refused` has a blocker for each of those Services that does not exist.
+ */
 export function planMonitoring(
   { spec, workers, masters, first }: FoundCluster,
   { services = [] }: MonitorFields,
-  answerTo: AnswerTo,
+  getQueryResult: AnswerTo,
 ): { readonly monitoring: Monitoring; readonly refused: readonly Problem[] } {
-  const { status, output } = answerTo(servicesQuery({ first }));
+  const { status, output } = getQueryResult(servicesQuery({ first }));
   const listed = output.matchAll(/^(\S+) (\d{1,3}(?:\.\d{1,3}){3}) (\d{1,5})\b/gm);
   const found = new Map([...listed].map(([, name, address = '', port]) => [name, { address, port: Number(port) }]));
   const resolver = found.get(dns);

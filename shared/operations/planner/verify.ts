@@ -22,6 +22,7 @@ import { healthCheck } from './restart.ts';
  * a user-provided CNI, whose workload names are unknown.
  */
 export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
+  // `apiWatchers`: the CNI's containers in kube-system
   const { namespaces, apiWatchers } = resolveNetwork(plugin);
   return namespaces.length === 0 && apiWatchers === undefined
     ? undefined
@@ -46,9 +47,9 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
   });
 
 /**
- * Checks that the endpoint's hosts or an external load balancer pass TLS through, route to ready API servers, and can route a
- * master to itself (hairpin), which many cannot. Each master sends enough requests to hit every backend. The check is skipped
- * while a master is unreachable, because a balancer without health checks would fail it, and in an apply that adds no master.
+ * Checks that the load balancer (Barque's dedicated endpoint hosts, or an external one) passes TLS through, routes to ready API
+ * servers, and can route a master to itself (hairpin), which many cannot. Each master sends enough requests to hit every backend.
+ * Skipped in an apply that adds no master, and while a master is unreachable: a balancer without health checks would then fail.
  */
 function balancerChecks({ spec, masters, unreachable, scope }: Site, needs: readonly string[]): StepDraft[] {
   const { virtualService, balancer = virtualService?.address } = resolveEndpoint(spec.endpoint);
@@ -128,7 +129,7 @@ export function verify(site: Site): StepDraft[] {
         ),
         // waits until no CoreDNS pod is starting or terminating
         ...(spreadsDns ? [healthCheck({ name: 'dns-settled' }, 120)] : []),
-        // this test runs pods, so it runs once for the same nodes; this file records that it passed
+        // records that the pod network test passed; it starts pods, so it is not repeated until the node list changes
         { kind: 'file', path: `${barqueFiles.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
       ],
     },

@@ -3,10 +3,11 @@ import type { Language } from '../../model/language.ts';
 import type { RenewalStrategy } from './renew.ts';
 import type { Problem } from '../../problems/problem.ts';
 
-/** What a renewal will do, before it starts. */
+/** What a certificate renewal will do, before it starts. */
 interface RenewalOutline {
+  /** The leaf certificates to reissue. */
   readonly leaves: readonly Leaf[];
-  /** When an interrupted renewal that is now resumed was started. */
+  /** The start time of the interrupted renewal that is resumed, if any. */
   readonly begun: string | undefined;
   /** `in-turns`: a rolling update; `together`: all masters at once. */
   readonly manner: RenewalStrategy;
@@ -51,7 +52,7 @@ const texts: Readonly<Record<Language, Texts>> = {
   },
 };
 
-/** Lists the certificates that will be signed, with every name in them. */
+/** Lists the certificates that will be signed, with their subjects and SANs. */
 export function renewalSummary(
   { leaves, begun: startedAt, manner: strategy, unreached: unreachable }: RenewalOutline,
   language: Language,

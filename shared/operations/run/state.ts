@@ -18,7 +18,7 @@ export interface StepState extends StepSummary {
   /** The number of resources that were changed. */
   readonly changed: number;
   readonly waitingFor?: string | undefined;
-  /** Since when it has been changing the same resource or waiting for the same thing. */
+  /** When `changing` or `waitingFor` got its current value. */
   readonly since?: number | undefined;
   /** The time of its latest event. */
   readonly lastEventAt?: number | undefined;
@@ -41,7 +41,7 @@ export const noCounts: Counts = {
   cancelled: 0,
 };
 
-/** One phase on one host: a cell of the matrix. */
+/** One phase on one host: a cell of the run's progress matrix. */
 export interface Cell {
   readonly phase: Phase;
   readonly host: string;
@@ -57,7 +57,7 @@ export interface RunState {
   readonly cluster: string;
   /** How many times faster than real hosts it runs: more than 1 only on simulated hosts. */
   readonly speed: number;
-  /** Why hosts are not part of the run. */
+  /** For the hosts that were excluded from the run, the reasons. */
   readonly leftOut: readonly Problem[];
   readonly startedAt?: number | undefined;
   readonly finishedAt?: number | undefined;

@@ -27,6 +27,7 @@ export const start: Planner<StartRequest> = {
       resources: buildResources(cluster, node),
     }));
     return {
+      // no blockers
       refused: [],
       warnings: [
         ...found.unreachable.map(({ name }) => problem('start.unreached', {}, { host: name })),

@@ -18,12 +18,13 @@ import type { Installed } from './installed.ts';
 
 /** The versions that an upgrade passes through. */
 export interface UpgradePath {
-  /** The oldest version in its control plane. */
+  /** The oldest version in the cluster's control plane. */
   readonly from: string;
   /** The versions that at least one master has yet to reach, in order. */
   readonly kubernetes: readonly string[];
-  /** The oldest version among its etcd members, and those that a member has yet to reach. */
+  /** The oldest version among the etcd members. */
   readonly etcdFrom: string | undefined;
+  /** The etcd versions that at least one member has yet to reach, in order. */
   readonly etcd: readonly string[];
 }
 
@@ -36,7 +37,7 @@ export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[]
     .filter((version) => minorOf(version) < minorOf(kubernetes))
     .concat(kubernetes);
 
-/** The version of etcd that a new cluster would get from the site's bundle. */
+/** The version of etcd that a new cluster would get from the bundle. */
 export function bundledEtcdVersion({ spec, bundle, first }: Site): string | undefined {
   if (spec.etcd.topology === 'external') return extractVersion(findBinary(bundle, etcdBinaryName, archOf(first))?.version ?? '');
   return extractVersion(findImage(bundle, repositories.etcd, archOf(first))?.name.split(':').at(-1) ?? '');
@@ -49,8 +50,8 @@ export function isBehind({ controlPlane: [oldest = ''], isControlPlaneUnfinished
 }
 
 /**
- * Computes the upgrade path from the installed versions to those of the site's bundle.
- * @param site with the spec of the target
+ * Computes the upgrade path from the installed versions to those of the bundle, or the blockers (`refused`) that rule it out.
+ * @param site the hosts, with the spec and the bundle to upgrade to
  * @param otherKubelets the versions of nodes that Barque does not upgrade
  */
 export function findUpgradePath(

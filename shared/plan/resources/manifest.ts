@@ -25,6 +25,7 @@ export const manifest: ResourceKind<ManifestResource> = {
     zh: '用所应用的文件执行 kubectl delete -f。其中的命名空间和 CRD 会连同其全部对象一起删除，包括他人创建的对象。',
   },
   chineseTerms: { objects: '对象' },
+  // `put MODE PATH` is the runbook's shell function that writes stdin to a file
   shell: ({ path, content }) =>
     `${printCommands(content)} | put 600 ${quoted(path)}\nkubectl --kubeconfig ${layout.adminConf} apply --server-side --force-conflicts --field-manager=${fieldManager} -f ${quoted(path)}`,
 };

@@ -1,7 +1,7 @@
 import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A supervised command that must not be running. It is stopped with all its child processes. */
+/** A background command that Barque started (`barque-UNIT.service`) and that must be stopped, with all its child processes. */
 export interface NoCommandResource {
   readonly kind: 'no-command';
   readonly unit: string;

@@ -37,6 +37,7 @@ export const sysctlConf: ResourceKind<SysctlConfResource> = {
       String.raw`\,${assignmentPattern(key)}${value}\s*$,! s,${assignmentPattern(key)},${disabledLinePrefix}&,`,
     ]);
     const file = quoted(path);
+    // `put MODE PATH` is the runbook's shell function that writes stdin to a file
     return `[ ! -f ${file} ] || sed -E ${commandLine(edits)} ${file} | put "$(stat -c %a ${file})" ${file}`;
   },
 };

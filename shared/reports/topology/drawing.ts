@@ -10,7 +10,8 @@ const maxBoxes = 14;
 const margin = 12;
 const width = perRow * (box.width + box.gap) - box.gap + 2 * margin;
 const middle = width / 2;
-const address = { top: 32, width: 220, height: 30 };
+/** The box that shows the API endpoint's address. */
+const endpointBox = { top: 32, width: 220, height: 30 };
 /** Where the first row of hosts begins. */
 const hostsTop = 96;
 
@@ -25,7 +26,7 @@ const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]
 };
 export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-/** Draws a cluster with its state: clients, the endpoint and its hosts, masters, workers and networks. */
+/** Draws a cluster with its state: clients, the API endpoint, its load balancer hosts, masters, workers and networks. */
 export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
   const msg = topologyMessages[language];
   const { endpoint, pods, services, endpointHosts = [] } = cluster;
@@ -69,26 +70,26 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
     }),
     ...(networks === '' ? [] : [label(margin, bottom + 24, networks)]),
     label(middle, 16, msg.clients, 'middle'),
-    connector(middle, 22, middle, address.top),
+    connector(middle, 22, middle, endpointBox.top),
     ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((placed) =>
-      connector(middle, address.top + address.height, placed.x + box.width / 2, placed.y, holdsVip(placed)),
+      connector(middle, endpointBox.top + endpointBox.height, placed.x + box.width / 2, placed.y, holdsVip(placed)),
     ),
     ...toMasters,
     svg(
       'g',
       { class: endpoint === '' ? 'vip missing' : 'vip' },
       svg('rect', {
-        x: middle - address.width / 2,
-        y: address.top,
-        width: address.width,
-        height: address.height,
-        rx: address.height / 2,
+        x: middle - endpointBox.width / 2,
+        y: endpointBox.top,
+        width: endpointBox.width,
+        height: endpointBox.height,
+        rx: endpointBox.height / 2,
         fill: '#e3f0f4',
         stroke: palette.accent,
       }),
       svg(
         'text',
-        { x: middle, y: address.top + 20, 'text-anchor': 'middle', 'font-weight': 600, fill: palette.accent },
+        { x: middle, y: endpointBox.top + 20, 'text-anchor': 'middle', 'font-weight': 600, fill: palette.accent },
         endpoint === '' ? msg.noAddress : endpoint,
       ),
     ),
@@ -99,6 +100,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
 interface PlacedBox {
   /** Undefined for the box that summarises the omitted nodes. */
   readonly node: DrawnNode | undefined;
+  /** The number of omitted nodes. */
   readonly others: number;
   readonly x: number;
   readonly y: number;
@@ -112,8 +114,8 @@ const rowsHeight = (nodes: number): number => Math.ceil(Math.min(nodes, maxBoxes
 function layOutNodes(nodes: readonly DrawnNode[], top: number): PlacedBox[] {
   const isFine = ({ state }: DrawnNode) => state === 'good' || state === 'planned';
   const isTruncated = nodes.length > maxBoxes;
-  const first = isTruncated ? [...nodes.filter((node) => !isFine(node)), ...nodes.filter(isFine)].slice(0, maxBoxes - 1) : nodes;
-  const boxes: readonly (DrawnNode | undefined)[] = isTruncated ? [...first, undefined] : first;
+  const shown = isTruncated ? [...nodes.filter((node) => !isFine(node)), ...nodes.filter(isFine)].slice(0, maxBoxes - 1) : nodes;
+  const boxes: readonly (DrawnNode | undefined)[] = isTruncated ? [...shown, undefined] : shown;
   return boxes.map((node, i) => {
     const row = Math.floor(i / perRow);
     const inRow = Math.min(perRow, boxes.length - row * perRow);
@@ -121,7 +123,7 @@ function layOutNodes(nodes: readonly DrawnNode[], top: number): PlacedBox[] {
     const left = (width - inRow * (box.width + box.gap) + box.gap) / 2;
     return {
       node,
-      others: nodes.length - first.length,
+      others: nodes.length - shown.length,
       x: left + (i % perRow) * (box.width + box.gap),
       y: top + row * (box.height + box.gap),
     };

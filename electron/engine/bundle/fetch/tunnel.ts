@@ -8,7 +8,7 @@ import { isSocks, proxyLogin } from './proxy.ts';
 
 /** The time limit for a connection, with its TLS handshake or the proxy's answer. */
 export const connectTimeoutMs = 20_000;
-/** Node gives each address of a name but the last 250 ms, which is less than the round trip to a distant server. */
+/** By default Node tries a host's next address after 250 ms, which is less than the round trip to a distant server. */
 export const highLatencyOptions = { autoSelectFamilyAttemptTimeout: 3000 } as const;
 
 /** A failure of the proxy. The message names the proxy, and never the requested address or a login. */
@@ -77,7 +77,7 @@ function httpConnect(socket: Socket, proxy: URL, url: URL): Promise<void> {
   });
 }
 
-/** RFC 1928, and RFC 1929 for the login. The proxy resolves the name: where one is needed, local DNS is often blocked too. */
+/** RFC 1928, and RFC 1929 for the login. The proxy resolves the name: behind a proxy, local DNS is often blocked too. */
 async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
   const lengthPrefixed = (text: string): number[] => {
     const bytes = Buffer.from(text).subarray(0, 255);

@@ -13,7 +13,7 @@ import type { ExternalRegistry } from './client.ts';
 export interface RegistryLogin {
   readonly registry: ExternalRegistry;
   readonly password: string | undefined;
-  /** The deferred values that the nodes' configuration files need, by name. */
+  /** Secret values for the nodes' configuration files. A plan has only their names; they are filled in when a file is sent. */
   readonly deferredValues: Readonly<Record<string, string>>;
 }
 

@@ -14,8 +14,8 @@ export interface Hop {
 export const isPlainUser = (user: string): boolean => /^[A-Za-z0-9_][A-Za-z0-9._@-]{0,63}$/.test(user);
 
 /**
- * The SSH configuration for connecting to the next host. The host's own configuration is ignored. `directory` has the key and the
- * known hosts.
+ * The SSH configuration for connecting to the next host. The relaying host's own configuration is ignored. `directory` has the
+ * key and the known hosts.
  */
 export const renderSshConfig = ({ user, address, port }: Hop, directory: string): string =>
   [
@@ -24,7 +24,7 @@ export const renderSshConfig = ({ user, address, port }: Hop, directory: string)
     ...[`IdentityFile ${directory}/key`, 'IdentitiesOnly yes', 'PreferredAuthentications publickey', 'BatchMode yes'],
     ...[`UserKnownHostsFile ${directory}/known_hosts`, 'GlobalKnownHostsFile /dev/null', 'StrictHostKeyChecking yes'],
     ...['ControlPath none', 'ClearAllForwardings yes', 'ForwardAgent no', 'RequestTTY no', 'Compression no', 'LogLevel ERROR'],
-    // the fastest ciphers first, if processors support them in hardware; only those that FIPS mode knows
+    // only ciphers that FIPS mode allows; AES-GCM first, the fastest with hardware support
     'Ciphers aes128-gcm@openssh.com,aes256-gcm@openssh.com,aes128-ctr,aes256-ctr',
     // a host without power is noticed after nine seconds
     ...['ConnectTimeout 10', 'ServerAliveInterval 3', 'ServerAliveCountMax 3'],
@@ -41,7 +41,10 @@ export const renderKnownHosts = ({ hostKeys }: Pick<Hop, 'hostKeys'>): string =>
     })
     .join('');
 
-/** The list of transfers for the helper, one on each line. */
+/**
+ * The list of blob transfers for the node helper, one on each line. In its format, `take` stores the blob and `pass` does not;
+ * `on` forwards it to the next host and `end` does not. `from` is the offset in bytes.
+ */
 export const renderTransferList = (items: readonly ChainTransfer[]): string =>
   items
     .map(({ digest, from, size, source, shouldStore, shouldForward }) =>

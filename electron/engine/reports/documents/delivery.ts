@@ -34,8 +34,8 @@ export interface CustomTemplate {
 
 /**
  * The delivery document: deployment record, assets, test results, expiry dates, accepted findings and places for signatures. Like
- * the report, it contains no secrets. A template without the health tags gets the health result on top, and the health findings
- * among the accepted findings.
+ * the report, it contains no secrets. If a Word template lacks the tag `health`, the health result is inserted at the top; if it
+ * lacks `#healthFindings`, those findings are listed with the accepted ones in the open issues table.
  * @throws {ProblemError} `document.template`
  */
 export function deliveryDocument(report: Report, language: Language, customTemplate?: CustomTemplate): Buffer {
@@ -49,7 +49,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
   const renewals = [...certificates].sort((a, b) => a.notAfter.localeCompare(b.notAfter) || a.name.localeCompare(b.name));
   const firstToExpire = renewals.find(({ name }) => !isUserCertificate(name));
   const findings = findingRows(health, language, 'cli');
-  const acceptedPoints = [
+  const acceptedRows = [
     ...acceptedFindingRows(accepted, language),
     ...skipped.map(({ title, host, skip }) => ({
       finding: `${labels.status.skipped}: ${stepLabel(title, language)}`,
@@ -59,7 +59,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     })),
   ];
   // health findings as rows of the open issues table
-  const findingsAsPoints = findings.map(({ host, cause, consequence, cure: remedy }) => ({
+  const healthRows = findings.map(({ host, cause, consequence, cure: remedy }) => ({
     finding: `${cause}\n${consequence}`,
     host,
     by: recordMessages[language].health.notAccepted,
@@ -109,7 +109,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
   return fillWord(
     customTemplate?.content ?? wordTemplate('delivery', language),
     (hasTag) => {
-      const openPoints = hasTag('#healthFindings') ? acceptedPoints : [...findingsAsPoints, ...acceptedPoints];
+      const openPoints = hasTag('#healthFindings') ? acceptedRows : [...healthRows, ...acceptedRows];
       return {
         values: { ...values, openPoints: openPoints.length, accepted: openPoints },
         before: hasTag('health') ? '' : healthStatement('left'),

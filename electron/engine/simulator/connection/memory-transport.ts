@@ -7,8 +7,8 @@ import type { Host } from '../program/program.ts';
 import { Input } from '../helper/wire.ts';
 
 /**
- * Connects to a practice host without SSH, for large numbers of hosts, where handshakes would take too long. The helper is the
- * same.
+ * Connects to a simulated (practice) host in memory, for large numbers of hosts, where SSH handshakes would take too long. The
+ * same simulated node helper serves the requests as over SSH.
  * @throws {ProblemError} `ssh.unreachable` if the host has no power, like an SSH connection
  */
 export function memoryTransport(name: string, host: Omit<Host, 'signal'>): Transport {

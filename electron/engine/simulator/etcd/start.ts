@@ -11,8 +11,8 @@ type Outcome = EtcdProcess['is'];
 const fail = (failure: string): Outcome => ({ failure });
 
 /**
- * Starts etcd on a machine. With data it uses the identity in them, whatever its settings are. Without data it creates an etcd
- * together with other members without data (`new`), or joins as a member that was added for it (`existing`).
+ * Starts a simulated etcd member. An existing data directory determines its identity, whatever the flags say. Otherwise it
+ * bootstraps an etcd cluster (`--initial-cluster-state=new`), or joins one after a `member add` (`existing`).
  */
 export function startEtcd(cluster: PracticeCluster, machine: Machine, settings: EtcdSettings): Outcome {
   const data = readData(machine.files, settings.dataDir);
@@ -34,13 +34,13 @@ function restartWithData(cluster: PracticeCluster, data: MemberData): Outcome {
   return etcd.member(data.member) ? { member: data } : fail(removedMessage);
 }
 
-/** The output of a member that was removed from the list. */
+/** What etcd logs when it starts after a `member remove`. */
 export const removedMessage = 'the member has been permanently removed from the cluster';
 
 function bootstrap(cluster: PracticeCluster, machine: Machine, settings: EtcdSettings, runningEtcd: Etcd | undefined): Outcome {
   const { initial, token, peerUrl } = settings;
   const id = computeMemberId([peerUrl], token);
-  // identified only by its id: with another token it would create a second etcd beside the running one
+  // a member is recognised only by its id, so another cluster token would create a second etcd cluster beside the running one
   if ((runningEtcd?.member(id)?.clientUrls.length ?? 0) > 0) return fail(`member ${id} has already been bootstrapped`);
   const expectedId = computeClusterId(initial.map(({ url }) => computeMemberId([url], token)));
   const bootstrapping = [...cluster.etcds.values()].findLast(
@@ -60,7 +60,7 @@ function joinExisting(machine: Machine, settings: EtcdSettings, runningEtcd: Etc
   if (unknown) return invalid(`unmatched member while checking PeerURLs (${unknown.url})`);
   const local = runningEtcd.findByPeerUrl(settings.peerUrl);
   if (!local) return invalid('unmatched member while checking PeerURLs');
-  // the leader expects it to have the log entries that it acknowledged before it lost its data
+  // the leader expects this member to have the log entries that it acknowledged before it lost its data
   if (runningEtcd.bootstrapped.has(local.id))
     return fail(
       `tocommit(${runningEtcd.store.revision}) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?`,

@@ -5,8 +5,8 @@ import type { Reply } from './helper.ts';
 const refusedStatus = 3;
 
 /**
- * The request `lease` of the node helper: one operator at a time. `isBusy` says whether a supervised command is running. A
- * holder is `alive` while connected, `busy` if only its commands still run, and otherwise `gone`.
+ * Simulates the node helper's `lease` request, which lets one operator at a time change a host: `take` acquires the lease, `drop`
+ * releases it. A holder is `alive` while connected, `busy` if only its background commands still run, and otherwise `gone`.
  */
 export function handleLease(
   { leases, units }: Pick<Machine, 'leases' | 'units'>,
@@ -16,7 +16,7 @@ export function handleLease(
   isBusy: () => boolean,
 ): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
-    // a running automatic certificate renewal holds the lease
+    // a running automatic certificate renewal holds the lease; `turn` is its run id
     const output = `${renewalLease.owner}\n${renewalLease.turn}\n${autoRenewal.service}\nalive\n1\n`;
     return { status: action === 'take' ? refusedStatus : 0, output };
   }

@@ -5,19 +5,19 @@ import { hostFile, practiceFile } from './format.ts';
 /** How often to check for changes, in ms. */
 const intervalMs = 500;
 
-/** Something that changes; `version` counts its changes. */
+/** A part of the simulator's state; `version` counts its changes, and `save` returns it as JSON data. */
 interface Versioned {
   readonly version: () => number;
   readonly save: () => object;
 }
 
-/** What is saved: the hosts and their shared state. */
+/** What is saved: the simulated hosts, and the cluster state that they share (`practice`). */
 export interface Savable {
   readonly hosts: readonly (Versioned & { readonly name: string })[];
   readonly practice: Versioned;
 }
 
-/** Saves practice hosts while they change. If the program is killed, the latest changes are lost, as in a power cut. */
+/** Periodically saves simulated (practice) hosts. If the program is killed, the latest changes are lost, as in a power cut. */
 export class Autosave {
   readonly #dir: string;
   readonly #savable: Savable;
@@ -46,13 +46,13 @@ export class Autosave {
     const changed = this.#savable.hosts.filter(({ name, version }) => this.#saved.get(name) !== version());
     const version = this.#savable.practice.version();
     if (changed.length === 0 && version === this.#savedPractice) return;
-    // the shared state first: a host without it would belong to no cluster
     const texts = changed.map(({ name, version: hostVersion, save }) => ({
       name,
       version: hostVersion(),
       path: hostFile(this.#dir, name),
       text: JSON.stringify(save()),
     }));
+    // the shared state is written first: a host without it would belong to no cluster
     await writeAtomically(practiceFile(this.#dir), JSON.stringify(this.#savable.practice.save()));
     this.#savedPractice = version;
     for (const { name, version: hostVersion, path, text } of texts) {
@@ -62,7 +62,7 @@ export class Autosave {
   }
 }
 
-/** Only the owner can read it, since it contains keys and a password. */
+/** Writes a file that only its owner can read, since the state contains keys and a password. */
 async function writeAtomically(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await writeFile(`${path}.new`, text, { mode: 0o600 });

@@ -32,10 +32,10 @@ export async function readRunRequest(workspace: Workspace, run: string): Promise
 
 /** An earlier run with its request. */
 interface PastRun {
-  /** Empty for the deployment of an earlier Barque that has no run. */
+  /** The run id; empty for a deployment request that an earlier Barque version stored without a run. */
   readonly run: string;
   readonly request: RunRequest;
-  /** Undefined if it was killed. */
+  /** Undefined if the run was killed. */
   readonly outcome?: RunOutcome | undefined;
   /** When it was started, in ms since the epoch. */
   readonly at: number;
@@ -43,7 +43,7 @@ interface PastRun {
   readonly isOutdated: boolean;
 }
 
-/** How long the typed name of a cluster confirms a reset or a restore, and how long its backup is fresh, in ms. */
+/** How long a reset or restore stays confirmed after the cluster's name was typed, and how long its backup counts as fresh. */
 export const confirmationValidityMs = 60 * 60_000;
 
 /**
@@ -56,11 +56,12 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
   let [wasChanged, hasLaterSuccess] = [false, false];
   for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
+    // a transparent operation only restores the previous state, so earlier runs stay resumable
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
     // an outdated run would bring back the settings that another copy of the workspace has changed
     if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
-    // by the operation's policy: until any later run succeeds, until one changes the cluster, or until it is done itself
+    // resumable until a later run succeeds (`until-used`) or changes the cluster (`until-changed`), or until this one succeeds
     const canResume = { never: false, 'until-used': !hasLaterSuccess, 'until-changed': !wasChanged, 'until-done': true };
     if (resumable === 'always' || (!succeeded && canResume[resumable])) {
       const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationValidityMs;
@@ -97,8 +98,8 @@ export async function latestDeployRequest(workspace: Workspace): Promise<DeployR
 }
 
 /**
- * The requests of earlier runs, newest first, back to the end of the previous cluster. Runs from the command line of an earlier
- * Barque share one request.
+ * The requests of earlier runs, newest first, back to the reset of the workspace's previous cluster. The command line of
+ * earlier Barque versions stored one request for all runs; it is yielded only once.
  */
 export async function* listPastRuns(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
   let legacyRequest = await readLegacyDeployment(workspace);

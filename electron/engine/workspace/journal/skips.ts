@@ -23,7 +23,7 @@ export async function decideSkips(
   if (steps.length === 0) return [];
   const latest = await latestSteps(workspace, signal);
   const allowed = filterSkippable(latest);
-  const refused = steps
+  const problems = steps
     .filter((step) => !allowed.includes(step))
     .map((step) => {
       const { status, skippable } = latest.find(({ id }) => id === step) ?? {};
@@ -31,7 +31,7 @@ export async function decideSkips(
       const reason = status === undefined ? 'unknown' : skippable ? 'not-failed' : 'needed';
       return problem('run.cannot-skip', { step, reason, may: allowed });
     });
-  throwAll(refused);
+  throwAll(problems);
   return steps.map((step) => ({ step, by, at }));
 }
 

@@ -1,9 +1,10 @@
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { finding } from '../../../health/problems/define.ts';
 
+/** A prerequisite of a director host; `nat` stands for iptables or nft. */
 export type DirectorNeed = 'ip_vs' | 'tar' | 'nat' | 'systemd';
 
-/** Problems with LVS directors. */
+/** Problems with LVS directors: the dedicated load balancer hosts in front of the API servers. */
 export const lvsProblems = {
   'spec.directors': kind<{ path: string; found: number; kind: string; limit: number }>({
     retry: false,

@@ -45,7 +45,7 @@ const kubeletConfigSettings: readonly MutableSetting[] = ['hardening', 'merge.ku
 export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile' }>, before: readonly StepId[]): StepDraft[] {
   const { spec, nodes, masters, first, unreachable } = site;
   const { settings, joining, brokenMasters } = scope;
-  const has = (...candidates: readonly MutableSetting[]) => candidates.some((setting) => settings.has(setting));
+  const hasChanged = (...candidates: readonly MutableSetting[]) => candidates.some((setting) => settings.has(setting));
   const isExisting = ({ name }: NamedNode) => !joining.has(name);
   const stepOnFirstMaster = (kind: StepKind, needs: readonly StepId[], resources: readonly Resource[]): StepDraft => ({
     phase: 'control-plane',
@@ -65,52 +65,56 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile
     masters.filter(({ name }) => brokenMasters.has(name)),
     [],
   );
-  // Resize before storing the settings, because a full etcd rejects writes. With joins, resize afterwards: they need the stored
-  // settings, and no member may restart during a join.
-  const planResize = (needs: readonly StepId[]) => (has('etcd.quota') ? changeQuota(site, joining, needs) : []);
-  const resizeSteps = joining.size === 0 ? planResize([...stepIds(repairSteps), ...before]) : [];
-  const etcdWritable = stepIds([...repairSteps, ...resizeSteps]);
+  // Change etcd's quota before storing the settings, because a full etcd rejects writes. If nodes join, change it afterwards:
+  // they need the stored settings, and no member may restart during a join.
+  const planQuotaChange = (needs: readonly StepId[]) => (hasChanged('etcd.quota') ? changeQuota(site, joining, needs) : []);
+  const quotaSteps = joining.size === 0 ? planQuotaChange([...stepIds(repairSteps), ...before]) : [];
+  const etcdWritable = stepIds([...repairSteps, ...quotaSteps]);
   // kubeadm validates a joining master's certificates against the stored settings, so those must not list removed masters
-  const isJoining = masters.some((node) => !isExisting(node));
+  const hasJoiningMaster = masters.some((node) => !isExisting(node));
   const configMaps = [
-    ...(isJoining || has(...kubeadmConfigSettings)
+    ...(hasJoiningMaster || hasChanged(...kubeadmConfigSettings)
       ? [manifest('kubeadm-config', kubeadmConfigMap(withTransitionalEncryption(site)))]
       : []),
-    ...(has(...kubeletConfigSettings) ? [manifest('kubelet-config', kubeletConfigMap(spec))] : []),
+    ...(hasChanged(...kubeletConfigSettings) ? [manifest('kubelet-config', kubeletConfigMap(spec))] : []),
   ];
   const storeSteps = configMaps.length > 0 ? [stepOnFirstMaster(kinds.storeSettings, etcdWritable, configMaps)] : [];
-  const nodesToLabel = has('labels', 'taints') ? [...nodes, ...unreachable].filter(isExisting) : [];
+  const nodesToLabel = hasChanged('labels', 'taints') ? [...nodes, ...unreachable].filter(isExisting) : [];
   let previousStage: readonly StepId[] = [...etcdWritable, ...stepIds(storeSteps), ...before];
   const nextStage = (steps: readonly StepDraft[]): readonly StepDraft[] => {
     if (steps.length > 0) previousStage = stepIds(steps);
     return steps;
   };
-  const planRewrite = () =>
+  const planSecretRewrite = () =>
     nextStage([
       stepOnFirstMaster(kinds.rewriteSecrets, previousStage, [
         rewriteSecretsCommand,
         manifest('kubeadm-config', kubeadmConfigMap(site)),
       ]),
     ]);
-  const planSwitch = () => nextStage(switchEncryption(site, previousStage));
-  // Secrets are encrypted once all API servers encrypt, and decrypted while all still have the key
+  const planEncryptionSwitch = () => nextStage(switchEncryption(site, previousStage));
+  // Secrets are rewritten after every API server has encryption on, or, to turn it off, while every one still has the key
   const planReencryption = () =>
-    encryptsSecrets(spec) ? [...planSwitch(), ...planRewrite()] : [...planRewrite(), ...planSwitch()];
+    encryptsSecrets(spec)
+      ? [...planEncryptionSwitch(), ...planSecretRewrite()]
+      : [...planSecretRewrite(), ...planEncryptionSwitch()];
+  // `peersOnly`: the hardening level makes keepalived ignore VRRP adverts from other hosts
   const isPeersOnly = [spec, ...site.previousSpecs].some(({ hardening }) => resolveHardening(hardening)?.peersOnly);
-  const changesEndpoint = has('endpoint.balancer') || (has('hardening') && isPeersOnly && resolveEndpoint(spec.endpoint).vrrp);
+  const changesEndpoint =
+    hasChanged('endpoint.balancer') || (hasChanged('hardening') && isPeersOnly && resolveEndpoint(spec.endpoint).vrrp);
   return [
     ...repairSteps,
-    ...resizeSteps,
+    ...quotaSteps,
     ...storeSteps,
     ...changeLabels(site, nodesToLabel, etcdWritable),
-    ...nextStage(joining.size === 0 ? [] : planResize(previousStage)),
+    ...nextStage(joining.size === 0 ? [] : planQuotaChange(previousStage)),
     // kube-proxy comes first: a master's update waits for all system pods, and an earlier attempt may have broken kube-proxy
     ...nextStage(
-      has('merge.kubeadm.kubeProxy')
+      hasChanged('merge.kubeadm.kubeProxy')
         ? [stepOnFirstMaster(kinds.changeKubeProxy, previousStage, [manifest('kube-proxy', kubeProxySettings(spec))])]
         : [],
     ),
-    ...nextStage(has(...kubeletConfigSettings) ? changeKubelets(site, nodes.filter(isExisting), previousStage) : []),
+    ...nextStage(hasChanged(...kubeletConfigSettings) ? changeKubelets(site, nodes.filter(isExisting), previousStage) : []),
     ...nextStage(
       changeControlPlane(
         site,
@@ -121,7 +125,7 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile
     ...(switchesEncryption(site) ? planReencryption() : []),
     ...nextStage(changesEndpoint ? reconfigureEndpoint(site, masters.filter(isExisting), previousStage) : []),
     ...nextStage(
-      has('network.plugin.backend', 'network.plugin.port')
+      hasChanged('network.plugin.backend', 'network.plugin.port')
         ? network(site).map((draft) => ({ ...draft, needs: previousStage }))
         : [],
     ),

@@ -36,10 +36,12 @@ export const testRestore = (
         ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', dataDirectory, ...lowPriorityPrefix(seconds)],
         ...[node.layout.etcdutl, 'snapshot', 'restore', snapshot, `--data-dir=${dataDirectory}.part`],
       ],
+      // the command is skipped if this succeeds
       done: ['test', '-d', dataDirectory],
       timeoutSeconds: seconds,
       undo: 'none-needed',
     },
+    // starts the temporary member with these flags, and reads the uid from it
     healthCheck(
       {
         name: 'snapshot-serves',
