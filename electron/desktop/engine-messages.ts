@@ -4,7 +4,7 @@ import { z } from 'zod';
 const base64 = z.base64();
 const id = z.int().min(0);
 
-/** Messages from the application to the engine's process. `connect` comes with a port for one more page. */
+/** Messages from the application to the engine's process. `connect` comes with a MessagePort for a new renderer. */
 export const toEngine = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('connect') }),
   z.strictObject({ type: z.literal('close') }),

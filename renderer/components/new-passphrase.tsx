@@ -4,7 +4,7 @@ import { isLongEnough, minPassphraseLength } from '../../shared/model/passphrase
 import { clusterMessages } from '../locales/cluster.ts';
 import { useMessages } from '../locales/language.tsx';
 
-/** Inputs for a new passphrase and its confirmation; `onChange` receives undefined while they differ. */
+/** Inputs for a new passphrase and its confirmation; `onChange` receives undefined while they differ or are too short. */
 export function NewPassphrase({
   label,
   onChange,

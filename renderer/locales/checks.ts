@@ -43,7 +43,7 @@ const en = {
   manualLead: 'Barque does not run these commands. Review them, run them as root, then check again.',
 };
 
-/** The checks screen: findings and their solutions. */
+/** The texts of the preflight checks screen: findings and their fixes. */
 export const checksMessages = dictionary({
   en,
   zh: {

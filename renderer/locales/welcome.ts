@@ -81,6 +81,7 @@ const en = {
   resume: 'Open the run',
 };
 
+/** The texts of the start page. The `later…` keys are about runs after a cluster's first deployment. */
 export const welcomeMessages = dictionary({
   en,
   zh: {

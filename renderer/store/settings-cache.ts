@@ -11,11 +11,11 @@ export function readCachedSettings(): Settings {
   }
 }
 
-/** Caches the settings. If the browser refuses, its own language is used next time. */
+/** Caches the settings. If localStorage is unavailable, the browser's language is used next time. */
 export function cacheSettings(value: Settings): void {
   try {
     window.localStorage.setItem(storageKey, JSON.stringify(value));
   } catch {
-    // nothing depends on it
+    // the cache is optional
   }
 }

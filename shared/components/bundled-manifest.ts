@@ -12,19 +12,19 @@ import type { ComponentContext } from './component.ts';
 export interface BundledManifest<Context = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'nodes'>> {
   /** Its name in the bundle. */
   readonly file: string;
-  /** Whether nodes pull its images from a registry. They are then left as it names them. */
+  /** Whether nodes pull its images from a registry. The image references are then left unchanged. */
   readonly pull?: boolean | undefined;
   /** The changes for a cluster; everything else stays as it is. */
   readonly changes: (context: Context) => readonly ManifestChange[];
 }
 
 type Objects = readonly KubernetesObject[];
-/** @throws {UnfitManifestError} if the object to change is missing */
+/** @throws {PatchTargetMissingError} if the object to change is missing */
 export type ManifestChange = (objects: Objects) => Objects;
 
 /** The manifest does not contain the object or field to change. */
-class UnfitManifestError extends Error {
-  override readonly name = 'UnfitManifestError';
+class PatchTargetMissingError extends Error {
+  override readonly name = 'PatchTargetMissingError';
 }
 
 /** Adds an object before all others, which may need it. */
@@ -69,7 +69,7 @@ const patchObject =
   (objects) => {
     const isTarget = (object: KubernetesObject) => object.kind === kind && object.metadata.name === name;
     const found = schema.safeParse(objects.find(isTarget));
-    if (!found.success) throw new UnfitManifestError(`${kind} ${name}`);
+    if (!found.success) throw new PatchTargetMissingError(`${kind} ${name}`);
     return objects.map((object) => (isTarget(object) ? { ...object, ...change(found.data) } : object));
   };
 
@@ -82,7 +82,7 @@ export const withData = (name: string, values: Readonly<Record<string, string>>)
 export const withPodImage = (name: string, key: string, image: string): ManifestChange =>
   patchObject('ConfigMap', name, configMap, ({ data }) => {
     const { data: pod } = singleContainerPod.safeParse(parseFirstObject(data[key] ?? ''));
-    if (pod === undefined) throw new UnfitManifestError(`ConfigMap ${name}, ${key}`);
+    if (pod === undefined) throw new PatchTargetMissingError(`ConfigMap ${name}, ${key}`);
     const containers = [{ ...pod.spec.containers[0], image }];
     return { data: { ...data, [key]: yaml({ ...pod, spec: { ...pod.spec, containers } }) } };
   });
@@ -125,7 +125,7 @@ export const withContainer = (daemonSet: string, name: string, { variables, args
     const list = pod.containers.some((found) => found.name === name) ? 'containers' : 'initContainers';
     const containers = pod[list] ?? [];
     const one = containers.find((found) => found.name === name);
-    if (one === undefined) throw new UnfitManifestError(`DaemonSet ${daemonSet}, container ${name}`);
+    if (one === undefined) throw new PatchTargetMissingError(`DaemonSet ${daemonSet}, container ${name}`);
     const newVariables = Object.entries(variables).map(([variable, value]) =>
       typeof value === 'string'
         ? { name: variable, value }
@@ -140,14 +140,15 @@ export const withContainer = (daemonSet: string, name: string, { variables, args
     return { spec: { ...spec, template: { ...spec.template, spec: { ...pod, [list]: all } } } };
   });
 
-/** Manifests have thousands of lines, and are needed once for every node. */
+/** Caches parsed manifests: they have thousands of lines, and are needed once for every node. */
 const parseCache = new WeakMap<
   FilePart,
   { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: PodRequirements }
 >();
 
 // the manifest does not contain an object or field that is required
-const unfit = (file: string, missing: string) => new ProblemError(problem('bundle.manifest-unfit', { file, lacks: missing }));
+const incompatibleManifestError = (file: string, missing: string) =>
+  new ProblemError(problem('bundle.manifest-unfit', { file, lacks: missing }));
 
 /** @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
 function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: PodRequirements } {
@@ -169,7 +170,7 @@ function loadManifest({ parts }: BundleManifest, file: string): { readonly objec
     parseCache.set(part, { ...content, parts });
     return content;
   } catch (error) {
-    throw error instanceof ManifestError ? unfit(file, 'apiVersion, kind, metadata.name') : error;
+    throw error instanceof ManifestError ? incompatibleManifestError(file, 'apiVersion, kind, metadata.name') : error;
   }
 }
 
@@ -190,7 +191,7 @@ export function renderManifest<Context>(
       ),
     );
   } catch (error) {
-    throw error instanceof UnfitManifestError ? unfit(source.file, error.message) : error;
+    throw error instanceof PatchTargetMissingError ? incompatibleManifestError(source.file, error.message) : error;
   }
 }
 
@@ -201,8 +202,9 @@ export function listManifestPods(
 ): PodRequirements {
   const { pods } = loadManifest(bundle, file);
   if (pull === true) return { ...pods, images: [], unknown: [] };
+  // `unknown`: images that no bundle can contain, such as a digest without a tag
   const [image] = pods.unknown;
-  if (image !== undefined) throw unfit(file, `image: ${image}`);
+  if (image !== undefined) throw incompatibleManifestError(file, `image: ${image}`);
   return pods;
 }
 

@@ -17,7 +17,7 @@ export const bundle: Check = {
   name: { en: 'Bundle', zh: '离线包' },
   run: ({ spec, bundle: manifest, nodes, daemonSetImages }) => {
     const manifestErrors = manifestProblems(manifest, spec);
-    const wanted = requiredBundleParts(
+    const required = requiredBundleParts(
       spec,
       manifestErrors.length === 0 ? podImages(spec, manifest, daemonSetImages) : undefined,
     );
@@ -25,11 +25,11 @@ export const bundle: Check = {
     // a host of another architecture gets one finding, not one per part
     const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));
     const arches = [...new Set(nodes.filter((node) => !isUnsupported(node)).map(archOf))];
-    const missing = arches.flatMap((arch) => findMissingParts(manifest, { ...wanted, arch }));
-    // none of these blockers can be accepted
+    const missing = arches.flatMap((arch) => findMissingParts(manifest, { ...required, arch }));
+    // each becomes a `refusal`: a blocker that the operator cannot override
     return [
       ...manifestErrors,
-      ...(manifest.kubernetes === wanted.kubernetes ? missing : findMissingParts(manifest, wanted)),
+      ...(manifest.kubernetes === required.kubernetes ? missing : findMissingParts(manifest, required)),
       ...nodes
         .filter(isUnsupported)
         .map(({ name: host, facts }) =>

@@ -7,7 +7,7 @@ import { isExistingNode } from './joined.ts';
 const blockerMs = 60_000;
 /**
  * Beyond this skew, join credentials have expired on the hosts (they are valid for 20 minutes), or no certificate is valid there
- * yet (they are backdated by a day). Such a finding cannot be accepted.
+ * yet (they are backdated by a day). The finding is then a `refusal`: a blocker that the operator cannot override.
  */
 const isFatalSkew = (ms: number): boolean => ms > 15 * 60_000 || ms < -23 * 3_600_000;
 /** etcd warns about a difference of one second between members. */

@@ -15,6 +15,7 @@ function formatPairs(gaps: readonly Gap[]): string[] {
   return all.length > maxPairs ? [...all.slice(0, maxPairs), `… (+${all.length - maxPairs})`] : all;
 }
 
+/** @param flow what was tested: a protocol and port, `MTU` and a packet size, or `name` for name resolution */
 function failureFinding(flow: string, between: readonly string[]) {
   const [kind, size] = flow.split(' ');
   // a node's host name resolves to a wrong address
@@ -37,7 +38,7 @@ export const connections: Check = {
       ...listFlows(failed).map((flow) => failureFinding(flow, formatPairs(failed.filter((gap) => gap.flow === flow)))),
       ...notTriedReasons.flatMap((reason) => {
         const untested = gaps.filter(({ outcome }) => outcome === reason);
-        // `listens`: a process already uses the port. That is normal in a running cluster, so only the matrix shows it
+        // `listens`: a process already uses the port. That is normal in a running cluster, so it is no finding
         if (untested.length === 0 || reason === 'listens') return [];
         return warning(
           problem('check.connections-not-tried', { why: reason, flows: listFlows(untested), between: formatPairs(untested) }),

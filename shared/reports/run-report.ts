@@ -14,7 +14,7 @@ export interface RunReport {
   readonly files: (run: RunState, generatedAt: DocumentTime) => ReportFile[];
   /** The texts that do not depend on a run. `columns` has the heading of each key of a row. */
   readonly messages: Readonly<Record<Language, { title: string; method: string; columns: Readonly<Record<string, string>> }>>;
-  /** The name of the rows in Word templates, and the relative widths of their columns. */
+  /** The loop tag for the rows in Word templates, and the relative widths of their columns. */
   readonly table: { readonly tag: string; readonly widths: readonly number[] };
   readonly content: (run: RunState, generatedAt: DocumentTime, language: Language) => RunReportContent;
 }

@@ -117,7 +117,7 @@ function validateValue(option: NamedOption, value: unknown, language: Language):
   return [msg.wrongValue(`--${option.name} ${value}`, completes.join(' | '))];
 }
 
-/** `-b BUNDLE` */
+/** Formats an option for a usage line, such as `-b BUNDLE`. */
 const formatFlag = ({ name, short, value = '' }: NamedOption, language: Language): string =>
   `${short === undefined ? `--${name}` : `-${short}`} ${localize(value, language)}`;
 

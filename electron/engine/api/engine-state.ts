@@ -27,7 +27,7 @@ export interface EngineState extends EngineOptions {
   readonly questions: Questions;
   readonly runs: LiveRuns;
   readonly practiceHosts: PracticeHostsRegistry;
-  /** For each workspace the latest preview. A cancelled preview may still be closing its connections. */
+  /** The latest plan preview (dry run) of each workspace. A cancelled preview may still be closing its connections. */
   readonly previews: Map<string, Promise<unknown>>;
   /** Clean-up functions that run when the engine closes. */
   readonly cleanups: (() => Promise<void>)[];

@@ -16,7 +16,7 @@ export class Rate {
     this.#samples = [];
   }
 
-  /** @returns bytes a second, and the remaining seconds (`left`) if they can be estimated */
+  /** Records the bytes transferred so far. Returns bytes per second, and the remaining seconds (`left`) if known. */
   at(done: number, total: number): { readonly rate: number; readonly left?: number } {
     const now = this.#clock();
     const last = this.#samples.at(-1);

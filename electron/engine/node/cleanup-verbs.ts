@@ -4,7 +4,10 @@ import { requireSuccess, type NodeRequest } from './request.ts';
 /** Includes the grace period of containers. */
 const CLEAR_TIMEOUT_SECONDS = 600;
 
-/** Lists a cluster's leftovers of one kind. `others` are files that somebody else has changed since Barque wrote them; they are preserved. */
+/**
+ * Lists one kind of a cluster's leftovers on a host, such as pods or mounts. The kind `others` lists the files that somebody
+ * else has changed since Barque wrote them; those are preserved.
+ */
 export const queryLeftovers = (kind: Leftovers | 'others', args: readonly string[]): NodeRequest<string[]> => ({
   verb: 'left', // lists the leftovers
   args: [kind, ...args],

@@ -51,7 +51,7 @@ interface Status {
 /** The entries at these paths, in order. Links are not followed; `path/.` means the directory that a link leads to. */
 export function statPaths(absolutePaths: readonly string[]): NodeRequest<PathState[]> {
   if (absolutePaths.some((path) => !/^\/[^\n]*$/.test(path)))
-    throw new TypeError('a path that is not absolute or has more than one line');
+    throw new TypeError('cannot stat a path that is relative or contains a newline');
   return request('paths', absolutePaths, (answer) => parsePathStates(outputLines(answer), absolutePaths.length), {
     seconds: SLOW_SECONDS,
   });
@@ -72,16 +72,19 @@ const parseDigest = (line: string | undefined): string => `sha256:${sumLine.pars
 function parsePathStates(lines: readonly string[], count: number): PathState[] {
   const exists = lines.slice(0, count).map((flag) => z.enum(['+', '-']).parse(flag) === '+');
   const existingCount = exists.filter(Boolean).length;
-  if (exists.length !== count || lines.length < count + 2 * existingCount) throw new SyntaxError('fewer lines than paths');
+  if (exists.length !== count || lines.length < count + 2 * existingCount) throw new SyntaxError('the stat output is truncated');
   let at = count;
   let digestLine = count + 2 * existingCount;
   return exists.map((isPresent): PathState => {
     if (!isPresent) return { type: 'missing' };
     const { kind, size, status } = statLine.parse(lines[at]);
-    const more = z.string().parse(lines[at + 1]); // a file's digest (`?` if it follows later), or a link's target
+    const digestOrTarget = z.string().parse(lines[at + 1]); // a file's digest (`?` if it follows later), or a link's target
     at += 2;
-    if (kind === 0o10) return { type: 'file', size, digest: parseDigest(more === '?' ? lines[digestLine++] : more), ...status };
-    if (kind === 0o12) return { type: 'link', to: more, ...status };
+    if (kind === 0o10) {
+      const digest = parseDigest(digestOrTarget === '?' ? lines[digestLine++] : digestOrTarget);
+      return { type: 'file', size, digest, ...status };
+    }
+    if (kind === 0o12) return { type: 'link', to: digestOrTarget, ...status };
     return { type: kind === 0o4 ? 'directory' : 'other', ...status };
   });
 }
@@ -129,7 +132,7 @@ export interface UnitState {
   readonly job: boolean;
   /** When its process was started, or else when it became active, in seconds since the epoch by the host's clock. */
   readonly since: number | undefined;
-  /** The stamp of its last start by Barque since the host booted. */
+  /** The configuration hash that Barque recorded when it last started the unit, if it did since the host booted. */
   readonly stamp: string | undefined;
 }
 const unitName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9:_.@-]*\.[a-z]+$/);
@@ -199,7 +202,7 @@ export const remove = (path: string, ownership: Ownership): NodeRequest<void> =>
 const blobArgument = (digest: string, store: string | undefined): string =>
   (store === undefined ? '' : `${store}/`) + hex(digest);
 
-/** Sends a file to a blob store of the host, which decompresses it and checks its digest. */
+/** Sends a file to a blob store of the host, which decompresses it and checks that the result has the digest `installed`. */
 export const uploadBlob = (
   installed: string,
   compression: 'none' | 'gzip',
@@ -212,7 +215,7 @@ export const uploadBlob = (
     long: true,
   });
 
-/** Decompresses a blob of the host's default store into a new blob. */
+/** Decompresses the blob with the digest `stored`, in the host's default store, into a new blob with the digest `installed`. */
 export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): NodeRequest<void> =>
   request('blob', [0, compression, blobArgument(installed, store), hex(stored)], ignoreOutput, {
     payload: toPayload(Buffer.alloc(0)),
@@ -239,8 +242,8 @@ export const swapoff = (): NodeRequest<void> => request('swapoff', [], ignoreOut
 export const hostname = (name: string): NodeRequest<void> => request('hostname', [name], ignoreOutput);
 
 /**
- * Enables a unit. With `start` it is also (re)started and the stamp saved, without waiting until it is active or has failed. So
- * the request is not `long`, and does not queue behind uploads.
+ * Enables a unit. With `start` it is also (re)started and its configuration hash (`stamp`) is saved. The request does not wait
+ * until the unit is active or has failed, so it is not `long`, and does not queue behind uploads.
  */
 export const service = (unit: string, action: 'start' | 'enable', stamp: string): NodeRequest<void> =>
   request('service', [unitName.parse(unit), action, stamp], ignoreOutput, { seconds: SLOW_SECONDS });

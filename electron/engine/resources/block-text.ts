@@ -15,10 +15,10 @@ function findBlock(text: string, name: string): { from: number; to: number } | u
   };
   const from = findLine(begin, 0);
   if (from < 0) return undefined;
-  const last = findLine(end, from);
+  const endMarkerAt = findLine(end, from);
   // the end marker was deleted, so only the begin marker is certainly ours
-  if (last < 0) return { from, to: Math.min(from + begin.length + 1, text.length) };
-  return { from, to: Math.min(last + end.length + 1, text.length) };
+  if (endMarkerAt < 0) return { from, to: Math.min(from + begin.length + 1, text.length) };
+  return { from, to: Math.min(endMarkerAt + end.length + 1, text.length) };
 }
 
 /** The lines of a block; undefined if the text has no complete one. */

@@ -3,7 +3,7 @@ import { savedSysctlsPath } from '../../../shared/plan/resources/noted.ts';
 import { saveOriginalSysctls, sysctlPath } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
-/** Saves the original values of kernel settings on the host, so that they can be restored. */
+/** The resource kind `noted` (a stored name): saves a host's original sysctl values, so that they can be restored. */
 export const noted: QuickKind<NotedResource> = {
   probes: () => ({ files: [savedSysctlsPath] }),
   differences: ({ settings }, { observed }) => {

@@ -2,7 +2,7 @@ import type { StoppedResource } from '../../../shared/plan/resources/stopped.ts'
 import { stopService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
-/** Ensures that a systemd unit is not running; it stays enabled. */
+/** The resource kind that ensures that a systemd unit is not running. The unit stays enabled. */
 export const stopped: QuickKind<StoppedResource> = {
   probes: ({ unit }) => ({ units: [unit] }),
   differences: ({ unit }, { observed }) => {

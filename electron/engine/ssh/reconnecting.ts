@@ -12,29 +12,29 @@ export async function openReconnecting(
   signal: AbortSignal,
 ): Promise<ReconnectingTransport> {
   const track = (transport: Transport) => {
-    const link = { transport, broken: false };
-    void transport.lost.then(() => (link.broken = true));
-    return link;
+    const connection = { transport, broken: false };
+    void transport.lost.then(() => (connection.broken = true));
+    return connection;
   };
   const first = await open(signal);
   const { host, lost, dial } = first;
-  let link = track(first);
+  let connection = track(first);
   const closing = new AbortController();
   return {
     host,
     // callers that watch the first connection must not be switched to a later one
     lost,
-    startRoot: (script, abort) => link.transport.startRoot(script, abort),
-    dial: dial && ((to, abort) => (link.transport.dial ?? dial)(to, abort)),
+    startRoot: (script, abort) => connection.transport.startRoot(script, abort),
+    dial: dial && ((to, abort) => (connection.transport.dial ?? dial)(to, abort)),
     reopen: async (abort) => {
-      if (!link.broken) return;
+      if (!connection.broken) return;
       const next = track(await open(AbortSignal.any([abort, closing.signal])));
-      await link.transport.close();
-      link = next;
+      await connection.transport.close();
+      connection = next;
     },
     close: async () => {
       closing.abort();
-      await link.transport.close();
+      await connection.transport.close();
     },
   };
 }

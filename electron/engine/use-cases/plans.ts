@@ -19,7 +19,7 @@ export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warning
 
 /** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
 export async function planRun(options: PlanOptions, listener: PlanListener, signal: AbortSignal): Promise<PlanResult> {
-  // requests such as apply create missing certificates in the workspace even when only planned, so they need its lease
+  // requests such as apply create missing certificates in the workspace even when only planned, so they must lock it
   const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
   try {
     return await planOperation(options, listener, signal, async ({ deployment, notes = [] }) => {

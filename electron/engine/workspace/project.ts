@@ -8,7 +8,7 @@ const schema = 'barque-project/v1';
 const projectFile = z.strictObject({ schema: z.literal(schema), customer: z.string(), project: z.string() });
 const fileOf = (dir: string): string => join(dir, 'project.json');
 
-/** @throws {ProblemError} `workspace.*` */
+/** Reads the customer and project names for the handover documents. @throws {ProblemError} `workspace.*` */
 export async function readProject(dir: string): Promise<Project> {
   const { customer = '', project = '' } = (await readOwnedJson(fileOf(dir), projectFile)) ?? {};
   return { customer, project };

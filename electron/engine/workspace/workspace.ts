@@ -18,7 +18,7 @@ const clusterIdentity = z.strictObject({
   name: z.string(),
   /** ISO 8601. */
   created: z.string(),
-  /** Whether its nodes are practice nodes, which exist only in the process that simulates them. */
+  /** Whether this is a practice cluster, whose nodes are simulated. */
   practice: z.literal(true).optional(),
 });
 export type ClusterIdentity = z.infer<typeof clusterIdentity>;
@@ -72,7 +72,7 @@ export async function createWorkspace(
   const path = resolve(dir);
   await makeDirectory(path);
   const exists = () => new ProblemError(problem('workspace.exists', { path }));
-  if ((await listEntries(path)).some((name) => !remnant.test(name))) throw exists();
+  if ((await listEntries(path)).some((name) => !leftoverFileName.test(name))) throw exists();
   // Two processes that create the same workspace at the same time would give it two uids.
   const lease = await takeLease(path, 'create');
   try {
@@ -118,7 +118,7 @@ export const adoptCluster = ({ dir, cluster }: Workspace, identity: Pick<Cluster
   writeDurably(join(dir, 'cluster.json'), toJson({ ...cluster, ...identity }), 0o600);
 
 /** Files that an interrupted creation may have left. */
-const remnant = /^(pki|runs|exports|(cluster\.yaml|cluster\.json|draft\.json|lease\.json)(\..+)?)$/;
+const leftoverFileName = /^(pki|runs|exports|(cluster\.yaml|cluster\.json|draft\.json|lease\.json)(\..+)?)$/;
 
 class FolderWorkspace implements Workspace {
   readonly dir: string;
@@ -169,7 +169,7 @@ class FolderWorkspace implements Workspace {
   }
 
   async newRun(): Promise<string> {
-    // after the latest one, also if the clock was set back since: the order of runs is that of their names
+    // runs are ordered by id, so the new id must sort after the latest one, even if the clock was set back
     const latest = (await this.runs()).at(-1);
     const run = newRunId(new Date(Math.max(Date.now(), latest === undefined ? 0 : timeOfRun(latest) + 1)));
     await makeDirectory(join(this.#runs, run));
@@ -177,7 +177,7 @@ class FolderWorkspace implements Workspace {
   }
 
   journalOf(run: string): string {
-    if (!runIdPattern.test(run)) throw new RangeError('not the id of a run');
+    if (!runIdPattern.test(run)) throw new RangeError('invalid run id');
     return join(this.#runs, run, 'journal.jsonl');
   }
 }

@@ -15,7 +15,7 @@ export interface VaultDialogProps {
   readonly close: () => void;
 }
 
-/** Encrypts a plain vault, or changes the passphrase of an encrypted one. */
+/** Encrypts the vault (the workspace's file of secrets), or changes its passphrase if it is already encrypted. */
 export function PassphraseDialog({ dir, status: { state }, close }: VaultDialogProps) {
   const messages = useMessages(clusterMessages);
   const [currentPassphrase, setCurrentPassphrase] = useState('');

@@ -10,7 +10,7 @@ import { handoverMessages } from '../../locales/handover.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { saveExportByPath } from '../../components/use-save-export.ts';
 
-/** Exports everything as one zip. Private keys are included on request, and only with a passphrase. */
+/** Exports the cluster's handover files as one zip. Private keys are included on request, and only with a passphrase. */
 export function ExportForm({ dir, onExported }: { readonly dir: string; readonly onExported: () => void }) {
   const messages = useMessages(handoverMessages);
   const language = useLanguage();

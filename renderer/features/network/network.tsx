@@ -233,7 +233,7 @@ function useEndpointError(draftSpec: DraftSpec): string | undefined {
   return [`${text.what}${language === 'zh' ? '：' : ': '}${text.found}`, finding.problem.host ?? ''].filter(Boolean).join(' · ');
 }
 
-/** Keeps one overlap problem per CIDR (pods or services): the nodes usually share a subnet, so theirs are alike. */
+/** Keeps one overlap problem per CIDR (pods or services): the nodes usually share a subnet, so their problems are alike. */
 const isFirstForItsNetwork = ({ params }: Problem, i: number, all: readonly Problem[]): boolean =>
   all.findIndex((other) => other.params['which'] === params['which']) === i;
 

@@ -46,7 +46,7 @@ export const Matrix = memo(function Matrix({
   const [hovered, setHovered] = useState<Position | undefined>(undefined);
   const state = useStore(store);
   const { phases, hosts } = state;
-  // The index of a row's host in the run.
+  // For each row that passes the filter, its index in `hosts`.
   const hostIndexes = useMemo(
     () => hosts.map((_, index) => index).filter((index) => filter === '' || hosts[index]?.includes(filter)),
     [hosts, filter],

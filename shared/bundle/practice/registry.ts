@@ -1,4 +1,4 @@
-/** The simulated registry that practice hosts can reach: over plain HTTP, with one project and one robot account. */
+/** The image registry that simulated ("practice") hosts can reach: plain HTTP, with one project and one robot account. */
 export const practiceRegistry = {
   address: 'registry.practice',
   port: 80,

@@ -11,7 +11,7 @@ export const centos = defineVersions('centos', [7], () => ({
   repositories: ['os', 'updates'].map((part) => rpm(`https://vault.centos.org/7.9.2009/${part}/{arch}`)),
 }));
 
-/** CentOS Stream has the same ID in os-release. */
+/** CentOS Stream has the same os-release ID as CentOS 7. */
 export const centosStream = defineVersions('centos', [9, 10], (version) =>
   rhelDerivative('CentOS Stream', version, (part) => `https://mirror.stream.centos.org/${version}-stream/${part}/{arch}/os`),
 );

@@ -21,7 +21,7 @@ export type LeafStage = 'preparing' | 'founding' | 'standing';
 /**
  * The certificates that a deployment issues; kubeadm generates the others on the nodes.
  * @param joining the nodes that will join, by their names in the spec
- * @param newGroups the groups that are being added to an existing cluster; stored certificates of these are outdated
+ * @param newGroups the certificate groups that are being added to an existing cluster; their stored certificates are outdated
  */
 export function selectLeavesToIssue(
   cluster: LeafCluster,
@@ -30,13 +30,13 @@ export function selectLeavesToIssue(
   newGroups: readonly LeafGroup[] = [],
 ): WantedLeaf[] {
   const isDeployed = stage === 'standing';
-  const installedOnce = new Set(listPreinstalledLeaves(cluster).map(({ names }) => names.certificate));
+  const preinstalled = new Set(listPreinstalledLeaves(cluster).map(({ names }) => names.certificate));
   const customValidity = new Set(listCustomValidityLeaves(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
   const chooseReissuePolicy = ({ group, names, on: location }: Leaf): WantedLeaf['reissue'] | undefined => {
     if (location === undefined || newGroups.includes(group)) return 'before-expiry';
-    // once installed, it is renewed on its node, and the workspace stores a copy
-    if (installedOnce.has(names.certificate))
+    // a preinstalled certificate is later renewed on its node, and the workspace stores a copy
+    if (preinstalled.has(names.certificate))
       return stage === 'preparing' || joining.has(location.host) ? 'before-expiry' : 'never';
     if (customValidity.has(names.certificate)) {
       if (stage === 'preparing' || joining.has(location.host)) return 'before-expiry';
@@ -44,10 +44,10 @@ export function selectLeavesToIssue(
     }
     // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
     if (group === 'etcd') return isDeployed && !joining.has(location.host) ? undefined : 'after-expiry';
-    // installed before the kubelet first starts
+    // the kubelet's serving certificate is installed before the kubelet first starts
     if (group === 'kubelet' && location.storage.as === 'pair' && cluster.spec.hardening !== undefined)
       return !isDeployed || joining.has(location.host) ? 'before-expiry' : undefined;
-    // the kubelet of a joining master starts the API server that it talks to, so it cannot request a certificate from it
+    // a joining master's kubelet starts its own API server, so it needs a client certificate before it can submit a CSR
     const kubeletClient = group === 'kubelet' && location.storage.as === 'bundle';
     return kubeletClient && masters.has(location.host) && joining.has(location.host) ? 'before-expiry' : undefined;
   };

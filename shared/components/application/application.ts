@@ -35,7 +35,10 @@ export const addedImages = (bundle: BundleManifest, images: readonly string[]): 
 /** Defines a kind of application that can be installed into a cluster. */
 export const application = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<ApplicationPart, Id, Schema> & {
-    /** For an add-on, which `barque bundle build --add-on` knows by its name: upstream's manifests and requirements. The bundle also gets its `images`. */
+    /**
+     * Set for an add-on that `barque bundle build --add-on` accepts: its upstream manifests and its requirements. The
+     * definition's `images` are bundled too.
+     */
     readonly addOn?: { readonly manifests: readonly PublishedFile[]; readonly requires: Requirements };
   },
 ) => definition;

@@ -6,6 +6,7 @@ export const backUpOperation = clusterOperation(backUpRequest, {
   allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive],
   readOnly: true,
   resumable: 'until-done',
+  // `fetch` downloads a scheduled snapshot, which keeps its own name
   backupName: ({ fetch, name }) => (fetch ? undefined : name),
   titles: {
     en: { name: 'Backup', running: 'Backing up', success: 'Backup made', failed: 'The backup stopped' },

@@ -9,7 +9,7 @@ export interface DrillNode {
   readonly master: boolean;
 }
 
-/** What all faults of a drill have in common. */
+/** The settings that all injected faults of a failover drill share. */
 export interface DrillSetup {
   readonly budget: DrillBudget;
   /** How long a fault lasts. */
@@ -21,10 +21,10 @@ export interface DrillSetup {
   /** Whether a connection to the endpoint may lead to any master. */
   readonly isBalanced: boolean;
   readonly vip: string | undefined;
-  /** The endpoint's own hosts. If there are any, they hold the VIP instead of the masters. */
+  /** The dedicated load balancer hosts. If there are any, they hold the VIP instead of the masters. */
   readonly endpointHosts: readonly DrillNode[];
   readonly etcd: { readonly pki: EtcdClientPki; readonly isStacked: boolean };
-  /** An isolated host still lets through these TCP ports, so that a cancel heals it at once. */
+  /** An isolated host still lets through these TCP ports, so that cancelling can end the partition at once. */
   readonly sshPorts: readonly number[];
   readonly podSubnet: string;
   /** The namespace of the test pods, and of the objects that the probes write. */

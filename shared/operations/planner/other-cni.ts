@@ -14,9 +14,9 @@ const configFileName = /^[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(conf|conflist|json)$
  * they are renamed temporarily.
  */
 function otherCniConfigs({ network }: ClusterSpec, { facts: { cniConfigurations = [] } }: SiteNode): readonly string[] {
-  const { configuration } = resolveNetwork(network.plugin);
+  const { configuration: ownFileName } = resolveNetwork(network.plugin);
   const names = cniConfigurations.map((name) => (name.endsWith(suffix) ? name.slice(0, -suffix.length) : name));
-  return names.filter((name) => configFileName.test(name) && name > configuration);
+  return names.filter((name) => configFileName.test(name) && name > ownFileName);
 }
 
 export const disableOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>

@@ -34,7 +34,7 @@ export const etcdCertificateCheck = ({ spec }: RestartSite, { layout }: SiteNode
 export const etcdQuorum = ({ spec, masters }: RestartSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
   healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, layout) }, seconds);
 
-/** Builds a master's update: if there are new etcd certificates or flags, its member restarts before the other changes. */
+/** Builds a master's update: with new etcd certificates or flags (`settings`), etcd restarts before the other changes. */
 export function withEtcdRestart(
   site: RestartSite,
   node: SiteNode,
@@ -50,6 +50,7 @@ export function withEtcdRestart(
 export const affectsApiServer = (leaves: readonly Leaf[], node: SiteNode): boolean =>
   nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy').length > 0;
 
+/** Health checks: the node's API server is ready and, if `leaves` affect it, serves the certificate that is on disk. */
 export const apiServerReady = (
   site: RestartSite,
   node: SiteNode,
@@ -60,6 +61,7 @@ export const apiServerReady = (
   ...(affectsApiServer(leaves, node) ? [healthCheck(apiServerServes(node.layout, apiServerUrl(site, node)), 60)] : []),
 ];
 
+/** A resource that restarts these static pods if their watched files have changed. */
 export const staticPods = ({ hostname }: SiteNode, pods: StaticPodsResource['pods']): StaticPodsResource => ({
   kind: 'static-pods',
   node: hostname,

@@ -6,9 +6,9 @@ import * as steps from './steps.ts';
 
 export const repairRequest = z.object({
   operation: z.literal('repair'),
-  /** A bundle is needed only for binaries, images, and the files of a node without a baseline. */
+  /** A bundle is needed only for binaries, images, and the files of a node without a drift baseline. */
   ...z.object(bundleFields).partial().shape,
-  /** By their names in the spec; by default all. */
+  /** The nodes to repair, by their names in the spec; by default all. */
   nodes: z.array(z.string()).max(limits.nodes).optional(),
   /** Whether manual edits are reverted too. */
   discardEdits: z.boolean().optional(),
@@ -23,8 +23,9 @@ export const repairOperation = engineOperation(repairRequest, {
     en: { name: 'Repair', running: 'Repairing', success: 'The cluster is healthy', failed: 'The cluster is not healthy yet' },
     zh: { name: '修复', running: '正在修复', success: '集群已恢复健康', failed: '集群尚未恢复健康' },
   },
-  // it plans from the hosts alone, so it is simply run again; and `resume` must still find the run that failed before it
+  // a repair is planned from the hosts' current state, so it is rerun rather than resumed
   resumable: 'never',
+  // an earlier failed run can still be resumed after a repair
   isTransparent: true,
   display: { restoresHealth: true },
   successMessage: () => ({ en: 'The cluster is healthy.', zh: '集群健康。' }),

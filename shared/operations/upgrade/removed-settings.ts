@@ -13,11 +13,14 @@ export interface RemovedSetting {
   readonly minor: number;
 }
 
-type Found = Pick<RemovedSetting, 'kind' | 'name'>;
+type RejectedSetting = Pick<RemovedSetting, 'kind' | 'name'>;
 export type Entry = readonly [name: string, value: string];
-type Check = (entries: readonly Entry[], removal: Removal) => Found[];
+type Check = (entries: readonly Entry[], removal: Removal) => RejectedSetting[];
 
-/** The flags that etcd 3.6 and 3.7 do not start with, by the minor version of Kubernetes that brings each (https://etcd.io/docs/v3.7/upgrades/). */
+/**
+ * The flags that etcd 3.6 and 3.7 reject, by the Kubernetes minor version that ships that etcd version
+ * (https://etcd.io/docs/v3.7/upgrades/).
+ */
 const removedByEtcd: Readonly<Record<number, RegExp>> = {
   34: /^(enable-v2|experimental-enable-v2v3|proxy(-.+)?)$/,
   37: /^experimental-/,
@@ -81,7 +84,7 @@ export function entriesAt(overrides: Json, mapPath: string): Entry[] {
 
 const namesOf = (entries: readonly Entry[]): string[] => entries.map(([name]) => name);
 
-const matchRemoved = (kind: Found['kind'], names: readonly string[], removed: readonly string[]): Found[] =>
+const matchRemoved = (kind: RejectedSetting['kind'], names: readonly string[], removed: readonly string[]): RejectedSetting[] =>
   [...new Set(names)].filter((name) => removed.includes(name)).map((name) => ({ kind, name }));
 
 function argumentsCheck(component: KubernetesBinary): Check {
@@ -105,7 +108,7 @@ export function parseFeatureGate(item: string): Entry {
   return [name.trim(), value.trim()];
 }
 
-function checkFeatureGates(gates: readonly Entry[], removal: Removal): Found[] {
+function checkFeatureGates(gates: readonly Entry[], removal: Removal): RejectedSetting[] {
   // if a gate is set twice, the last value wins
   const last = [...new Map(gates)];
   const setTo = (...spellings: string[]): string[] =>

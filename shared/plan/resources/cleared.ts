@@ -9,7 +9,7 @@ import type { ResourceKind } from './resource-kind.ts';
 export type Leftovers =
   'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
-/** Leftovers of a cluster that must be removed from a host. */
+/** Leftovers of a cluster that must be removed from a host. `cleared` and the `Leftovers` values are stored names. */
 export interface ClearedResource {
   readonly kind: 'cleared';
   readonly what: Leftovers;

@@ -24,6 +24,7 @@ export const versions = {
 /** The nodes of a spec, as the procedure needs them. */
 export interface ClassicSite extends LeafCluster {
   readonly masters: readonly NamedNode[];
+  /** The first master. */
   readonly first: NamedNode;
   readonly workers: readonly NamedNode[];
   /** The VIP that Keepalived holds. */

@@ -19,9 +19,9 @@ export interface DrawnCluster {
   /** The API endpoint; empty if it is not set yet. */
   readonly endpoint: string;
   readonly nodes: readonly DrawnNode[];
-  /** The endpoint's own hosts. */
+  /** The endpoint hosts: dedicated load balancers that are not nodes. */
   readonly endpointHosts?: readonly DrawnNode[];
-  /** In CIDR form. */
+  /** The pod and Service CIDRs. */
   readonly pods?: string;
   readonly services?: string;
 }
@@ -51,11 +51,11 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
   const vipRole = (host: string): 'vipHolder'[] => (vip?.holders.includes(host) ? ['vipHolder'] : []);
   return {
     endpoint,
-    endpointHosts: endpointHostStatuses(status).map(({ host, address, state: forwarding, pool }) => ({
+    endpointHosts: endpointHostStatuses(status).map(({ host, address, state: balancerState, pool: backends }) => ({
       ...drawnEndpointHost(
         declarationOfHost(host),
         address,
-        toDrawnState(forwarding !== 'unknown', pool.length === apiServers.length),
+        toDrawnState(balancerState !== 'unknown', backends.length === apiServers.length),
       ),
       extraRoles: vipRole(host),
     })),

@@ -54,7 +54,7 @@ export class Inventory {
 
   /** A group and its descendants. Groups in a cycle are visited once. */
   private withDescendants(name: string): Set<string> {
-    // a set grows while it is walked, and has each group once
+    // iterating over a Set also visits the entries that are added meanwhile
     const all = new Set([name]);
     for (const next of all) this.groups.get(next)?.children.forEach((child) => all.add(child));
     return all;

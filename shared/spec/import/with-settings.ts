@@ -48,7 +48,7 @@ export function applyImportedSettings(draft: Draft, settings: readonly FoundSett
     extraSans: valueOr('extraSans', draft.extraSans),
     time: servers === undefined ? time : { source: 'servers', servers },
   };
-  // if the list sets automatic renewal itself, a conflict is reported instead of turning it off
+  // if the import sets automatic certificate renewal explicitly, a conflict is reported instead of turning renewal off
   return imported.has('autoRenew') ? updated : withoutImpossibleRenewal(updated);
 }
 

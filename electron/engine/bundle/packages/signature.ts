@@ -39,11 +39,11 @@ export async function verifyClearSigned(document: Buffer, keys: PublicKey[], sou
 
 /** Verifies the separate signature of a document. @throws {ProblemError} `build.repository-untrusted` */
 export async function verifyDetached(document: Buffer, signature: Buffer, keys: PublicKey[], sourceUrl: string): Promise<void> {
-  if (await verifies(document, unarmored(signature), keys).catch(() => false)) return;
+  if (await hasValidSignature(document, unarmored(signature), keys).catch(() => false)) return;
   throw untrusted(sourceUrl, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature from the supplied keys');
 }
 
-async function verifies(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {
+async function hasValidSignature(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {
   const body = packetBody(binarySignature);
   if (body[0] === 3) return await verifiesV3(document, body, keys);
   const message = await createMessage({ binary: new Uint8Array(document) });

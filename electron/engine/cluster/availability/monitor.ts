@@ -38,8 +38,8 @@ export function startMonitor(
     probers = probes.map((probe) => dial && createProber(probe, dial, admin));
     for (const prober of previous) prober?.close?.();
   };
-  // moves a host to the end of that list
-  const avoid = (host: string): void => {
+  // moves a host to the end of `hosts`, so that another one sends the probes
+  const demoteSender = (host: string): void => {
     if (!hosts.includes(host)) return;
     const wasSending = hosts[0] === host;
     hosts = [...hosts.filter((other) => other !== host), host];
@@ -49,7 +49,7 @@ export function startMonitor(
     const [prober, [host = '']] = [probers[index], hosts];
     if (prober === undefined) return 'unsent';
     const isOk = await prober.send(AbortSignal.timeout(timeoutMs)).catch((error: unknown) => {
-      if (isSenderError(error) && probers[index] === prober) avoid(host);
+      if (isSenderError(error) && probers[index] === prober) demoteSender(host);
       return false;
     });
     if (isOk) return 'ok';
@@ -67,7 +67,7 @@ export function startMonitor(
   });
   return {
     onStepStart: ({ title, host }) => {
-      if (disruptiveSteps.includes(title)) avoid(host);
+      if (disruptiveSteps.includes(title)) demoteSender(host);
     },
     results: () => tallies.map((tally) => tally.result(Date.now())),
     stop: () => {
@@ -88,7 +88,8 @@ const kubeconfig = z.object({
 });
 
 /**
- * Reads the credentials from a master's admin.conf and holds them in memory only. The workspace's own may be erased or expired.
+ * Reads the credentials from a master's admin.conf and holds them in memory only. The workspace's admin credentials may have
+ * been erased or have expired.
  */
 export async function readAdminCredentials(master: Node, signal: AbortSignal): Promise<SecureContext | undefined> {
   const [file] = await master.request([read(master.layout.adminConf, 64 * 1024)], signal);

@@ -14,9 +14,9 @@ import { barqueFiles } from '../../../../shared/model/layout.ts';
 const storeTimeoutMs = 15_000;
 
 /**
- * Updates the nodes' drift baselines for the files that a run's steps or kubeadm write. A node that cannot store its baseline,
- * for example on a full disk, does not fail the run: the health check then reports it as missing, or shows the run's files as
- * edits.
+ * Updates each node's drift baseline: the record of its files as Barque and kubeadm left them. A node that cannot store its
+ * baseline, for example on a full disk, does not fail the run: the health check then reports the baseline as missing, or shows
+ * the run's files as manual edits.
  */
 export class Baselines {
   readonly #site: Site;

@@ -45,7 +45,7 @@ function adaptTemplate(zip: PizZip, adapt: Adapt): WordData {
   const main = zip.file(/^word\/document\d*\.xml$/).find((file) => body.test(file.asText()));
   if (main === undefined) throw new RangeError('the template has no body');
   const content = main.asText();
-  // Word splits a tag into several runs
+  // Word may split a tag across several text runs (<w:r>)
   const text = content.replace(/<[^<>]*>/g, '');
   const { values, before } = adapt((tag) => text.includes(`{${tag}}`));
   zip.file(

@@ -49,7 +49,7 @@ export async function createAuthority(content: AuthorityContent, parent?: Author
 }
 
 /**
- * A self-signed certificate with the name and key of the same CA, so that it is valid for the same leaf certificates. It is for
+ * A self-signed certificate with an intermediate CA's name and key, so that it verifies the same leaf certificates. It is for
  * programs that trust only self-signed CAs (OpenSSL without partial chains: Python before 3.13, Node). It does not mention the
  * parent.
  */
@@ -68,7 +68,7 @@ export function selfSigned(authority: Authority): string {
 /** The name of a CA, encoded as in the certificates that it signs. */
 export function encodedSubject(authority: X509Certificate): Asn1 {
   const subject = parseCertificateParts(authority)?.subject;
-  if (!subject) throw new TypeError('an authority is a version 3 certificate');
+  if (!subject) throw new TypeError('cannot read the subject of the CA certificate: it is not an X.509 v3 certificate');
   return subject;
 }
 

@@ -32,6 +32,6 @@ export function kubeconfig({ cluster, server, user, ca, certificate, key }: Kube
   return dump(config, { lineWidth: -1 });
 }
 
-/** Replaces the server of a kubeconfig. Without a shared endpoint it names one master, which may have been removed. */
+/** Replaces the server of a kubeconfig. Without a VIP or load balancer, the old server may be a master that was removed. */
 export const withServer = (text: string, server: string): string =>
   text.replace(/^( +server: ).*$/m, (_, key: string) => `${key}${server}`);

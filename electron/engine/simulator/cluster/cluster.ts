@@ -8,7 +8,7 @@ export class PracticeCluster {
   /** The simulated hosts, by name. */
   readonly machines = new Map<string, Machine>();
   readonly #byAddress = new Map<string, Machine>();
-  /** Every etcd that was ever created, by its key, in the order of creation. */
+  /** Every etcd cluster that was ever created, by its key, in the order of creation. */
   readonly etcds = new Map<string, Etcd>();
   /** The machine that has the VIP. */
   vipHolder: string | undefined;

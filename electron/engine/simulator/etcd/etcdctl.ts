@@ -36,13 +36,13 @@ export const withMember = (command: MemberCommand): Program =>
     const { argv, machine, cluster, printError } = call;
     const target = findTargetMachine(call);
     const local = target && findRunningMember(cluster, target);
-    if (!local) return timeOut(call);
+    if (!local) return failWithTimeout(call);
     const tlsError = findTlsError(machine, local, findOption(argv, 'cert'));
     if (tlsError === undefined) return command(call, local);
     printError(
       `{"level":"warn","msg":"retrying of unary invoker failed","error":"authentication handshake failed: ${tlsError}"}\n`,
     );
-    return timeOut(call);
+    return failWithTimeout(call);
   });
 
 /** Runs a command if the member is a voter and its etcd has quorum. */
@@ -50,10 +50,10 @@ export const withQuorum =
   (command: MemberCommand): MemberCommand =>
   (call, local) => {
     if (local.member.learner) return fail(call, learnerError);
-    return findEtcdWithLeader(call.cluster, local.machine) ? command(call, local) : timeOut(call);
+    return findEtcdWithLeader(call.cluster, local.machine) ? command(call, local) : failWithTimeout(call);
   };
 
-const timeOut = (call: Call): number =>
+const failWithTimeout = (call: Call): number =>
   fail(
     call,
     call.argv.includes('--cluster') ? `failed to fetch endpoints from etcd cluster member list: ${deadlineError}` : deadlineError,
@@ -192,7 +192,7 @@ function printMembers({ argv, print }: Call, local: RunningMember): number {
   return 0;
 }
 
-/** The first key with a prefix, among those of the API server. */
+/** Prints the first of the API server's /registry keys that has the prefix. */
 function printFirstKey({ print }: Call, { etcd }: RunningMember, prefix: string): number {
   const keys = [
     ...[...etcd.store.objects].map(({ object: { kind, metadata } }) =>

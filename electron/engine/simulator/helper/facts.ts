@@ -8,7 +8,7 @@ import type { Helper } from './helper.ts';
 import type { Machine } from '../machine/machine.ts';
 import { hasProgram } from '../program/execute.ts';
 
-/** Files that are sections of the output, as in `verb_facts`. */
+/** The files that become sections of the output, as in `verb_facts` of the real node helper (a shell script). */
 const files = {
   hostname: '/proc/sys/kernel/hostname',
   'machine-id': '/etc/machine-id',

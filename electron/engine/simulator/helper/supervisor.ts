@@ -11,7 +11,7 @@ const maxOutputBytes = 65_536;
 export const isRunning = (machine: Machine, unit?: string): boolean =>
   [...machine.commands.values()].some((command) => command.state === 'running' && (unit === undefined || command.unit === unit));
 
-/** The request `start`. */
+/** Handles the request `start`: runs a command in the background under a unit name, unless a precondition (guard) fails. */
 export async function startCommand(
   helper: Helper,
   [unit = '', cluster = '', forbiddenPath = '-', guardLength = '0', ...guardAndArgv]: readonly string[],
@@ -70,7 +70,7 @@ async function checkGuards(helper: Helper, forbiddenPath: string, guard: readonl
 }
 
 /**
- * The request `wait`: the state of a command and its output from `offset` on; waits for its end for at most this many seconds.
+ * Handles the request `wait`: waits up to `seconds` for a command to end, then returns its state and its output from `offset`.
  */
 export async function waitForCommand(
   machine: Machine,
@@ -94,13 +94,13 @@ export async function waitForCommand(
   return { output: Buffer.concat([head, command.output.subarray(offset, offset + maxOutputBytes)]) };
 }
 
-/** The request `stop`. */
+/** Handles the request `stop`: kills the unit's running command. */
 export function stopCommand(machine: Machine, unit: string): Reply {
   for (const command of machine.commands.values()) if (command.unit === unit && command.state === 'running') command.stop();
   return {};
 }
 
-const timedOut = 124;
+const timeoutExitStatus = 124;
 
 /** Runs a read-only command. Its timeout is in real seconds, because the caller waits in real time. */
 export async function runProgram(
@@ -122,5 +122,5 @@ export async function runProgram(
     printError: (text) => void (errors += text),
   });
   clearTimeout(timer);
-  return { status: timeout.signal.aborted ? timedOut : status, output: Buffer.concat(output), errors };
+  return { status: timeout.signal.aborted ? timeoutExitStatus : status, output: Buffer.concat(output), errors };
 }

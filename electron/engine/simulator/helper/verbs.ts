@@ -13,7 +13,9 @@ import { runProgram, isRunning, startCommand, stopCommand, waitForCommand } from
 import { reconcileEtcd } from '../etcd/members.ts';
 import { removeUnit, startUnit, stopUnit } from '../host/services.ts';
 
-/** Requests with a payload, and the index of the argument with its size. */
+// Simulates the node helper: the shell script on a host that handles the engine's requests. A request's name is its verb.
+
+/** For each verb with a payload, the index of the argument that gives the payload's size. */
 export const payloadSizes: ReadonlyMap<string, number> = new Map([
   ['put', 2],
   ['blob', 0],
@@ -21,14 +23,14 @@ export const payloadSizes: ReadonlyMap<string, number> = new Map([
   ['relay', 0],
 ]);
 
-/** Requests that change something or wait for a change: a fault that breaks the connection does so here. */
+/** Verbs that change the host or wait for a change. An injected connection fault triggers on one of these. */
 export const mutatingVerbs: ReadonlySet<string> = new Set(
   'put blob install mkdir link move remove import pin unpin sysctl modprobe swapoff hostname service start stop wait note clear inventory'.split(
     ' ',
   ),
 );
 
-/** The file that a request names by its digest alone, or together with its store. */
+/** The path of a blob. A request gives an absolute path, or only a digest for the default blob store. */
 const blobPath = (state: string, name: string): string => (name.startsWith('/') ? name : `${state}/blobs/${name}`);
 const baseName = (name: string): string => name.slice(name.lastIndexOf('/') + 1);
 
@@ -45,7 +47,7 @@ export async function handleRequest(helper: Helper, verb: string, args: readonly
 }
 
 async function dispatch(helper: Helper, verb: string, args: readonly string[], payload: Buffer): Promise<Reply> {
-  const { machine, cluster, state, run, signal } = helper;
+  const { machine, cluster, state: stateDir, run: runDir, signal } = helper;
   const { files } = machine;
   const [first = '', second = '', third = ''] = args;
   switch (verb) {
@@ -77,18 +79,18 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
     case 'stored':
       return { output: formatBlobs(helper) };
     case 'relays':
-      // practice hosts have no SSH client, so each receives its data from the operator's machine
+      // simulated hosts have no SSH client to relay blobs to each other, so each receives them from the operator's machine
       return {};
     case 'lease':
-      return handleLease(machine, run, args, helper.link, () => isRunning(machine));
+      return handleLease(machine, runDir, args, helper.link, () => isRunning(machine));
     case 'wait':
-      return waitForCommand(machine, state, first, Number(second), Number(third), signal);
+      return waitForCommand(machine, stateDir, first, Number(second), Number(third), signal);
     case 'start':
       return startCommand(helper, args);
     case 'stop':
       return stopCommand(machine, first);
     case 'remove': {
-      if (first.startsWith(`${state}/`) || first === layout.programStore) files.removeTree(first);
+      if (first.startsWith(`${stateDir}/`) || first === layout.programStore) files.removeTree(first);
       else {
         // `keep` asks for a backup of the original file
         if (second === 'keep') backUpOriginal(helper, first);
@@ -213,7 +215,7 @@ async function handleWrite(
         backUpOriginal(helper, first);
         recordOwnership(helper, first, baseName(second));
       }
-      // as if a security tool deleted it right after its installation
+      // as if a security tool deleted the helm binary right after its installation
       if (machine.faults.has('helm-removed') && first === `${layout.bin}/helm`) return {};
       files.changeMode(blobPath(state, second), parseInt(args[3] ?? '', 8));
       files.copy(blobPath(state, second), first);
@@ -238,14 +240,14 @@ async function handleWrite(
  * hash (`stamp`). Failures show in the unit's state and journal.
  */
 export async function handleService(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Reply> {
-  const { machine, run } = helper;
+  const { machine, run: runDir } = helper;
   if (action === 'stop') {
     stopUnit(helper, name);
     return {};
   }
   if (action === 'remove') {
     removeUnit(helper, name);
-    machine.stamps.delete(unitKey(run, name));
+    machine.stamps.delete(unitKey(runDir, name));
     return {};
   }
   if (machine.unitText(name) === undefined)
@@ -253,7 +255,7 @@ export async function handleService(helper: Helper, [name = '', action = '', sta
   machine.enable(name);
   if (action === 'start') {
     await startUnit(helper, name);
-    machine.stamps.set(unitKey(run, name), stamp);
+    machine.stamps.set(unitKey(runDir, name), stamp);
   }
   return {};
 }
@@ -299,8 +301,8 @@ function formatPaths({ files }: Machine, paths: readonly string[]): string {
   return lines([...found.map((entry) => (entry ? '+' : '-')), ...details]);
 }
 
-function formatUnits({ machine, run }: Helper, units: readonly string[]): string {
-  const stamps = units.map((unit) => machine.stamps.get(unitKey(run, unit)) ?? '-');
+function formatUnits({ machine, run: runDir }: Helper, units: readonly string[]): string {
+  const stamps = units.map((unit) => machine.stamps.get(unitKey(runDir, unit)) ?? '-');
   const blocks = units.map((name) => {
     const unit = machine.unit(name);
     const exists = machine.unitText(name) !== undefined;

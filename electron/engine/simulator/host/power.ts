@@ -29,7 +29,7 @@ export async function powerOn(host: Host): Promise<void> {
   cluster.notify();
 }
 
-/** Powers a host off after this many ms of real time and boots it again, unless it loses power before. */
+/** Powers a host off after this many ms of real time and boots it again, unless it has lost power in the meantime. */
 export function schedulePowerCycle({ machine, cluster, programs }: Host, afterMs: number): void {
   const { powerLoss } = machine;
   const powerCycle = () => {

@@ -19,6 +19,7 @@ export const durations = {
   /** How long members must have been connected to each other before another can be added: etcd's own value. */
   etcdHealthInterval: 5_000,
   anyService: 400,
+  /** To store an uploaded file. */
   blob: 700,
   imageImport: 1_300,
   kubectl: 150,

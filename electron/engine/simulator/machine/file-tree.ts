@@ -1,16 +1,13 @@
 import { createHash } from 'node:crypto';
 
-/**
- * An entry in the file system of a practice host; all are owned by root. `changed` is in seconds since the epoch by the host's
- * clock.
- */
+/** An entry in the file system of a simulated host; all are owned by root. See `Timestamps` for `changed` and `since`. */
 export type Entry =
   | { readonly type: 'file'; readonly mode: number; readonly content: Buffer; readonly changed: number; readonly since: number }
   | { readonly type: 'directory'; readonly mode: number; readonly changed: number; readonly since: number }
   | { readonly type: 'link'; readonly to: string; readonly changed: number; readonly since: number }
   | { readonly type: 'other'; readonly mode: number; readonly changed: number; readonly since: number };
 
-/** The time of a change: `changed` in seconds since the epoch, `since` in practice time. */
+/** The time of a change: `changed` in seconds since the epoch, `since` by the simulator's clock. */
 export interface Timestamps {
   readonly changed: number;
   readonly since: number;
@@ -29,7 +26,7 @@ const normalizedPath = /^(\/(?!\.{0,2}(\/|$))[^/]+)+$/;
 
 const dirname = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-/** The file system of a practice host. */
+/** The in-memory file system of a simulated host. */
 export class FileTree {
   readonly #entries = new Map<string, Entry>();
   readonly #generated = new Map<string, () => string>();
@@ -40,7 +37,7 @@ export class FileTree {
     this.#entries.set('/', { type: 'directory', mode: 0o755, ...now() });
   }
 
-  /** A file whose content is computed when it is read, like the kernel's. */
+  /** A file whose content is computed when it is read, like those in /proc. */
   addGenerated(path: string, content: () => string): void {
     this.#generated.set(path, content);
     this.makeDirectories(dirname(path), 0o555);
@@ -68,15 +65,15 @@ export class FileTree {
   }
 
   /** Writes a file, replacing an existing entry. @throws {FileSystemError} */
-  write(path: string, mode: number, content: Buffer | string, parents = 0o755): void {
-    this.#insert(path, { type: 'file', mode, content: Buffer.from(content), ...this.#now() }, parents);
+  write(path: string, mode: number, content: Buffer | string, parentMode = 0o755): void {
+    this.#insert(path, { type: 'file', mode, content: Buffer.from(content), ...this.#now() }, parentMode);
   }
 
   link(path: string, to: string): void {
     this.#insert(path, { type: 'link', to, ...this.#now() });
   }
 
-  /** A device. */
+  /** Creates a device node. */
   addDevice(path: string): void {
     this.#insert(path, { type: 'other', mode: 0o666, ...this.#now() });
   }
@@ -116,11 +113,11 @@ export class FileTree {
       if (other === real || other.startsWith(`${real}/`)) this.#entries.delete(other);
   }
 
-  /** Copies an entry to another path, like a second name of a file. */
-  copy(from: string, to: string, parents = 0o755): void {
+  /** Copies an entry to another path, like a hard link. */
+  copy(from: string, to: string, parentMode = 0o755): void {
     const entry = this.at(from);
     if (!entry) throw new FileSystemError(`cannot stat '${from}': No such file or directory`);
-    this.#insert(to, entry, parents);
+    this.#insert(to, entry, parentMode);
   }
 
   /** Renames what is at a path, with everything in it. @throws {FileSystemError} */
@@ -141,10 +138,10 @@ export class FileTree {
   /** The names in a directory. */
   list(path: string): string[] {
     const real = this.#resolve(path, true);
-    const before = real === '/' ? '/' : `${real ?? ''}/`;
+    const prefix = real === '/' ? '/' : `${real ?? ''}/`;
     return [...this.#entries.keys(), ...this.#generated.keys()]
-      .filter((other) => other.startsWith(before) && other !== '/' && !other.slice(before.length).includes('/'))
-      .map((other) => other.slice(before.length))
+      .filter((other) => other.startsWith(prefix) && other !== '/' && !other.slice(prefix.length).includes('/'))
+      .map((other) => other.slice(prefix.length))
       .sort();
   }
 
@@ -159,9 +156,9 @@ export class FileTree {
     for (const [path, entry] of saved) this.#entries.set(path, entry);
   }
 
-  #insert(path: string, entry: Entry, parents = 0o755): void {
+  #insert(path: string, entry: Entry, parentMode = 0o755): void {
     const real = this.#resolve(path, false) ?? path;
-    this.makeDirectories(dirname(real), parents);
+    this.makeDirectories(dirname(real), parentMode);
     if (this.#entries.get(real)?.type === 'directory') throw new FileSystemError(`${path} is a directory`);
     this.#entries.set(real, entry);
   }

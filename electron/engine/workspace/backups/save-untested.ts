@@ -23,7 +23,7 @@ export async function saveUntestedBackup(
   if (hasForeignData) return [];
   try {
     signal.throwIfAborted();
-    await saveSnapshot(backup, node, signal, () => () => undefined, false);
+    await saveSnapshot(backup, node, signal, () => () => undefined, /* tested */ false);
     return [problem('backup.untested', { name: backup.name })];
   } catch (error) {
     // the run has failed already, and its own error is more useful

@@ -29,7 +29,7 @@ export function flannelManifest(
   port: number = flannelPort,
 ): string {
   const account = { name: 'flannel', namespace };
-  // also the default port: without one, flanneld would keep a device that has the former port
+  // the port is set even if it is the default: otherwise flanneld would keep a VXLAN device with the previous port
   const settings = json({
     Network: podSubnet,
     EnableNFTables: false,
@@ -87,7 +87,7 @@ export function flannelManifest(
         template: {
           // flanneld reads its settings only when it starts
           metadata: { labels: app, annotations: { 'barque/settings': hashRevision(settings) } },
-          spec: pod(endpoint, images),
+          spec: podSpec(endpoint, images),
         },
       },
     },
@@ -96,10 +96,10 @@ export function flannelManifest(
 
 const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
-/** Installs the CNI configuration after flanneld has written the plugin's settings. */
+/** Installs the CNI configuration after flanneld has written subnet.env, which the CNI plugin reads. */
 const installConfiguration = `until [ -s /run/flannel/subnet.env ]; do sleep 0.2; done; cp -f /etc/kube-flannel/cni-conf.json ${cniConfigDirectory}/10-flannel.conflist`;
 
-function pod(endpoint: ComponentContext['endpoint'], images: FlannelImages): object {
+function podSpec(endpoint: ComponentContext['endpoint'], images: FlannelImages): object {
   const copy = (name: string, image: string, from: string, to: string, mounts: object[]) => {
     return { name, image, command: ['cp', '-f', from, to], volumeMounts: mounts };
   };
@@ -139,8 +139,8 @@ function pod(endpoint: ComponentContext['endpoint'], images: FlannelImages): obj
           { name: 'KUBERNETES_SERVICE_HOST', value: endpoint.address },
           { name: 'KUBERNETES_SERVICE_PORT', value: String(endpoint.port) },
         ],
-        // A node is Ready once it has a CNI configuration. If it came before the plugin's settings, the node would get pods that
-        // it cannot connect, and would retry them only after long pauses.
+        // A node is Ready once it has a CNI configuration. If that file existed before subnet.env, pod sandboxes would fail,
+        // and the kubelet would retry them only after a long back-off.
         lifecycle: { postStart: { exec: { command: ['sh', '-c', installConfiguration] } } },
         resources: { requests: { cpu: '100m', memory: '50Mi' } },
         securityContext: { privileged: false, capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } },

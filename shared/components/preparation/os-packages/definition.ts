@@ -20,7 +20,7 @@ export const packages = preparation({
     const [first] = files;
     if (!first) return [];
     const names = requestedPackageNames(bundle, choices, facts);
-    // with the kernel in its name, the same package of another kernel does not count as installed
+    // keep the kernel release in a package's name, so that the package for another kernel does not count as installed
     const asRequested = (name: string) => names.find((one) => one === `${name}-${facts.kernel}`) ?? name;
     return [
       {

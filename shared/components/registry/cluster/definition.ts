@@ -15,7 +15,7 @@ import type { ComponentNode } from '../../component.ts';
 import { registry } from '../registry.ts';
 import { registryPathPrefix, registryConfig, registryFiles, registryPair, registryRoot, registryUnit } from './distribution.ts';
 
-const install: StepKind = {
+const installStep: StepKind = {
   title: 'registry',
   label: { en: 'image registry', zh: '镜像仓库' },
   skipWarning: {
@@ -53,7 +53,7 @@ export const cluster = registry({
   },
   fields: { port: { label: { en: 'Port', zh: '端口' } } },
   images: [],
-  steps: [install, verifyStep],
+  steps: [installStep, verifyStep],
   // removes the registry from a master when the spec no longer has it
   leftovers: [
     { kind: 'no-service', unit: layout.registryUnit },
@@ -80,7 +80,7 @@ export const cluster = registry({
     steps: ({ masters, first, bundle, arch }) =>
       masters.map((node) => ({
         phase: 'add-ons',
-        kind: install,
+        kind: installStep,
         node,
         needs: [stepId(nodesReady, first)],
         resources: [
@@ -107,7 +107,7 @@ export const cluster = registry({
         phase: 'verify',
         kind: verifyStep,
         node,
-        needs: [stepId(install, node)],
+        needs: [stepId(installStep, node)],
         risk: 'read-only',
         resources: [registryHealthCheck(port, node, path)],
       }));
@@ -136,13 +136,13 @@ const service = (port: number, node: ComponentNode): Resource => ({
   started: true,
   watch: [binary, config, certificatePath, key, unit],
   // the readiness probe
-  serves: { argv: query(port, node, ''), restart: true, timeoutSeconds: 60 },
+  serves: { argv: registryGetCommand(port, node, ''), restart: true, timeoutSeconds: 60 },
 });
 
 /** A health check (resource kind `proof`): the registry on a master uses the certificate on the host and serves a path. */
 const registryHealthCheck = (port: number, node: ComponentNode, path: string): Resource => ({
   kind: 'proof',
-  proof: { name: 'serves', certificate: certificatePath, query: query(port, node, path) },
+  proof: { name: 'serves', certificate: certificatePath, query: registryGetCommand(port, node, path) },
   timeoutSeconds: 60,
 });
 
@@ -150,7 +150,7 @@ const registryHealthCheck = (port: number, node: ComponentNode, path: string): R
  * Requests a path below /v2/ and trusts only the certificate on the host. kubectl serves as the HTTP client, because every node
  * has it.
  */
-const query = (port: number, { nodeAddress }: ComponentNode, path: string): string[] => [
+const registryGetCommand = (port: number, { nodeAddress }: ComponentNode, path: string): string[] => [
   `${layout.bin}/kubectl`,
   ...['--request-timeout=5s', '--token=none', '--server', `https://${nodeAddress}:${port}`],
   ...['--certificate-authority', certificatePath],

@@ -102,7 +102,7 @@ export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraf
 /** Stops the update at the first master if a component cannot run with the settings. */
 const healthChecks = (site: Site): Resource[] => [healthCheck(systemPodsReady(site), 240)];
 
-/** Restarts these components with the settings of the site, and the API server with these certificates. */
+/** Restarts these components with the spec's settings, and the API server with these certificates. */
 function restartComponents(
   site: Site,
   node: SiteNode,

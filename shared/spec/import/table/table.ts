@@ -100,7 +100,7 @@ function parseHeading({ cells, at }: Row): Cell | undefined {
   return others.length === 0 && text.length < 40 && isRole ? { text, at: at(0) } : undefined;
 }
 
-/** A row that contains only addresses is split into one host each; two addresses may belong to one host. */
+/** Splits a row of three or more addresses, and nothing else, into one row each. Two addresses may belong to one host. */
 const splitAddressRow = (row: Row): Row[] =>
   row.cells.length > 2 && row.cells.every(looksLikeAddress)
     ? row.cells.map((cell, i) => ({ cells: [cell], at: () => row.at(i) }))
@@ -195,16 +195,16 @@ function rolesOfCell(cell: string): ReadonlySet<HostRole> | undefined {
 }
 
 /**
- * A host may have several addresses in one cell, of which the first is used. Without a name, they are hosts of their own. Addresses
- * of IPv6 are never used.
+ * Handles a cell with several addresses. If the row names exactly one host, only the first address is kept; otherwise each
+ * address is a separate host. IPv6 addresses are skipped.
  */
 function keepOneAddress(found: Map<Column, Cell>, column: 'address' | 'nodeAddress', skipped: SkippedItem[]): void {
   const entry = found.get(column);
   const { ipv4, ipv6 } = parseAddressList(entry?.text ?? '');
   if (entry === undefined || ipv4.length === 0) return;
   const name = expandRange(found.get('name')?.text ?? found.get('hostname')?.text ?? '', 2);
-  const isOne = 'all' in name && name.all.length === 1;
-  const used = isOne ? ipv4.slice(0, 1) : ipv4;
+  const namesOneHost = 'all' in name && name.all.length === 1;
+  const used = namesOneHost ? ipv4.slice(0, 1) : ipv4;
   found.set(column, { ...entry, text: used.join(', ') });
   skipped.push(...ipv6.map((address) => skippedItem('host', address, 'ipv6')));
   skipped.push(...ipv4.slice(used.length).map((address) => skippedItem('host', address, 'other-address')));
