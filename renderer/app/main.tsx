@@ -8,6 +8,7 @@ import { startUi, startWithoutAccess } from './start.tsx';
 const element = document.getElementById('face');
 if (element !== null) {
   const rawPort = (await openDesktopPort()) ?? (await openWebPort());
+  // `refused`: the engine's web server answers, but this tab has no valid token
   if (rawPort === 'refused') startWithoutAccess(element);
   else {
     const { port, connection } = trackConnection(rawPort);

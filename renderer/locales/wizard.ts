@@ -104,7 +104,7 @@ const en = {
   typeName: "Cluster's name",
 };
 
-/** The screens between the nodes and the deployment. */
+/** The texts of the wizard's screens for the bundle, the preflight checks and the review of the plan. */
 export const wizardMessages = dictionary({
   en,
   zh: {

@@ -32,7 +32,7 @@ export type BundleVerification =
   | { readonly state: 'valid' }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] };
 
-/** A host with a different key than the known one. */
+/** A host whose SSH host key differs from the trusted one. */
 export interface ChangedKey {
   readonly host: string;
   readonly address: string;
@@ -70,11 +70,11 @@ export interface ClusterState {
   readonly visited: ReadonlySet<ScreenName>;
   readonly bundle: OpenedBundle;
   readonly hosts: Hosts;
-  /** Whether a survey is in progress. */
+  /** Whether a survey (a read-only probe of the hosts over SSH) is in progress. */
   readonly surveying: boolean;
   /** The problems of a survey that do not belong to a host. */
   readonly surveyProblems: readonly Problem[];
-  /** Whether the connection to the engine was lost while the run was followed; this page will not get it back. */
+  /** Whether the connection to the engine was lost while the run was followed; this page does not reconnect. */
   readonly isDisconnected: boolean;
   /** Whether the latest plan was refused, with no edit or survey since. */
   readonly isPlanRefused: boolean;
@@ -195,7 +195,7 @@ export function createClusterStore(
   let answerQueue: Promise<unknown> = Promise.resolve();
   let bundleController = new AbortController();
   let surveyController = new AbortController();
-  /** The hosts whose address or login was changed during the current survey: its answers about them are out of date. */
+  /** The hosts whose address or login was changed during the current survey, so that their results are out of date. */
   let editedHosts = new Set<string>();
   return createStore<ClusterState>((set, get) => {
     let lastRequestId = 0;
@@ -396,7 +396,7 @@ export function createClusterStore(
   });
 }
 
-/** Whether a deployment of the cluster has finished. */
+/** Whether a deployment of the cluster has finished; the summary calls this `stands`. */
 export const isClusterDeployed = ({ stands: isDeployed }: Pick<ClusterSummary, 'stands'>): boolean => isDeployed;
 
 /** Whether a deployment of the cluster was ever started, so that its hosts may have been changed. */

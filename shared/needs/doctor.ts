@@ -44,7 +44,7 @@ export function findBundleProblems(manifest: BundleManifest, spec: ClusterSpec, 
 
 /**
  * Checks that images have the tags that kubeadm uses: an image with any other tag would not be found, and there is no registry to
- * pull from. In a problem, `held` is what the bundle contains.
+ * pull from.
  */
 function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch): Problem[] {
   const release = findRelease(spec.kubernetes.version);
@@ -62,7 +62,7 @@ function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch)
   return expectedTags.flatMap(([repository, tag]) => {
     const bundled = findImage(manifest, repository, arch)?.name;
     if (tag === undefined || bundled === undefined || bundled === `${repository}:${tag}`) return [];
-    // `held`: what the bundle contains
+    // released param names, here and below: `wanted` is what is required, `held` is what the bundle contains
     return [problem('doctor.image-tag', { wanted: `${repository}:${tag}`, held: bundled, arch })];
   });
 }

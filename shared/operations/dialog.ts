@@ -45,7 +45,7 @@ export interface Dialog<Request> extends Readonly<Record<Language, DialogTexts<R
 
 /** What the page of a successful run shows. */
 export interface RunResult {
-  /** The page that it links to. By default the nodes if the run names some, or else the overview. */
+  /** The page to link to. By default the nodes page if the run names nodes, or else the overview. */
   readonly next?: 'overview' | 'hand-over' | 'confirm' | 'node-status' | 'backups' | 'certificates';
   /** A note on the resulting state, or on what remains to be done. */
   readonly note?: LocalizedText;
@@ -53,7 +53,7 @@ export interface RunResult {
 
 /** How the UI shows the runs of an operation. */
 export interface RunDisplay {
-  /** For a run without a variant. */
+  /** For a run without a variant (a special case of the operation, such as `replace` for a node removal). */
   readonly result?: RunResult;
   /** For runs with a variant, keyed by the variant. */
   readonly variantResults?: Readonly<Record<string, RunResult>>;

@@ -11,14 +11,16 @@ interface Named {
 export interface StepDraft<Node extends Named = Named> {
   readonly phase: Phase;
   readonly kind: StepKind;
-  /** The node where it runs. */
+  /** The node where the step runs. */
   readonly node: Node;
-  /** The node that the step acts on, if it runs on another one. That node may be unreachable, or not exist yet. */
+  /** The node that the step acts on, if that is not `node`. The target may be unreachable, or not exist yet. */
   readonly target?: Named;
+  /** The ids of the steps that must finish first. */
   readonly needs?: readonly string[];
   readonly risk?: Risk;
+  /** The step does not start after the maintenance window has ended. */
   readonly gated?: true;
-  /** Whether a run may skip it; by default its kind decides. */
+  /** Whether a run may skip the step; by default its kind decides. */
   readonly skippable?: boolean;
   readonly resources: readonly Resource[];
   /** The part of the step that depends on which other nodes are in the cluster. */

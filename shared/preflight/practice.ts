@@ -2,7 +2,7 @@ import { isPracticeBundle, isPracticeHost } from '../bundle/practice/practice.ts
 import { problem } from '../problems/problem.ts';
 import { refusal, type Check } from './check.ts';
 
-/** Practice hosts accept only a practice bundle, and real hosts never do: its binaries are empty. */
+/** Practice (simulated) hosts need a practice bundle. Real hosts must not get a practice bundle, whose binaries are empty. */
 export const practice: Check = {
   id: 'practice',
   name: { en: 'Practice and real hosts', zh: '演练与真实主机' },

@@ -39,10 +39,13 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   const nodes = peer('all nodes', '全部节点', ...addresses(rows));
   const { endpoint, registry, time, network } = spec;
   const { vip, virtualService, balancer } = resolveEndpoint(endpoint);
-  const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
+  const peersByClientGroup = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
   const vips = vip === undefined ? [] : [peer('VIP', '虚拟 IP', vip)];
-  const declared = findDeclaredHosts(endpoint.kind);
-  const endpointHosts: Peer[] = declared ? [{ who: declared.labels.plural, addresses: endpointHostAddresses(spec) }] : [];
+  // undefined unless the endpoint has endpoint hosts (dedicated load balancers)
+  const endpointHostKind = findDeclaredHosts(endpoint.kind);
+  const endpointHosts: Peer[] = endpointHostKind
+    ? [{ who: endpointHostKind.labels.plural, addresses: endpointHostAddresses(spec) }]
+    : [];
   const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => peer('load balancer', '负载均衡', one));
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
@@ -53,8 +56,8 @@ export function listConnections(spec: ClusterSpec): Connection[] {
       const to = workerFlows.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
       const from =
         isApi && balancers.length > 0
-          ? [nodes, ...(declared ? endpointHosts : balancers)]
-          : clientGroups.flatMap((one): readonly Peer[] => sources[one]);
+          ? [nodes, ...(endpointHostKind ? endpointHosts : balancers)]
+          : clientGroups.flatMap((one): readonly Peer[] => peersByClientGroup[one]);
       return { from, to: isApi ? [to, ...vips] : [to], protocol, port: port === undefined ? '' : String(port), why: purpose };
     },
   );
@@ -64,10 +67,10 @@ export function listConnections(spec: ClusterSpec): Connection[] {
     ...listSshConnections(
       { ...spec, mutualTrust: false },
       endpointHostRows(spec).map((row) => resolveNode(spec, row)),
-      declared?.labels.plural,
+      endpointHostKind?.labels.plural,
     ),
     ...inbound,
-    ...(declared?.peerTraffic ?? []).map((traffic) => ({ from: endpointHosts, to: endpointHosts, ...traffic })),
+    ...(endpointHostKind?.peerTraffic ?? []).map((traffic) => ({ from: endpointHosts, to: endpointHosts, ...traffic })),
     ...balancers.map((one) => ({
       ...{ from: [nodes, users], to: [one], protocol: 'tcp' as const, port: String(endpoint.port) },
       why: { en: 'the Kubernetes API, through the load balancer', zh: 'Kubernetes API，经由负载均衡' },

@@ -15,7 +15,7 @@ const isSection = (block: Block): block is Block & { kind: 'heading' } => block.
 export function reportPage(report: Report, language: Language): string {
   const blocks = parseMarkdown(reportText(report, language));
   // everything before the first section is the cover page
-  const first = blocks.findIndex(isSection);
+  const firstSection = blocks.findIndex(isSection);
   const timelines = new Map(
     latestRunReports(report.runs).map(({ report: { messages, content }, run }) => [
       messages[language].title,
@@ -25,7 +25,7 @@ export function reportPage(report: Report, language: Language): string {
   const sections = blocks.flatMap((block, index) => (isSection(block) ? [{ at: index, title: lineHtml(block.line) }] : []));
   return htmlPage(reportMessages[language].title(report.cluster.name), language, [
     '<header>',
-    ...blocks.slice(0, first).map(blockHtml),
+    ...blocks.slice(0, firstSection).map(blockHtml),
     reportDrawing(report, language),
     '</header>',
     ...sections.flatMap(({ at: index, title }, i) => [

@@ -18,8 +18,8 @@ const derivedValues: readonly DerivedValue[] = [
 ];
 
 /**
- * Finds `merge` settings that contradict the spec. The CNI, the certificates and the endpoint would follow the spec, while
- * kubeadm would follow `merge`. A null deletes the value.
+ * Finds overrides of kubeadm's configuration (`merge.kubeadm`) that contradict the rest of the spec. The CNI, the certificates
+ * and the endpoint would follow the spec, while kubeadm would follow the override. A null in an override deletes the value.
  */
 export function checkMergeConflicts(spec: ClusterSpec): Problem[] {
   const settings = new Map<string, string[]>();
@@ -33,7 +33,7 @@ export function checkMergeConflicts(spec: ClusterSpec): Problem[] {
   const [merged, { quota }] = [mergedQuota(spec), spec.etcd];
   if (merged !== undefined && quota !== undefined && merged !== parseBinarySize(quota))
     settings.set('merge.kubeadm.cluster.etcd.local.extraArgs', ['etcd.quota']);
-  return [...settings].map(([path, others]) => problem('spec.merge-differs', { path, settings: others }));
+  return [...settings].map(([path, contradicted]) => problem('spec.merge-differs', { path, settings: contradicted }));
 }
 
 /** Finds the value at a path, or the null that deletes one of its parents. */

@@ -32,14 +32,15 @@ export const autoRenewal = {
 } as const;
 
 /**
- * The owner and run id with which a renewal holds its node's lease (node/helper/lease.sh). Scripts of earlier versions take no
- * lease and use another directory; while their unit runs, the helper reports a lease with another run id.
+ * The owner and run id (`turn`) with which a renewal holds its node's lease, the lock against concurrent changes
+ * (node/helper/lease.sh). Scripts of earlier versions take no lease and use another directory; while their unit runs, the helper
+ * reports a lease with another run id.
  */
 export const renewalLease = { owner: 'renewal', turn: 'turn' } as const;
 
 /**
- * kubeadm's configuration for renewing certificates. The InitConfiguration keeps it from inspecting the host, which it cannot see
- * from its `--rootfs`.
+ * kubeadm's configuration for renewing certificates. The InitConfiguration keeps kubeadm from inspecting the host, which is not
+ * visible from its `--rootfs`.
  */
 export const renewalDocuments = ({ certificates, kubernetes }: ClusterSpec, { hostname, nodeAddress }: NamedNode): string =>
   yaml(

@@ -5,7 +5,7 @@
  */
 export const modules = ['overlay', 'br_netfilter', 'nf_conntrack'] as const;
 
-/** The file that loads them at boot. */
+/** The file that loads these kernel modules at boot. */
 export const modulesFile = {
   path: '/etc/modules-load.d/barque.conf',
   content: modules.map((name) => `${name}\n`).join(''),

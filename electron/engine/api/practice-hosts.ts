@@ -8,9 +8,10 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 /** An SSH handshake takes about 90 ms, so more practice hosts than this are reached in-process instead. */
 const maxHostsOverSsh = 100;
+/** The number of extra simulated hosts, for adding or replacing nodes. */
 const spareCount = 3;
 
-/** The practice hosts of all workspaces that have some. They start when they are first needed and run until the engine ends. */
+/** The simulated hosts of all practice workspaces. The hosts start when they are first needed and run until the engine ends. */
 export class PracticeHostsRegistry {
   readonly #byWorkspace = new Map<string, Promise<PracticeHosts | undefined>>();
   readonly #closing = new AbortController();

@@ -15,7 +15,7 @@ export type CommandState =
 const unitPart = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$/);
 const identifier = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
 
-/** The result of starting a command; `guarded` says what prevented it. */
+/** The result of starting a command; `guarded` says which precondition (the guard) prevented the start. */
 export type StartResult = 'started' | 'running' | { readonly guarded: string };
 
 const startResult = z
@@ -46,7 +46,7 @@ export const startCommand = (unit: string, cluster: string, argv: readonly strin
   };
 };
 
-/** The largest chunk of new output that the helper sends at once. */
+/** The largest chunk of new output that the helper script on the node sends at once. */
 export const MAX_OUTPUT_BYTES = 64 * 1024;
 
 /** The state of a command and its output from `offset` on (at most 64 KiB); waits up to `seconds` for its end. */

@@ -23,14 +23,14 @@ export const toHealthWarnings = (problems: readonly Problem[]): Finding[] =>
 export function healthWarnings(
   health: ClusterCheckResult['health'],
   { plan, diffs, site }: Pick<Deployment, 'plan' | 'diffs' | 'site'>,
-  intended: Omit<PendingOperation, 'changesOn' | 'layoutOn'>,
+  pendingOperation: Omit<PendingOperation, 'changesOn' | 'layoutOn'>,
 ): Finding[] {
   const changesOn = (host: string) =>
     plan.steps
       .flatMap((step) => (step.host === host && diffs.get(step.id)) || [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
   const layoutOn = (host: string) => site.nodes.find(({ name }) => name === host)?.layout;
-  const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...intended, changesOn, layoutOn });
+  const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...pendingOperation, changesOn, layoutOn });
   throwAll(refused);
   return toHealthWarnings(warnings);
 }
@@ -43,7 +43,7 @@ export const isAlreadyReported = ({ code, host }: Problem, operationWarnings: re
 const credentialPattern = /((?:password|passwd|secret|token|auth)\w*["']?\s*[=:]\s*)\S.*|(?<=:\/\/)[^/\s]*@/gi;
 const maxDiffLines = 40;
 
-/** The manual edits, each with its diff. Anything like a password is masked, because warnings are stored with the run. */
+/** Manually edited node files, with diffs. Anything like a password is masked, because warnings are stored with the run. */
 export function describeManualEdits(health: ClusterCheckResult['health']): Problem[] {
   return (health?.diagnoses ?? []).flatMap(({ problem: drift }) => {
     if (drift.code === 'drift.manifest-foreign') return [drift];
@@ -62,7 +62,7 @@ export function describeManualEdits(health: ClusterCheckResult['health']): Probl
 const pauseMs = 2000;
 const maxProblems = 20;
 
-/** Extends the contexts with the `cluster-healthy` health check. */
+/** Wraps the factory of each host's resource context, so that the contexts can also run the `cluster-healthy` health check. */
 export function withHealthGate(
   contextOf: Deployment['contextOf'],
   { workspace, fleet }: Pick<Deployment, 'workspace' | 'fleet'>,

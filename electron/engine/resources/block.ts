@@ -11,6 +11,7 @@ const decode = (content: Buffer | undefined): string => content?.toString('latin
 
 /** Manages a block of lines between markers in a file that others also write, such as /etc/hosts. */
 export const block: QuickKind<BlockResource> = {
+  // what to read from the host before comparing: the file's attributes and its content
   probes: ({ path }) => ({ paths: [path], files: [path] }),
   differences: (resource, { observed }) => {
     const found = readBlockLines(decode(observed.files.get(resource.path)), resource.block);
@@ -27,6 +28,7 @@ export const block: QuickKind<BlockResource> = {
     const before = current.observed.files.get(resource.path);
     const after = Buffer.from(withBlock(decode(before), resource.block, resource.lines), 'latin1');
     const mode = state.type === 'file' ? state.mode : 0o644;
+    // writes the file only if it still has the content that was read
     return [put(resource.path, mode, after, classifyOwnership(resource.path), before && sha256(before))];
   },
   diff: async ({ path, block: blockName, lines }, context) =>

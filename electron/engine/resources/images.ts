@@ -18,6 +18,7 @@ function imageStatus({ name, digest }: ImagesResource['images'][number], present
   return image.pinned ? 'pinned' : 'unpinned';
 }
 
+/** The pinned images that this resource replaces. They are unpinned, so that the kubelet may garbage-collect them. */
 const findSuperseded = ({ images, supersedes = [] }: ImagesResource, present: readonly ImageState[]): string[] =>
   present
     .filter(
@@ -28,6 +29,7 @@ const findSuperseded = ({ images, supersedes = [] }: ImagesResource, present: re
     )
     .map(({ name }) => name);
 
+/** Reconciles the images in a host's containerd. `probes` lists what to read from the host before comparing. */
 export const images: SlowKind<ImagesResource> = {
   probes: (_, layout) => ({ images: [layout.containerdSocket] }),
   differences: (resource, { layout, observed }) => {
@@ -65,7 +67,8 @@ async function reconcile(
   const missing = resource.images.filter((image) => ['missing', 'other'].includes(imageStatus(image, present)));
   const unpinned = resource.images.filter((image) => imageStatus(image, present) === 'unpinned').map((image) => image.name);
 
-  const importWithout = async (omit: ReadonlySet<string>) => {
+  /** Sends the remaining images from the operator's machine in one archive, without the blobs in `omit`. */
+  const importFromOperator = async (omit: ReadonlySet<string>) => {
     const archive = await ociArchive(unsent, blobs, omit, undefined);
     await node.request([importImages(socket, { ...archive, progress: progress.transfer(archive.size) })], signal);
   };
@@ -93,11 +96,11 @@ async function reconcile(
   }
   if (unsent.length > 0) {
     try {
-      await importWithout(existingBlobs);
+      await importFromOperator(existingBlobs);
     } catch (error) {
       // blobs that belong to no image may be deleted by containerd's garbage collection before the import
       if (!isRejection(error) || existingBlobs.size === 0) throw error;
-      await importWithout(new Set());
+      await importFromOperator(new Set());
     }
   }
   if (unpinned.length > 0) await node.request([pin(socket, unpinned)], signal);

@@ -30,7 +30,7 @@ export interface FileVaultOptions {
 }
 
 /**
- * A vault in one file with mode 0600, plain or encrypted (sealed-vault.ts).
+ * A vault (the workspace's store of secrets) in one file with mode 0600, plain or encrypted (sealed-vault.ts).
  * Writing reads the file again under a lock, so that neither tasks nor processes lose each other's secrets. The key is in memory
  * while the vault is unlocked, but secrets are only read on request.
  * @throws {ProblemError} from every method: `workspace.unusable`, `workspace.broken`, `secrets.file-mode`, `secrets.file-owner`,
@@ -44,7 +44,7 @@ export class FileVault implements ProtectedVault {
   #key: DataKey | undefined;
   /** The active holds, which defer locking. */
   readonly #holds = new Set<symbol>();
-  /** Whether it has to be locked when the last holder releases it. */
+  /** Whether to lock the vault when the last hold is released. */
   #lockOnRelease = false;
   #cancelIdleTimer: () => void = () => undefined;
   /** An encrypted vault never turns into a plain one: an attacker who swapped the file would receive all new secrets. */
@@ -102,7 +102,7 @@ export class FileVault implements ProtectedVault {
     if (stored.kind === 'plain') return;
     this.#open(stored.sealed, await this.#unwrapKey(stored.sealed, passphrase));
     if (!isOutdated(stored.sealed, this.#cost)) return;
-    // If it cannot be written it is unlocked anyway.
+    // Rewrap the key with the current scrypt cost. If the file cannot be written, the vault stays unlocked anyway.
     await this.#change(async (current) => {
       const key = this.#key;
       if (current.kind === 'plain' || key?.id !== current.sealed.header.dataKey) return undefined;
@@ -144,6 +144,7 @@ export class FileVault implements ProtectedVault {
     });
   }
 
+  /** Adds a protector: a way to unlock the vault without its passphrase. */
   trust(protector: KeyProtector): Promise<void> {
     return this.#change(async (stored) => {
       const { sealed, key } = this.#unlocked(stored);

@@ -100,7 +100,7 @@ export async function forgetHostKey(file: string, hostId: string): Promise<boole
   return found;
 }
 
-/** A line in the form that Barque writes. */
+/** Formats a known_hosts line, with a hashed host name. */
 export const formatKnownHost = (hostId: string, type: string, keyBase64: string, salt: Uint8Array): string =>
   `${hashedName(knownHostName(hostId), salt)} ${type} ${keyBase64}`;
 
@@ -110,9 +110,10 @@ export const parseKnownHostLines = (lines: readonly string[]): KnownHost[] =>
     return entry === undefined ? [] : [entry];
   });
 
-/** The lines of a known_hosts file; empty if it does not exist. In a workspace it is checked like its other files. */
+/** The lines of a known_hosts file; empty if it does not exist. By default its owner is checked, as for all workspace files. */
 export const readKnownHostLines = async (file: string, read = readOwnedFile): Promise<string[]> =>
   ((await read(file)) ?? '').replace(/\n$/, '').split('\n').filter(isLine);
+/** Splitting an empty file gives one empty string, which is not a line. */
 const isLine = (line: string, at: number, all: readonly string[]) => all.length > 1 || line !== '';
 
 /** Replaces the lines of a known_hosts file with the result of `change`, under a lock; undefined leaves them unchanged. */

@@ -15,8 +15,8 @@ import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 
 /**
- * The draft of a cluster. A cluster that was created by the command line or handed over has none: its draft is derived from its
- * spec, with the bundle and the acceptances of its latest deployment.
+ * The draft of a cluster: what was typed into the wizard. A cluster that was created by the command line or handed over has no
+ * saved draft, so one is derived from its spec, with the bundle and the accepted preflight findings of its latest deployment.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function currentDraft(workspace: Workspace): Promise<Draft> {
@@ -33,8 +33,8 @@ async function readValidSpec(workspace: Workspace): Promise<ClusterSpec | undefi
   try {
     return parseSpecOrThrow(await workspace.readSpec());
   } catch (error) {
-    const isMissing = (code: string) => code === 'workspace.broken' || code.startsWith('spec.');
-    if (error instanceof ProblemError && error.problems.every(({ code }) => isMissing(code))) return undefined;
+    const isMissingOrInvalid = (code: string) => code === 'workspace.broken' || code.startsWith('spec.');
+    if (error instanceof ProblemError && error.problems.every(({ code }) => isMissingOrInvalid(code))) return undefined;
     throw error;
   }
 }
@@ -54,14 +54,14 @@ export async function readHostList(path: string, signal: AbortSignal): Promise<I
 
 /**
  * Creates the workspace of a new draft: in `dir`, or in a directory below `home` that is named after the cluster. Practice
- * clusters have no name of their own and get that of their directory, so that they can be distinguished.
+ * (simulated) clusters have no name of their own and get that of their directory, so that they can be distinguished.
  */
 export function createDraftWorkspace(
   draft: Draft,
   { home, dir, practice }: { readonly home: string; readonly dir: string | undefined; readonly practice: boolean },
 ): Promise<Workspace> {
   const { name } = draft;
-  return createAtFirstFree(
+  return createInFirstFreeDirectory(
     dir === undefined ? candidateDirectories(home, name, practice) : [{ folder: dir, name }],
     draft,
     practice,
@@ -75,7 +75,7 @@ interface Candidate {
 }
 
 /** Uses the first of several directories that does not exist yet. */
-async function createAtFirstFree(candidates: Iterable<Candidate>, draft: Draft, practice: boolean): Promise<Workspace> {
+async function createInFirstFreeDirectory(candidates: Iterable<Candidate>, draft: Draft, practice: boolean): Promise<Workspace> {
   let lastError: unknown;
   for (const { folder, name } of candidates) {
     try {

@@ -32,7 +32,7 @@ export const exportHostKeys = (workspace: Workspace, to: string): Promise<number
 export const removeHostKey = (workspace: Workspace, host: Endpoint): Promise<boolean> =>
   forgetHostKey(workspace.knownHosts, knownHostsName(host));
 
-/** The SSH endpoints of the spec's nodes and bastions; empty without a valid spec. */
+/** The SSH addresses of the spec's nodes, dedicated load balancers and bastions; empty without a valid spec. */
 async function listSshEndpoints(workspace: Workspace): Promise<Endpoint[]> {
   const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
   if (!('spec' in parsed)) return [];

@@ -92,7 +92,7 @@ export async function planRollback(
           yaml: options.yaml,
           request: { operation: 'reset', cluster: restore.cluster } as const,
         };
-        // `restore.way-back` announces the rollback
+        // the notice `restore.way-back` (a released problem code) announces the rollback
         return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: from.name, version })] };
       }),
     );
@@ -113,13 +113,14 @@ function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, ve
   };
 }
 
-/** The recorded version, and that of each pod of the control plane: in an unfinished upgrade they differ. */
+/** The recorded Kubernetes version, and that of each control plane pod: in an unfinished upgrade they differ. */
 async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
   const results = await Promise.all(masters.map((master) => master.request([run(15, versionsQuery(master.layout))], signal)));
   return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => parseControlPlaneVersions(output))];
 }
 
+/** Throws unless all hosts are reachable, the earlier bundle fits them and is trusted, and bundle and snapshot are intact. */
 async function checkBeforeReset(
   { workspace, spec }: Options,
   { from, bundle, allowed }: { readonly from: Backup; readonly bundle: Bundle; readonly allowed: readonly Acceptance[] },

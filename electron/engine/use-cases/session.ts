@@ -14,7 +14,7 @@ export interface ClusterAccess extends Cluster, ConnectionContext {}
 
 /** Cluster access, plus what a run needs. */
 export interface Session extends ClusterAccess {
-  /** The request of the latest deployment. Its acceptances are valid only for its bundle. */
+  /** The request of the latest deployment. The preflight findings accepted in it stay accepted only with the same bundle. */
   readonly deployed: DeployRequest | undefined;
 }
 
@@ -26,9 +26,9 @@ export async function startSession(cluster: Cluster, operator: Operator, signal:
 
 export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {
   readonly location: ClusterLocation;
-  /** Whether a spec file without a workspace gets one. */
+  /** Whether to create a workspace for a spec file that has none. */
   readonly create: boolean;
-  /** The vault of a lost workspace, which this one starts with. */
+  /** The path of a copy of a lost workspace's vault, to be copied into this workspace. */
   readonly vaultCopy: string | undefined;
   readonly vault: VaultAccess;
   /** A file or `fd:N` with secrets in addition to those in the vault. */
@@ -78,6 +78,7 @@ export async function prepareOperator(workspace: Workspace, options: SessionOpti
   };
 }
 
+/** Wraps a function that prompts the operator, so that its calls run one at a time. */
 function serialize<A extends readonly unknown[], R>(question: (...args: A) => R | Promise<R>): (...args: A) => Promise<R> {
   let queue: Promise<unknown> = Promise.resolve();
   return (...args) => {

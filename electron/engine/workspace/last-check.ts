@@ -9,15 +9,15 @@ import { readOwnedJson } from '../util/owned-file.ts';
 import type { Workspace } from './workspace.ts';
 
 const schema = 'barque-health/v1';
-const stored = z.strictObject({ schema: z.literal(schema), check: lastCheck });
-const fileOf = ({ dir }: Workspace): string => join(dir, 'health.json');
+const healthFileSchema = z.strictObject({ schema: z.literal(schema), check: lastCheck });
+const healthFilePath = ({ dir }: Workspace): string => join(dir, 'health.json');
 
-/** How long the same result is not written again, in ms: the UI polls every few seconds. */
+/** The minimum time between two writes of the same result, in ms: the UI polls every few seconds. */
 const rewriteAfterMs = 5 * 60_000;
 
 /** The file is only a cache, so a damaged one is ignored. */
 const read = async (workspace: Workspace): Promise<LastCheck | undefined> =>
-  (await readOwnedJson(fileOf(workspace), stored).catch(() => undefined))?.check;
+  (await readOwnedJson(healthFilePath(workspace), healthFileSchema).catch(() => undefined))?.check;
 
 /** Whether a run has done anything since the time `at`. A run that was killed has no end, so its journal's time is used. */
 async function hasRunSince(workspace: Workspace, at: number): Promise<boolean> {
@@ -31,6 +31,7 @@ async function hasRunSince(workspace: Workspace, at: number): Promise<boolean> {
 /** The result of the last health check; undefined if there was none. Contacts no host. */
 export async function readLastCheck(workspace: Workspace): Promise<ClusterSummary['health']> {
   const check = await read(workspace);
+  // `isBeforeRun`: a run was active after the check, so the result may be outdated
   return check && { ...check, isBeforeRun: await hasRunSince(workspace, check.at) };
 }
 
@@ -42,7 +43,7 @@ export async function saveLastCheck(workspace: Workspace, status: ClusterStatus)
     const before = await read(workspace);
     const isSame = before && isDeepStrictEqual({ ...before, at: check.at }, check);
     if (isSame && Math.abs(check.at - before.at) < rewriteAfterMs && !(await hasRunSince(workspace, before.at))) return;
-    await writeDurably(fileOf(workspace), `${JSON.stringify({ schema, check })}\n`, 0o600);
+    await writeDurably(healthFilePath(workspace), `${JSON.stringify({ schema, check })}\n`, 0o600);
   } catch {
     // the list then shows the earlier result, with its time
   }

@@ -30,17 +30,17 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
   const { nodes, added, errors } = useMemo(() => {
     const row = { ...emptyNode(allocateRowKeys(draft.nodes, 1)[0] ?? ''), ...host, name: name.trim(), roles };
     // as in the table: a range becomes several rows, and those without a name get one
-    const all = typeInto(
+    const allRows = typeInto(
       [...draft.nodes, row],
       { row: draft.nodes.length, column: gridColumns.indexOf('address') },
       host.address,
     );
-    const rows = all.slice(draft.nodes.length);
+    const rows = allRows.slice(draft.nodes.length);
     return {
-      nodes: all,
+      nodes: allRows,
       added: rows,
       errors: validateRows(
-        { ...draft, nodes: all },
+        { ...draft, nodes: allRows },
         rows.map(({ key }) => key),
         language,
       ),

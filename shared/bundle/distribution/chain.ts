@@ -1,3 +1,5 @@
+// Plans how the bundle's blobs reach the hosts: along a chain, in which each host relays them to the next.
+
 /** How much of a blob a host has. `complete` means that its digest was verified. */
 export interface BlobProgress {
   readonly bytes: number;
@@ -10,7 +12,7 @@ export interface BlobDistribution {
   readonly wants: ReadonlyMap<string, readonly string[]>;
   /** Sizes in bytes. */
   readonly sizes: ReadonlyMap<string, number>;
-  /** By host and digest. */
+  /** What each host already has, by host and digest. */
   readonly storedBlobs: ReadonlyMap<string, ReadonlyMap<string, BlobProgress>>;
 }
 

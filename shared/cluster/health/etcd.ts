@@ -12,7 +12,7 @@ export const etcdctlAccess = (pki: EtcdClientPki, endpoint = 'https://127.0.0.1:
   `--key=${pki.key}`,
 ];
 
-/** The same with a short timeout, for queries. */
+/** `etcdctlAccess` with a short timeout, for queries. */
 export const etcdctl = (pki: EtcdClientPki, endpoint?: string): readonly string[] => [
   ...etcdctlAccess(pki, endpoint),
   '--command-timeout=3s',
@@ -37,8 +37,8 @@ export const parseEtcdHealth = (output: string): z.infer<typeof health> | undefi
   health.safeParse(tryParseJson(output.split('\n').find((l) => l.startsWith('[')) ?? '')).data;
 
 /**
- * Checks that etcd has this many members, all healthy; empty if it does. etcdctl reports an alarm only for a member that has
- * answered a quorum read.
+ * Returns the reasons why etcd does not have this many members, all healthy; empty if it does. `unmet` encodes a reason by its
+ * stored id. etcdctl reports an alarm only for a member that has answered a quorum read.
  */
 export function checkEtcdHealthOutput(output: string, members: number, ignoreNospace = false): string[] {
   const found = parseEtcdHealth(output);

@@ -2,7 +2,7 @@ import { dump } from 'js-yaml';
 
 const testNamespace = 'barque-proof'; // the namespace of the pod network test
 
-/** Prints the names of all namespaces. */
+/** The kubectl arguments that print the names of all namespaces. */
 export const namespacesQuery: readonly string[] = ['get', 'namespaces', '-o', 'name'];
 
 /**
@@ -55,7 +55,7 @@ done
 `;
 
 // `answers` prints the distinct addresses in nslookup's output; they follow "Address: " (or "Address 1: ") after the line with the host name
-const addresses = `answers() {
+const answersFunction = `answers() {
   seen=
   while read -r label rest; do
     case $label in
@@ -69,8 +69,8 @@ const addresses = `answers() {
 `;
 
 /**
- * The pods on the given nodes, and the services through which they find each other.
- * @param factor the multiplier for their timeouts and pauses
+ * The manifest of the pod network test: one pod on each given node, and the Services through which the pods find each other.
+ * @param factor the multiplier for the pods' timeouts and pauses
  */
 export function testPodManifest(
   nodes: readonly string[],
@@ -118,7 +118,7 @@ export function testPodManifest(
                 name: 'proof',
                 image,
                 imagePullPolicy: 'IfNotPresent',
-                command: ['sh', '-c', addresses + script],
+                command: ['sh', '-c', answersFunction + script],
                 env: [
                   { name: 'PEERS', value: peerServices.map((name) => `${name}.${domain}`).join(' ') },
                   { name: 'SERVICE', value: `page.${domain}` },

@@ -31,6 +31,7 @@ import {
 export const backUp: Planner<BackUpRequest> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
+  // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
   plan: (cluster, { name, fetch }, answerTo) => {
     const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
     const planned = fetch

@@ -2,7 +2,7 @@ import { resolveEndpoint } from '../../components/chosen.ts';
 import { type TimedFault, timedFaults } from '../../plan/resources/fault.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
-/** Lists the faults that can be injected into a cluster with this spec. */
+/** Lists the faults that a failover drill can inject into a cluster with this spec. A timer reverts each of them. */
 export function supportedFaults({ endpoint, nodes }: ClusterSpec): TimedFault[] {
   const { vip, virtualService, backendResources } = resolveEndpoint(endpoint);
   const applies: Partial<Record<TimedFault, boolean>> = {

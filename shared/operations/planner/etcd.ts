@@ -20,7 +20,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
 /**
- * Phase 8: an external etcd on the masters, which must have a quorum before anything else uses it. Stacked etcd is installed by
+ * Plans an external etcd on the masters, which must have a quorum before anything else uses it. Stacked etcd is installed by
  * kubeadm.
  */
 export function etcd(site: Site): StepDraft[] {
@@ -37,7 +37,7 @@ export function etcd(site: Site): StepDraft[] {
       risk: 'read-only',
       resources: [
         {
-          // a health check
+          // `proof` is the stored name of a health check
           kind: 'proof',
           proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPki(site.spec, site.first.layout) },
           timeoutSeconds: 60,
@@ -57,8 +57,9 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
 });
 
 /**
- * The readiness probe of a member, which passes only with a quorum. A member without one is waiting and must not be restarted,
- * because peers that are just starting need it. Peers are probed on their peer port, where a waiting member responds too.
+ * The readiness probe of a member, which passes only with a quorum. A member without a quorum is waiting and must not be
+ * restarted, because peers that are just starting need it. Peers are probed on their peer port, where a waiting member responds
+ * too.
  */
 const memberReadinessProbe = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
   // the same read as `endpoint health`, which fails while an alarm is active
@@ -77,7 +78,7 @@ export const etcdLearnerProbe = ({ spec }: Pick<Site, 'spec'>, { layout }: SiteN
   timeoutSeconds: 300,
 });
 
-/** kubectl is the HTTP client that every node has. etcd offers HTTP/2 at this port but does not support it. */
+/** Probes a member's peer port with kubectl, the HTTP client on every node. etcd offers HTTP/2 there but cannot serve it. */
 const peerProbeCommand = (layout: HostLayout, { ca, peer }: EtcdFiles, address: string): string[] => [
   ...['env', 'DISABLE_HTTP2=true', layout.kubectl, '--request-timeout=2s', '--server', `https://${address}:2380`],
   ...['--certificate-authority', ca, '--client-certificate', peer.certificate, '--client-key', peer.key],
@@ -188,7 +189,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
       { kind: 'directory', path: directory, mode: 0o755 },
       ...pki,
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
-      // the bootstrap marker lets the member start without data; the join removes it again
+      // the bootstrap marker (`etcdFounding`) lets the member start without data; the join removes the marker again
       ...((site.scope.kind === 'create' && !site.scope.initStarted) || (isJoiningMember && !hasData(node))
         ? [{ kind: 'file', path: barqueFiles.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
         : []),

@@ -25,6 +25,7 @@ export interface UnreadyPods {
 
 /**
  * Finds the pods that are not Ready before a run.
+ * @param answerTo returns the result of `unreadyPodsQuery`, which ran on the master `first`
  * @param isResumed if true, control plane, kube-proxy and CNI pods are not ignored: the run itself may have broken them
  */
 export function findUnreadyPods(

@@ -37,6 +37,7 @@ const isSelected = ({ nodes = [] }: RebootRequest, name: string): boolean => nod
 const selectNodes = ({ nodes }: FoundCluster, request: RebootRequest): SiteNode[] =>
   nodes.filter(({ name }) => isSelected(request, name));
 
+/** Tests whether this request has already asked the node to reboot. `ordered` is the stored name of the request's time. */
 const requestedQuery = ({ name }: SiteNode, { ordered: requestedAt }: RebootRequest): HostQuery => ({
   host: name,
   argv: ['test', '-f', `${progressDirectory}/${requestedAt}`],
@@ -54,6 +55,7 @@ export const reboot: Planner<RebootRequest> = {
     ...selectNodes(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
     ...drainQueries(cluster.first, selectNodes(cluster, request)),
   ],
+  // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
   plan: (cluster, request, answerTo) => {
     const cordons = answerTo(cordonsQuery(cluster.first));
     const nodes = selectNodes(cluster, request);
@@ -72,7 +74,7 @@ export const reboot: Planner<RebootRequest> = {
       kind: kinds.prepareReboot,
       returnStep: returnToService,
       needs: [],
-      gated: true,
+      gated: true, // no node's reboot starts after the maintenance window has ended
       ...(drain && { drain }),
     } as const;
     const nodeSteps = rollingUpdate(cluster, nodesInOrder, update, (node) =>

@@ -5,7 +5,7 @@ import { removeNodeRequest } from './request.ts';
 export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   planner: async () => (await import('./remove-node.ts')).removeNodes,
   allowedIn: [states.running, states.degraded],
-  // an earlier deployment would bring the nodes back
+  // resuming an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
   // `gone` is true for a permanently lost host, and `replaced` if another host takes its place
   successMessage: ({ gone }) =>

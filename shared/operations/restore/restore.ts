@@ -21,8 +21,8 @@ const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.e
 
 /**
  * Restores all etcd members from one snapshot, as a new etcd cluster that no old member can join. The old data is kept next to
- * the new. Pure, and based on the masters' actual state: an interrupted restore continues with the members that are not restored
- * yet.
+ * the new. The plan follows from the masters' actual state, so an interrupted restore continues with the members that are not
+ * restored yet.
  */
 export const restore: Planner<RestoreRequest> = {
   queries: (found) => {
@@ -38,6 +38,7 @@ export const restore: Planner<RestoreRequest> = {
       unreadyPodsQuery(cluster.first),
     ];
   },
+  // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
   plan: (found, { backup: backupName, ordered: requestedAt, cluster: typed }, answerTo) => {
     const cluster = excludeWipedHosts(found);
     const { backups, spec, nodes, record } = cluster;
@@ -123,7 +124,7 @@ export const restore: Planner<RestoreRequest> = {
   },
 };
 
-/** The recorded masters that cannot take part. */
+/** The masters in the workspace's record that cannot take part in the restore: they are unreachable or were wiped. */
 const absentMasters = ({ record, masters }: FoundCluster): NodeIdentity[] =>
   record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
 
@@ -153,7 +154,7 @@ const hasCurrentData = ({ state, record: { seen: lastObserved }, observed }: Fou
   state.kind !== states.dataDiverged &&
   observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(lastObserved?.revision ?? 0));
 
-/** Whether a node joined after the backup, possibly replacing another one of the same name. */
+/** Whether a node joined after the backup, possibly replacing a node of the same name. */
 function hasJoinedSince(cluster: FoundCluster, backup: Backup, name: string): boolean {
   const { hostname, joinedAt = 0 } = identityOf(cluster.record, name) ?? {};
   const isKnown = backup.record.nodes.some((node) => node.hostname === hostname);

@@ -2,7 +2,10 @@ import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** The original values of sysctls, saved on the host before Barque first changes them, so that they can be restored. */
+/**
+ * The original values of sysctls, saved on the host before Barque first changes them, so that they can be restored. `noted` is
+ * the stored name of this resource kind.
+ */
 export interface NotedResource {
   readonly kind: 'noted';
   /** The names, as in sysctl(8). */

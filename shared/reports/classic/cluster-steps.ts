@@ -20,7 +20,10 @@ const installFlannel = (podSubnet: string): string[] => [
 const waitUntilReady = ({ length }: readonly unknown[]): string =>
   `timeout 300 sh -c 'until [ "$(kubectl get nodes --no-headers | grep -cw Ready)" -ge ${length} ]; do sleep 2; done'`;
 
-/** Steps 11 to 17: the cluster, its add-ons and its VIP. The texts call a step a "point"; `$card` is the NIC. */
+/**
+ * Steps 11 to 17 of the manual installation guide: the cluster, its add-ons and its VIP. The texts call a step a "point"; `$card`
+ * is the NIC.
+ */
 export function buildClusterSteps({ spec, nodes, masters, first, workers, vip }: ClassicSite): readonly ProcedureStep[] {
   const url = `https://${vip.address}:${apiPort(spec)}`;
   const replaceServer = `'s|server: .*|server: ${url}|'`;

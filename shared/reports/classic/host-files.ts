@@ -22,7 +22,7 @@ export const kubeadmFile = '/etc/kubernetes/kubeadm.yaml';
 export const file = (path: string, content: Content, mode = 0o644): FileResource => ({ kind: 'file', path, mode, content });
 const lines = (...all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 
-/** Every file that one host needs. */
+/** Every file that one host needs for the manual ("classic") installation. */
 export const hostFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
   file(namesFile, lines(...hostLines(site.spec, site.nodes))),
   file(modulesFile.path, modulesFile.content),

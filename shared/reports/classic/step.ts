@@ -8,7 +8,7 @@ export interface CommandBlock {
   readonly lines: readonly string[];
 }
 
-/** One numbered step of the procedure. */
+/** One numbered step of the manual installation guide. */
 export interface ProcedureStep {
   readonly title: LocalizedText;
   readonly text: LocalizedText;

@@ -5,7 +5,10 @@ import { defaultNetworks } from '../../spec/cluster-spec.ts';
 import { type DrawnCluster, drawnEndpointHost, type DrawnState } from './cluster.ts';
 import { declarationFor } from '../../spec/endpoint-hosts.ts';
 
-/** Builds the drawing's model from a draft. @param stateOf returns the state of a node by its name */
+/**
+ * Builds the model of the topology diagram from the wizard's draft: nodes, endpoint hosts (dedicated load balancers) and CIDRs.
+ * @param stateOf returns the state of a node by its name
+ */
 export function topologyFromDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
   const { nodes, endpoint, network } = draft;
   const address = endpointAddress(draft);

@@ -15,16 +15,16 @@ async function* pipeThrough(
 export const gzipped = (source: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncIterable<Buffer> =>
   pipeThrough(source, createGzip({ level: 6 }));
 
-/** The smallest chunk in bytes. Each chunk is one task for the thread pool, which is not worth it for a few kilobytes. */
-const chunk = 1024 * 1024;
+/** The size of gunzip's output buffer. Each chunk is one task for the thread pool, so small chunks would be slow. */
+const chunkBytes = 1024 * 1024;
 
 /**
  * Decompresses in chunks of at most 1 MiB, so that the reader can stop at a limit.
- * @throws {ProblemError} `build.malformed` if it is not gzip
+ * @throws {ProblemError} `build.malformed` if the source is not gzip
  */
 export async function* gunzipped(source: AsyncIterable<Buffer>, sourceName: string): AsyncGenerator<Buffer, undefined> {
   try {
-    yield* pipeThrough(source, createGunzip({ chunkSize: chunk }));
+    yield* pipeThrough(source, createGunzip({ chunkSize: chunkBytes }));
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && String(error.code).startsWith('Z_'))) throw error;
     throw new ProblemError(problem('build.malformed', { url: sourceName, reason: 'not gzip, or damaged' }));

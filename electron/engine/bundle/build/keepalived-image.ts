@@ -37,7 +37,7 @@ export async function provideKeepalived(arch: Arch, deps: Dependencies): Promise
   const { layer: diffId } = contents[arch];
   const layer = await provideLayer(arch, deps);
   const config = await cache.store(
-    document({
+    jsonBlob({
       architecture: arch,
       os: 'linux',
       config: { Env: ['PATH=/usr/sbin:/usr/bin:/sbin:/bin'], Entrypoint: ['/usr/sbin/keepalived'] },
@@ -46,7 +46,7 @@ export async function provideKeepalived(arch: Arch, deps: Dependencies): Promise
     }),
   );
   const manifest = await cache.store(
-    document({
+    jsonBlob({
       schemaVersion: 2,
       mediaType: `${oci}.manifest.v1+json`,
       config: { mediaType: `${oci}.config.v1+json`, ...config },
@@ -64,7 +64,7 @@ export async function provideKeepalived(arch: Arch, deps: Dependencies): Promise
   };
 }
 
-const document = (value: unknown): Buffer[] => [Buffer.from(JSON.stringify(value))];
+const jsonBlob = (value: unknown): Buffer[] => [Buffer.from(JSON.stringify(value))];
 
 const layerRecord = z.strictObject({ layer: digest, blob: z.strictObject({ digest, size: z.int().min(0) }) });
 
@@ -100,18 +100,18 @@ async function buildLayer(arch: Arch, deps: Dependencies): Promise<Buffer> {
   return keepalivedLayer(files);
 }
 
-/** Downloads a package from Debian, or from Debian's archive if it was replaced there. */
+/** Downloads a package from Debian, or from Debian's snapshot archive if a newer version has replaced the package. */
 async function fetchPackage(debPackage: ImagePackage, { cache, client, mirrors, onBytes }: Dependencies) {
   const [current, archived] = packageUrls(debPackage, keepalivedImage.snapshot).map((url) => resolveMirrorUrl(url, mirrors));
-  if (!current || !archived) throw new Error('a package has two addresses');
+  if (!current || !archived) throw new Error('the Debian package has no download URL or no snapshot URL');
   const { digest: packageDigest, size } = debPackage;
   await cache.provide({ url: current, digest: packageDigest, size }, client, onBytes).catch(async (error: unknown) => {
     const status = Number(downloadFailure(error)?.['status']);
     // mirrors in object storage answer 403 for what they do not have
     if (![403, 404, 410].includes(status)) throw error;
-    return await cache.provide({ url: archived, digest: packageDigest, size }, client, onBytes).catch((second: unknown) => {
-      const failure = downloadFailure(second);
-      if (!failure) throw second;
+    return await cache.provide({ url: archived, digest: packageDigest, size }, client, onBytes).catch((retryError: unknown) => {
+      const failure = downloadFailure(retryError);
+      if (!failure) throw retryError;
       const reason = String(failure['reason'] ?? `HTTP ${String(failure['status'])}`);
       throw new ProblemError(
         problem('build.package-replaced', { url: redactUrl(current), status, snapshot: redactUrl(archived), reason }),

@@ -55,11 +55,11 @@ export async function readDebianRepository(
     if (!isReleaseOfSuite(release, suite)) throw untrusted(sourceUrl, 'the Release file is for a different suite');
     const { createdAt: publishedAt, validUntil } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
-    const isLast = validUntil !== undefined && validUntil >= (endOfSupport(suite) ?? Infinity);
+    const isFinalRelease = validUntil !== undefined && validUntil >= (endOfSupport(suite) ?? Infinity);
     await refuseOutdated(
       cache.directory,
       `${origin.base} ${suite}`,
-      { createdAt: publishedAt, validUntil: isLast ? undefined : validUntil },
+      { createdAt: publishedAt, validUntil: isFinalRelease ? undefined : validUntil },
       sourceUrl,
     );
   }
@@ -67,7 +67,7 @@ export async function readDebianRepository(
   const all: RepositoryPackage[] = [];
   for (const component of components ?? parseReleaseComponents(release)) {
     const plain = `${component}/binary-${arch}/Packages`;
-    // the uncompressed list is named even if it does not exist
+    // prefer a compressed list: Release files name the uncompressed one even if the server does not have it
     const path = [`${plain}.gz`, `${plain}.xz`].find((name) => files.has(name)) ?? plain;
     const file = files.get(path);
     if (!file && !components) continue;
@@ -81,8 +81,8 @@ export async function readDebianRepository(
 }
 
 /**
- * The Release file of a suite: with an embedded or a separate signature. If the whole medium was verified, either is accepted
- * unsigned.
+ * The Release file of a suite: with an embedded or a separate signature. If the whole ISO image was verified by its
+ * checksum, an unsigned Release file is accepted.
  */
 async function verifiedRelease(origin: Origin, suitePath: (path: string) => string, keys: PublicKey[]): Promise<string> {
   const [inline, plain, signature] = [suitePath('InRelease'), suitePath('Release'), suitePath('Release.gpg')];
@@ -150,7 +150,7 @@ async function parseRpmPackages(
   return packages;
 }
 
-/** @throws {ProblemError} `build.malformed` if it is not XML */
+/** @throws {ProblemError} `build.malformed` if `parse` throws */
 function parseXml<T>(parse: () => T, sourceUrl: string): T {
   try {
     return parse();

@@ -118,7 +118,7 @@ async function openRepositories({ repositories, arch, isoSums }: OsPackageReques
   return all;
 }
 
-/** Counts the bytes of a local origin as present instead of fetched. */
+/** Wraps the progress callback, so that bytes read from a local ISO image count as already present instead of downloaded. */
 const progressFor =
   ({ isLocal }: Origin, onBytes: OnBytes): OnBytes =>
   (bytes, kind) => {

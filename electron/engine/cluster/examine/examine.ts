@@ -18,7 +18,8 @@ import { inspectNode } from './inspect-node.ts';
 type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers'>;
 
 /**
- * Collects what the health check needs beyond an observation, from the nodes and the API. Skips hosts with an unusable response.
+ * Collects what the health check needs beyond the basic `observation` of the cluster: the details of each node (`inspectNode`),
+ * and the system workloads from the API. Skips hosts with an unusable response.
  */
 export async function examineCluster(
   { cluster }: Pick<Workspace, 'cluster'>,
@@ -37,8 +38,8 @@ export async function examineCluster(
     if (!host || !view || node?.identity === undefined) return [];
     // concurrent requests would open a second SSH session on this master
     if (row.name === masterName) await apiQuery;
-    const subject = { spec, node, view, tracked: listTrackedResources(record, node) };
-    return (await ignoreProblems(inspectNode(subject, host, cluster.practice !== true, signal).then((one) => [one]))) ?? [];
+    const nodeToInspect = { spec, node, view, tracked: listTrackedResources(record, node) };
+    return (await ignoreProblems(inspectNode(nodeToInspect, host, cluster.practice !== true, signal).then((one) => [one]))) ?? [];
   });
   const [nodes, api] = await Promise.all([inspections, apiQuery]);
   return { nodes: nodes.flat(), workloads: undefined, endpointAnswers: undefined, ...api };
@@ -50,7 +51,7 @@ const ignoreProblems = <T>(promise: Promise<T>): Promise<T | undefined> =>
     throw error;
   });
 
-/** Lists the system workloads through the endpoint, which also tests the endpoint. Falls back to a master's own API server. */
+/** Lists the system workloads through the VIP or load balancer, which tests it too. Falls back to a master's own API server. */
 async function queryApi(
   { spec, nodes }: ClusterRecord,
   masterName: string,

@@ -18,7 +18,7 @@ export interface ExportRequest {
   readonly to?: string | undefined;
   /** Whether to include private keys and the administrator's kubeconfig. */
   readonly keys: boolean;
-  /** Encrypts every file in it. */
+  /** If set, every file in the zip is encrypted with this passphrase. */
   readonly passphrase?: string | undefined;
   /** The health check that was just run for this export. */
   readonly health: CurrentHealth;

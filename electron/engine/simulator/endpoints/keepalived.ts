@@ -11,7 +11,7 @@ import { acceptsTraffic } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
 import { recordRevisions, type SimulatedEndpoint, type Vip } from './endpoint.ts';
 
-/** Keepalived on the masters, with or without HAProxy or NGINX in front of the API servers. */
+/** Simulates Keepalived on the masters, with or without HAProxy or NGINX in front of the API servers. */
 export const keepalived: SimulatedEndpoint = {
   containers: [keepalivedContainer, balancer.name, nginx.name],
   configs: [
@@ -23,7 +23,7 @@ export const keepalived: SimulatedEndpoint = {
   vip: { read: readVip, elect: electHolder, isAssigned: hasVip },
 };
 
-/** From the start of its container until it takes part in elections. */
+/** The time from the start of Keepalived's container until it takes part in VRRP elections. */
 const startupMs = 1_000;
 
 function readVip(machine: Machine): Vip | undefined {
@@ -42,7 +42,7 @@ function passesCheck(cluster: PracticeCluster, machine: Machine): boolean {
   return backends.some((backend) => isApiServerUp(cluster, backend));
 }
 
-/** Masters that pass the check come first; among equals the VIP does not move. */
+/** Elects the master that holds the VIP. Masters that pass the check come first; among equals the VIP does not move. */
 function electHolder(cluster: PracticeCluster): Machine | undefined {
   const candidates = [...cluster.machines.values()]
     .filter(isCandidate)

@@ -4,7 +4,8 @@ import { readRunRequest } from './run-request.ts';
 import { readJournalEnds } from './journal-ends.ts';
 import { readRunState } from './run-state.ts';
 
-// A resumed deployment omits steps that must not be repeated, such as starting an etcd member. Without them it would look incomplete.
+// A resumed deployment omits steps that must not be repeated, such as starting an etcd member. These functions add those steps
+// from earlier attempts to the run's events, so that the deployment does not look incomplete.
 
 /** The steps that the unsuccessful deployments right before a run have finished. A damaged run has none. */
 export async function listPreviouslyFinishedSteps(
@@ -25,7 +26,7 @@ export async function listPreviouslyFinishedSteps(
   return [...finished.values()];
 }
 
-/** Adds the finished steps of earlier attempts to a deployment's start event, for the hosts that it still has. Other events are unchanged. */
+/** Adds earlier attempts' finished steps to a deployment's start event, for hosts in this run. Other events are unchanged. */
 export function addFinishedSteps(event: RunEvent, finished: readonly StepSummary[]): RunEvent[] {
   if (event.type !== 'run-started' || !event.steps.some(({ phase }) => phase === 'prepare')) return [event];
   const [ids, hosts] = [new Set(event.steps.map(({ id }) => id)), new Set(event.steps.map(({ host }) => host))];

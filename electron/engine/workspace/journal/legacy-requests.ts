@@ -17,7 +17,7 @@ export const legacyRunRequest = z.strictObject({
   renewal: z.strictObject({ groups: z.array(z.enum(leafGroups)).optional(), nodes: z.array(z.string()).optional() }).optional(),
 });
 
-/** Converts a request to the current format. Its accepted findings name no bundle, so they are not valid for any. */
+/** Converts a request to the current format. Its accepted findings name no bundle, so they must be accepted again. */
 export function convertLegacyRequest(request: z.infer<typeof legacyRunRequest>): DeployRequest | RenewRequest {
   const { spec, bundle, accepted, skipped = [], renewal } = request;
   const common = { by: '', spec, skipped };

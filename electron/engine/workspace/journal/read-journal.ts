@@ -58,12 +58,12 @@ export function parseEvent(line: string, path: string, number: number): RunEvent
 export function peekTypeAndStep(line: string): { readonly type: string; readonly step: string } {
   try {
     const value: unknown = JSON.parse(line);
-    if (typeof value !== 'object' || value === null) return noSubject;
+    if (typeof value !== 'object' || value === null) return noTypeOrStep;
     const type = 'type' in value && typeof value.type === 'string' ? value.type : '';
     return { type, step: 'step' in value && typeof value.step === 'string' ? value.step : '' };
   } catch {
-    return noSubject;
+    return noTypeOrStep;
   }
 }
 
-const noSubject = { type: '', step: '' };
+const noTypeOrStep = { type: '', step: '' };

@@ -24,5 +24,5 @@ export type RunRequest = z.infer<typeof runRequest>;
 type Without<T, K extends string> = T extends unknown ? Omit<T, K> : never;
 export type DeployRequest = Extract<RunRequest, { operation: 'deploy' }>;
 export type RenewRequest = Extract<RunRequest, { operation: 'renew' }>;
-/** A request before the user is added. */
+/** A request before the requesting user (`by`) is filled in. */
 export type NewRequest = Without<RunRequest, 'by'>;

@@ -55,6 +55,7 @@ function listPods(settings: Settings): EndpointPod[] {
   const balancer = findBalancer(settings);
   if (balancer === undefined) return [keepalivedEntry];
   const { name, paths, healthPage } = balancer;
+  // `paths[0]` is the pod's manifest; `forwards`: the pod sends VIP traffic to other masters while the local API server is down
   return [keepalivedEntry, { name, on: 'masters', files: paths.slice(1), ...(healthPage && { forwards: true }) }];
 }
 
@@ -116,7 +117,7 @@ export const keepalived = endpoint({
     // a load balancer listens on the same port, on the VIP
     apiServerFlags: { 'permit-port-sharing': 'true' },
     /**
-     * Phase 9: Keepalived as a static pod on every master. On the first master it starts before init, so that the VIP works
+     * Keepalived as a static pod on every master. On the first master it starts before `kubeadm init`, so that the VIP works
      * as soon as the API server answers. On the others it starts after they have joined.
      */
     steps: ({ bundle, masters, first, peers, peersOnly, trustAnchor }) =>
@@ -129,20 +130,22 @@ export const keepalived = endpoint({
           ...keepalivedFiles({ ...settings, peersOnly }, peers, node),
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
           podManifest(keepalivedPaths.pod, keepalivedPod(requireImage(bundle, archOf(node), repository).name)),
-          reload({ ...settings, peersOnly }, peers, node),
+          keepalivedReload({ ...settings, peersOnly }, peers, node),
           ...balancerResources(settings, { peers, trustAnchor }, node, requireImage(bundle, archOf(node), repository).name),
         ],
       })),
+    // updates a master when its VRRP peers change; `peersOnly`: adverts from other hosts are ignored
     peers: ({ peers, peersOnly }, node) => [
       ...keepalivedFiles({ ...settings, peersOnly }, peers, node),
-      reload({ ...settings, peersOnly }, peers, node),
+      keepalivedReload({ ...settings, peersOnly }, peers, node),
       ...balancerConfigResources(settings, peers, node),
     ],
     ...(settings.balancer !== 'none' && {
       backendResources: (masters, node) => balancerConfigResources(settings, masters, node),
     }),
     vipRelease: {
-      // writes the release files, then waits until the VIP has left this master
+      // the check `stands-aside` (a stored name) writes the release deadline to the file `until`, then waits until the VIP
+      // has left this master
       healthCheck: {
         name: 'stands-aside',
         until: keepalivedPaths.vipRelease,
@@ -174,7 +177,7 @@ const keepalivedFiles = (...[settings, peers, node]: ConfigArgs): Resource[] => 
   { kind: 'file', path: keepalivedPaths.config, mode: 0o644, content: keepalivedConfig(settings, peers, node) },
 ];
 
-const reload = (...args: ConfigArgs): Resource => ({
+const keepalivedReload = (...args: ConfigArgs): Resource => ({
   kind: 'reload',
   container: keepalivedContainer,
   // the file in which the running process records its revision

@@ -21,8 +21,8 @@ export const balancer: Balancer = {
  *   then a new connection goes to another master after 0.5 s.
  * - If no master passes the check, the master's own API server gets the connections, as without HAProxy: on machines that are very busy all of them may
  *   be slow at once.
- * - Masters that have left the cluster are not among its servers, though Keepalived still sends them adverts: their etcd may have other
- *   data.
+ * - Masters that have left the cluster are not HAProxy backends, though Keepalived still sends them adverts: their etcd may have
+ *   other data.
  */
 export const balancerConfiguration = (
   { address, port }: Settings,

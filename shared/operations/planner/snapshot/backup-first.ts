@@ -13,7 +13,7 @@ export interface BackupFirstOptions {
   readonly now: number;
 }
 
-/** The steps of the backup before an operation; or why the operation is refused. */
+/** The steps of the etcd backup before an operation, or the problems that block the operation (`refused`). */
 export interface BackupFirst {
   readonly steps: readonly StepDraft[];
   readonly refused: readonly Problem[];

@@ -19,8 +19,8 @@ export const backupNamesInStep = ({ resources }: StepDraft): string[] =>
   resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : []));
 
 /**
- * Removes the unencrypted snapshot of an unfinished backup from its master. If the master is unreachable, its next backup removes
- * it.
+ * Removes the unencrypted snapshot of an unfinished backup from its master. If the master is unreachable, the snapshot is removed
+ * by the next backup there.
  */
 export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
   drafts.flatMap((draft) =>
@@ -32,14 +32,14 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
       unlessSucceeded: stepId(steps.saveBackup, draft.node),
       timeoutSeconds: 30,
       resources: [
-        // the `-aside` units are the test restore and its temporary etcd member
+        // the `-aside` units run the test restore and its temporary etcd member; `no-command` stops a unit
         ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),
         { kind: 'absent', path: barqueFiles.snapshots },
       ],
     })),
   );
 
-/** Wraps a command that writes the file `path`, so that it starts with an empty directory. */
+/** Wraps a command that writes the file `path`, so that the file's directory is emptied first. */
 export const inEmptyDirectory = (path: string, argv: readonly string[]): string[] => [
   'sh',
   '-c',
@@ -85,7 +85,7 @@ export function planBackup(cluster: FoundCluster, name: string): StepDraft[] | {
             'save',
             path,
           ]),
-          // the file has another name until it is complete
+          // etcdctl gives the file this name only when the snapshot is complete
           done: ['test', '-f', path],
           timeoutSeconds: snapshotTimeoutSeconds(size, 1800),
           undo: 'none-needed',
