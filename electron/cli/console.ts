@@ -8,8 +8,8 @@ import { formatProblem } from './explain.ts';
 import { jsonLine } from './json-lines.ts';
 
 /**
- * The terminal: results go to stdout; problems, questions and notes to stderr. Control sequences are removed from all of it, because names
- * and messages may come from a host, a bundle or a workspace.
+ * The terminal: results go to stdout; problems, questions and notes to stderr. Control sequences are removed from all output,
+ * because names and messages may come from a host, a bundle or a workspace.
  */
 export interface Console {
   readonly language: Language;
@@ -66,7 +66,7 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
       typed.push(entry);
       readline.prompt();
     }
-    // leaving the loop does not close it, and it would echo every later answer too
+    // leaving the loop does not close readline, which would then echo every later answer too
     readline.close();
     // Ctrl-D at the first line
     if (!isComplete && typed.length === 0) interrupt();

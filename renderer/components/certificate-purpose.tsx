@@ -2,7 +2,7 @@ import { findCertificatePurpose } from '../../shared/cluster/certificates/purpos
 import { useMessages } from '../locales/language.tsx';
 import { purposeMessages } from '../locales/purposes.ts';
 
-/** What a certificate is used for, from its name in the workspace, and its path. */
+/** Shows a certificate's purpose, followed by its path. The purpose is derived from its name in the workspace. */
 export function CertificatePurpose({ name, path = name }: { readonly name: string; readonly path?: string }) {
   const messages = useMessages(purposeMessages);
   const purpose = findCertificatePurpose(name);

@@ -72,6 +72,7 @@ const en = {
     masters === 0
       ? 'No master yet: choose 1, 3 or 5 nodes'
       : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'survives no failure' : tolerated === 1 ? 'survives the loss of one' : `survives the loss of ${tolerated}`}`,
+  // appended to `quorum` if the number of masters is even
   quorumEven: (masters: number) => `, as with ${masters - 1}`,
   connect: 'Connect',
   connectAgain: 'Connect again',

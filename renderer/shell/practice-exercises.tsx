@@ -31,7 +31,7 @@ export function PracticeExercises() {
     const host = findPracticeHost(hosts, row);
     if (host === undefined || row === undefined) return;
     if (fault === 'damage') {
-      // 'damage' deletes static pod manifests on these masters, and disables the host's kubelet
+      // 'damage' deletes static pod manifests on the last two masters, and disables the host's kubelet
       const damaged = masters.slice(-2).flatMap((master) => findPracticeHost(hosts, master)?.name ?? []);
       await engine['practice.damage']({ dir, masters: damaged, host: host.name }, signal);
     } else await engine['practice.inject']({ dir, host: host.name, fault }, signal);

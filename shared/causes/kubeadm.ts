@@ -1,6 +1,8 @@
 import type { KnownCause } from './known-cause.ts';
 
-/** Settings with which a component does not start come from `merge` or from files on the host, often from a guide for an older version. */
+// Known causes of kubeadm failures: a pattern in the log output, with its explanation and remedies.
+
+/** The remedies for an invalid flag or feature gate. It comes from the spec's `merge` overrides, or from a file on the host. */
 const mergeRemedies = {
   en: [
     'Look for it below `merge` in the spec, and remove or correct it',
@@ -132,8 +134,8 @@ export const nodeNameTaken: KnownCause = {
 };
 
 /**
- * The bootstrap token has expired, or the controller manager does not sign for it. kubernetes/kubeadm#668,
- * kubernetes/kubernetes#109233.
+ * The bootstrap token has expired, or the controller manager has not signed cluster-info with it. See
+ * kubernetes/kubeadm#668 and kubernetes/kubernetes#109233.
  */
 export const tokenExpired: KnownCause = {
   id: 'token-expired',

@@ -7,9 +7,10 @@ import { findChangePolicy, isMutableSetting } from './mutability.ts';
 import { type ClusterRecord, type Generation, maxGenerations, isDeployed } from './record.ts';
 import { diffSpecs } from './spec-differences.ts';
 
+// The record is what a workspace knows of its cluster: the nodes and the last applied spec. Each version of it is a generation.
 // The masters hold replicas of the record, so that several copies of a workspace can share a cluster.
 
-/** The replica of the record on a master with this cluster's marker. */
+/** The replica of the record on one of this cluster's masters. */
 export interface Replica {
   readonly host: string;
   /** The generation of its record. Absent on a master of an earlier release. */
@@ -22,7 +23,7 @@ export const generationOf = (record: ClusterRecord | undefined): Generation | un
 
 const isSame = (a: Generation, b: Generation): boolean => a.number === b.number && a.run === b.run;
 
-/** Whether a record is that generation or descends from it. Two copies may reach the same number, but never in the same run. */
+/** Whether a record is at generation `other` or descends from it. Two copies may reach one number, but never in one run. */
 function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): boolean {
   const [oldest] = generations;
   const predatesHistory =
@@ -130,8 +131,8 @@ export function findSpecAppliedElsewhere(
 }
 
 /**
- * Whether neither side has version data, as with the first release, which stored nothing on the masters. Then only the node list
- * can reveal a stale record. Otherwise an unrecorded worker has joined with a token, and Barque does not manage it.
+ * Whether the record has no generations and the masters store neither a generation nor a spec, as with the first release. Then
+ * only the node list can reveal a stale record. Otherwise an unrecorded worker has joined with a token, and is not managed.
  */
 export const hasNoVersionData = (record: ClusterRecord, replicas: readonly Replica[]): boolean =>
   record.generations === undefined && replicas.every(({ generation, applied }) => !generation && !applied);

@@ -1,3 +1,3 @@
-// Optional host setup before Kubernetes: one line each, with the name of its setting in the spec.
+// The optional host setup that runs before Kubernetes is installed. Each export is named after its setting in the spec.
 export { packages } from './preparation/os-packages/definition.ts';
 export { time } from './preparation/time/definition.ts';

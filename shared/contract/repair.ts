@@ -5,7 +5,7 @@ import { path } from './scalars.ts';
 
 const input = z.strictObject({ dir: path, discardEdits: z.boolean() });
 
-/** Repairs what the health check finds, with the deployed bundle if its file is still there. Needs no API server. */
+/** Repairs what the health check finds, using the cluster's bundle if that file still exists. Needs no API server. */
 export const repair = {
   /** Plans the repair. The health findings are its warnings; a manual edit has its diff as evidence. Changes nothing. */
   'repair.preview': stream(input, operationPreview),

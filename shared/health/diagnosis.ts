@@ -8,11 +8,11 @@ import type { TrackedFile } from './tracked.ts';
 export type Fix =
   | { readonly kind: 'file'; readonly file: TrackedFile; readonly reason: 'lost' | 'edited' | 'expired' }
   | { readonly kind: 'start' | 'enable'; readonly unit: string }
-  /** A second manifest of a static pod. */
+  /** For a duplicate manifest of a static pod. */
   | { readonly kind: 'manifest-copy'; readonly path: string; readonly pod: string }
   | { readonly kind: 'host'; readonly resources: readonly Resource[] }
   | { readonly kind: 'etcd-member'; readonly how: EtcdDamage }
-  /** `object` is such as `daemonset/kube-proxy`. */
+  /** `object` is the add-on's Kubernetes object, such as `daemonset/kube-proxy`. */
   | { readonly kind: 'add-on'; readonly object: string }
   | { readonly kind: 'hosts-entry' | 'images' | 'scale-dns' | 'spread-dns' };
 

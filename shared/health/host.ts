@@ -12,7 +12,10 @@ import { dataDirectories, type ExaminedNode, fstab, hostnameFile, markers, mount
 
 const sanitize = (text: string): string => hostText(100).parse(text);
 
-/** Findings about the operating system of a node: its name, address, disks, swap and kernel. */
+/**
+ * Findings about the operating system of a node: its name, address, disks, swap and kernel. The category `works` means that the
+ * node is affected now, and `reboot` that it will be after a reboot.
+ */
 export const hostFindings = (examined: ExaminedNode): Diagnosis[] =>
   [checkHostname, checkAddress, checkDisks, checkMounts, checkSwap, checkKernel, checkKubeletFlags].flatMap((check) =>
     check(examined),
@@ -46,6 +49,7 @@ function checkAddress({ spec, node: { nic, facts, nodeAddress }, inspection }: E
       }),
     ),
     ...when(inspection.isAddressDynamic, () => advice('reboot', problem('health.address-dynamic', { address: nodeAddress }))),
+    // the API endpoint is only a DNS name, and /etc/hosts has no entry for it
     ...when(!inspection.knowsEndpoint, () =>
       warning('reboot', problem('health.hosts-entry', { name: spec.endpoint.address }), { fix: { kind: 'hosts-entry' } }),
     ),
@@ -55,10 +59,10 @@ function checkAddress({ spec, node: { nic, facts, nodeAddress }, inspection }: E
 /** With less free space, in bytes, not even a repair's files can be written. */
 const minFreeBytes = 16 * 1024 * 1024;
 /** The kubelet garbage-collects images when less than this fraction is free. */
-const lowSpace = 0.15;
+const lowSpaceFraction = 0.15;
 
-const dataMounts = ({ node }: ExaminedNode, more: readonly string[] = []) => [
-  ...new Set([...dataDirectories(node), ...more].flatMap((path) => findMount(path, node.facts.mounts) ?? [])),
+const dataMounts = ({ node }: ExaminedNode, extraPaths: readonly string[] = []) => [
+  ...new Set([...dataDirectories(node), ...extraPaths].flatMap((path) => findMount(path, node.facts.mounts) ?? [])),
 ];
 
 const checkDisks = (examined: ExaminedNode): Diagnosis[] =>
@@ -68,7 +72,7 @@ const checkDisks = (examined: ExaminedNode): Diagnosis[] =>
       const low = problem('health.disk-low', { path, free, size });
       if (options?.includes('ro'))
         return [critical('works', problem('health.disk-read-only', { path }), { blocksRestart: true })];
-      if (size === 0 || free >= lowSpace * size) return [];
+      if (size === 0 || free >= lowSpaceFraction * size) return [];
       return [
         free < evictionFreeFraction * size
           ? critical('works', low, free < minFreeBytes ? { blocksRestart: true } : {})
@@ -109,7 +113,7 @@ function checkMounts(examined: ExaminedNode): Diagnosis[] {
   ];
 }
 
-/** What has turned swap on, or will at the next boot. */
+/** The fstab entries and systemd units that enable swap at boot, and /proc/swaps if swap is on now. */
 export function swapSources(examined: ExaminedNode): string[] {
   const lines = bootEntries(examined).filter(({ type }) => type === 'swap');
   const sources = [...lines.map(({ source }) => `${fstab}: ${source}`), ...examined.inspection.swapUnits]
@@ -139,12 +143,12 @@ function checkSwap(examined: ExaminedNode): Diagnosis[] {
 function checkKernel({ node: { facts }, inspection }: ExaminedNode): Diagnosis[] {
   const unavailable = (facts.missingModules ?? []).filter((one) => inspection.unloadedModules.includes(one));
   const loadable = inspection.unloadedModules.filter((one) => !unavailable.includes(one));
-  const off = sysctls.filter(
+  const disabledSysctls = sysctls.filter(
     ({ key }) => inspection.disabledSysctls.includes(key) && (unavailable.length === 0 || !key.includes('bridge')),
   );
   const resources = [
     ...loadable.map((one) => ({ kind: 'module', name: one }) as const),
-    ...off.map((one) => ({ kind: 'sysctl', ...one }) as const),
+    ...disabledSysctls.map((one) => ({ kind: 'sysctl', ...one }) as const),
   ];
   const overrides = laterSysctlFiles(facts).flatMap((path) => {
     const lines = configLines(inspection.texts.get(path));
@@ -165,7 +169,7 @@ function checkKernel({ node: { facts }, inspection }: ExaminedNode): Diagnosis[]
       critical('works', problem('health.module-unavailable', { names: unavailable }), { outlastsReboot: true }),
     ),
     ...when(resources.length > 0, () =>
-      critical('works', problem('health.kernel-off', { names: [...loadable, ...off.map(({ key }) => key)] }), {
+      critical('works', problem('health.kernel-off', { names: [...loadable, ...disabledSysctls.map(({ key }) => key)] }), {
         fix: { kind: 'host', resources },
       }),
     ),

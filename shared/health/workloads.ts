@@ -8,7 +8,7 @@ export interface SystemPod {
   /** Empty until it is scheduled. */
   readonly node: string;
   readonly isReady: boolean;
-  /** What its containers wait for. */
+  /** The first `state.waiting.reason` of its containers, such as CrashLoopBackOff; empty if there is none. */
   readonly reason: string;
 }
 
@@ -40,7 +40,7 @@ const output = `jsonpath={range .items[*]}${fields.join('{"\\t"}')}{"\\n"}{end}`
 export const networkNamespace = ({ network }: ClusterSpec): string =>
   resolveNetwork(network.plugin).namespaces[0] ?? 'kube-system';
 
-/** kubectl's arguments, one list for each namespace. The site's own namespaces are never listed. */
+/** kubectl's arguments, one list for each namespace. The namespaces of user workloads are never queried. */
 export const workloadQueries = (spec: ClusterSpec): string[][] => [
   ['--namespace', 'kube-system', 'get', 'pods,deployments,daemonsets,services,nodes', '-o', output],
   ...resolveNetwork(spec.network.plugin).namespaces.map((one) => ['--namespace', one, 'get', 'pods,daemonsets', '-o', output]),

@@ -16,11 +16,11 @@ export const nodeIdentity = z.strictObject({
   nodeAddress: address,
   master: z.boolean(),
   storage: nodeStorage,
-  /** The host's /etc/machine-id at that time; if it changes, the disk was replaced or the system reinstalled. */
+  /** The host's /etc/machine-id at the first apply; if it changes, the disk was replaced or the system reinstalled. */
   machineId: z.string().max(4096).optional(),
   /** Whether a run with this node has succeeded. */
   joined: z.boolean(),
-  /** When the first such run ended, in ms since the epoch; absent in records of earlier versions. */
+  /** When the first successful run ended, in ms since the epoch; absent in records of earlier versions. */
   joinedAt: z.int().optional(),
 });
 export type NodeIdentity = z.infer<typeof nodeIdentity>;

@@ -7,7 +7,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 /**
  * The images of the CNI and the applications, by repository or name.
  * @param bundle provides the manifests that name the images; without it, those images are omitted
- * @param running the images of an existing cluster: if its CNI has another tag, a joining node needs that one
+ * @param running the images of an existing cluster: a joining node needs the CNI image tags that the cluster runs
  * @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit`
  */
 export function podImages(

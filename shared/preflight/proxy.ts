@@ -6,7 +6,10 @@ import { isJoined, kubeletConf } from './joined.ts';
 
 const dropIn = noProxyDropIn(layout.kubeletUnit).path;
 
-/** Warns of an HTTP proxy on a host. A new node does not use it; a node that an earlier release deployed inherits systemd's. */
+/**
+ * Warns of an HTTP proxy on a host. A new node ignores the proxy; a node that an earlier Barque release deployed inherits
+ * systemd's proxy variables.
+ */
 export const proxy: HostCheck = {
   id: 'proxy',
   name: { en: 'HTTP proxy', zh: 'HTTP 代理' },

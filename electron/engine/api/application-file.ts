@@ -61,7 +61,7 @@ export class ApplicationFile {
     return done;
   }
 
-  /** An unreadable file is ignored: the application must start anyway, and the file has nothing important. */
+  /** An unreadable file is ignored: the application must start anyway, and the file holds only preferences. */
   async #read(): Promise<Content> {
     const stored = await readJson(this.#path, fileSchema).catch(() => undefined);
     return stored ?? { schema: 'barque-application/v1', settings: {}, recent: [] };

@@ -16,11 +16,11 @@ const storedBuild = z.strictObject({
   schema: z.enum(['barque-making/v1', 'barque-making/v2']),
   /** The build request; `BuildProgress` uses the same key. */
   order: bundleRequest,
-  /** Absent if it was interrupted. */
+  /** The build's result; absent if the build was interrupted. */
   end: buildProgress.pick({ state: true, built: true, problems: true }).optional(),
 });
 
-/** The state of a build that is running. */
+/** The released name of the state of a running build. */
 const inProgress = 'going-on';
 const noBuild: BuildProgress = { state: 'none', done: 0, total: 0, rate: 0, problems: [] };
 

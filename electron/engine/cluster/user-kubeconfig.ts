@@ -57,7 +57,7 @@ export async function writeUserKubeconfig(
   workspace: Workspace,
   spec: ClusterSpec,
   request: UserRequest,
-  clock: Date,
+  now: Date,
 ): Promise<UserKubeconfig> {
   checkUserRequest(request);
   const { user } = request;
@@ -68,7 +68,7 @@ export async function writeUserKubeconfig(
   if (authority.certificate === undefined || authority.key === undefined || anchor === undefined)
     throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));
   const signer = { certificate: authority.certificate, key: authority.key };
-  const leaf = await issue(signer, namedUser(request), clock, spec.certificates.algorithm);
+  const leaf = await issue(signer, namedUser(request), now, spec.certificates.algorithm);
   const { notAfter } = describeCertificate(leaf.certificate);
   const text = kubeconfig({
     cluster: spec.name,
@@ -83,7 +83,7 @@ export async function writeUserKubeconfig(
   await makeOwnedDirectory(workspace.dir, directory);
   // an earlier certificate of the same user stays valid, so its file is kept
   const isFirst = pki?.certificates[userCertificate(file)] === undefined;
-  const name = userCertificate(isFirst ? file : `${file}.${clock.getTime()}`);
+  const name = userCertificate(isFirst ? file : `${file}.${now.getTime()}`);
   await writeDurably(join(workspace.pki, name), leaf.certificate, 0o600);
   const path = join(directory, `${file}.conf`);
   await writeDurably(path, text, 0o600);

@@ -45,7 +45,7 @@ export class HostSpeed {
     const { factor } = this;
     const answers = await this.#sendAndMeasure(requests, send);
     for (const [i, request] of requests.entries()) {
-      if (this.factor <= factor || !isStarved(request, answers[i])) continue;
+      if (this.factor <= factor || !timedOutOnSlowHost(request, answers[i])) continue;
       answers.splice(i, 1, ...(await this.#sendAndMeasure([request], send)));
     }
     return answers;
@@ -60,7 +60,7 @@ export class HostSpeed {
     const answers = await send(scaled);
     for (const [i, request] of scaled.entries()) {
       const answer = answers[i];
-      if (isStarved(request, answer)) this.#queries = [Number(request.args[0])];
+      if (timedOutOnSlowHost(request, answer)) this.#queries = [Number(request.args[0])];
       else if (answer?.status === 0 && isKubectl(request) && request.args.includes('get'))
         this.#queries = [...this.#queries.slice(-2), (answer.at - (answers[i - 1]?.at ?? sentAt)) / 1000];
     }
@@ -72,7 +72,7 @@ const isKubectl = ({ verb, args }: NodeRequest<unknown>): boolean =>
   verb === 'run' && args.some((arg) => arg.endsWith('/kubectl'));
 
 /** Whether kubectl timed out without an error message, although it would have reported an unresponsive API server by then. */
-function isStarved(request: NodeRequest<unknown>, answer: Answer | undefined): boolean {
+function timedOutOnSlowHost(request: NodeRequest<unknown>, answer: Answer | undefined): boolean {
   if (answer?.status !== TIMED_OUT || answer.errors.length > 0 || !isKubectl(request)) return false;
   const requestTimeout = /--request-timeout[= ](\d+)s/.exec(request.args.join(' '))?.[1];
   // kubectl queries the kinds one after the other, and reports errors only at the end
@@ -80,16 +80,16 @@ function isStarved(request: NodeRequest<unknown>, answer: Answer | undefined): b
   return Number(requestTimeout) * kinds < Number(request.args[0]);
 }
 
-/** Options of kubectl and etcdctl that limit one request; a supervised command, such as Helm, also has a limit for all its work. */
-const limitOptions: Readonly<Record<string, RegExp>> = {
+/** The timeout flags of kubectl and etcdctl, by request verb. A long command (`start`), such as Helm, also has `--timeout`. */
+const timeoutFlags: Readonly<Record<string, RegExp>> = {
   run: /^--(request|command|dial)-timeout(=|$)/,
   start: /^--(request-|command-|dial-)?timeout(=|$)/,
 };
 
-/** A request with all its time limits multiplied: Barque's, the helper's, and those of the command that it runs. */
+/** A request with all its time limits multiplied: in the engine, in the helper script on the host, and in the command. */
 function scaleTimeouts(request: NodeRequest<unknown>, factor: number): NodeRequest<unknown> {
   if (factor === 1) return request;
-  const option = limitOptions[request.verb];
+  const option = timeoutFlags[request.verb];
   const args = request.args.map((arg, i) => {
     const previousArg = request.args[i - 1] ?? '';
     const isLimit = i === request.limitAt || option?.exec(arg)?.[2] === '=' || option?.exec(previousArg)?.[2] === '';

@@ -3,7 +3,7 @@ import { takeInventory } from '../node/cleanup-verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
-/** Records what these directories held before the deployment, so that a reset preserves it. */
+/** Records which files `directories` held before the deployment, so that a reset preserves those files. */
 export const inventory: QuickKind<InventoryResource> = {
   probes: () => ({ files: [inventoryIndexPath, barqueFiles.clusterMarker] }),
   differences: ({ directories }, { observed: { files } }) => {

@@ -2,6 +2,7 @@ import type { ModuleResource } from '../../../shared/plan/resources/module.ts';
 import { modprobe } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
+/** Loads a kernel module. `probes` names the host state to read. A `QuickKind` shares a round trip with other resources. */
 export const module: QuickKind<ModuleResource> = {
   probes: ({ name }) => ({ modules: [name] }),
   differences: ({ name }, { observed }) =>

@@ -45,6 +45,7 @@ const PEER_INTERVAL_MS = 2000;
 /** The timeout for probing a peer on another host. */
 const PEER_TIMEOUT_SECONDS = 5;
 
+/** Reconciles a systemd unit. As a `SlowKind`, it is applied on its own instead of in a batch with other resources. */
 export const service: SlowKind<ServiceResource> = {
   probes: serviceProbes,
   differences: diffService,
@@ -55,8 +56,8 @@ export const service: SlowKind<ServiceResource> = {
 /**
  * Enables a unit, starts it unless it runs with its current files, and waits until it passes its readiness probe (`serves`).
  * A running unit that fails the probe is restarted once, if that may help. A unit that is already starting is only awaited.
- * @throws {ProblemError} `service.failed`, `service.silent`, `service.waits`, each with its log; `resource.failed` if systemd
- * refuses the unit
+ * @throws {ProblemError} `service.failed`, `service.silent` (fails its probe), `service.waits` (for its peers), each with the
+ * unit's log; `resource.failed` if systemd refuses the unit
  */
 async function reconcile(resource: ServiceResource, context: ResourceContext, { current }: ReconcileState): Promise<DiffInput> {
   const request = (action: 'start' | 'enable') =>
@@ -69,10 +70,10 @@ async function reconcile(resource: ServiceResource, context: ResourceContext, { 
     mayRestart,
   });
   if (result.state === 'ready') return result.current;
-  if (!mayRestart || result.state !== 'not-ready') throw await buildError(resource, result, context);
+  if (!mayRestart || result.state !== 'not-ready') throw await buildFailureError(resource, result, context);
   const afterRestart = await waitUntilServing(resource, current, context, { first: request('start'), mayRestart: false });
   if (afterRestart.state === 'ready') return afterRestart.current;
-  throw await buildError(resource, afterRestart, context);
+  throw await buildFailureError(resource, afterRestart, context);
 }
 
 /** The result of waiting for a unit: the last observation, and the peers that did not respond. */
@@ -124,7 +125,7 @@ async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal
   return peers.flatMap(({ name }, i) => (answers[i]?.status === 0 ? [] : [name]));
 }
 
-async function buildError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
+async function buildFailureError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
   const { unit, serves } = resource;
   const { host } = context.node;
   const probeResult =

@@ -2,18 +2,18 @@ import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { DAY, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
 import type { Machine } from './machine/machine.ts';
 
-/** The certificate files on a host. */
+/** The directories that hold a host's certificates. */
 const certificateDirectories = ['/etc/kubernetes/', '/etc/etcd/', '/var/lib/kubelet/pki/', '/etc/barque/registry/'];
 
 const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
-const embedded = /(?<=client-certificate-data: "?)[A-Za-z0-9+/=]+/g;
+const kubeconfigCertificate = /(?<=client-certificate-data: "?)[A-Za-z0-9+/=]+/g;
 
 interface Authority {
   readonly certificate: X509Certificate;
   readonly key: KeyObject;
 }
 
-/** Makes every leaf certificate of a host expire now, with the same keys, names and issuers. CAs are not changed. */
+/** Makes every leaf certificate of a simulated host expire now, with the same keys, names and issuers. CAs are kept. */
 export function expireCertificates(machine: Machine): void {
   const { files } = machine;
   const paths = [...files.entries()].flatMap(([path, { type }]) =>
@@ -27,7 +27,7 @@ export function expireCertificates(machine: Machine): void {
     if (entry?.type !== 'file' || text === undefined) continue;
     const changed = text
       .replace(pem, (one) => reissueExpired(one, authorities, expiresAt))
-      .replace(embedded, (one) => {
+      .replace(kubeconfigCertificate, (one) => {
         const before = Buffer.from(one, 'base64').toString();
         return Buffer.from(before.replace(pem, (inner) => reissueExpired(inner, authorities, expiresAt))).toString('base64');
       });
@@ -35,7 +35,7 @@ export function expireCertificates(machine: Machine): void {
   }
 }
 
-/** The CA with its certificate at a path, and its key beside it. */
+/** Reads the CA certificate at `path` and the key file next to it; undefined if it is not a CA or has no key. */
 function readAuthority({ files }: Machine, path: string): Authority | undefined {
   const certificate = parseCertificate(files.text(path) ?? '');
   const keyPaths = [path.replace(/\.(crt|pem)$/, '.key'), path.replace(/\.pem$/, '-key.pem')];

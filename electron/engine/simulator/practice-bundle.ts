@@ -24,7 +24,7 @@ import { versionedBinaryName, findIntermediateVersions } from '../../../shared/c
 import { intermediateImages, listIntermediateBinaries } from '../../../shared/needs/intermediate-versions.ts';
 import { endpoints } from './endpoints/endpoints.ts';
 
-/** The Kubernetes version for practice. */
+/** The Kubernetes version of practice mode, which deploys to simulated hosts. */
 export const practiceKubernetes = '1.34.4';
 
 /** The version that practice mode upgrades to: the farthest that one upgrade reaches. */
@@ -91,7 +91,7 @@ function buildImage(name: string): { part: ImagePart; blobs: Blob[] } {
 function buildContents(kubernetes: string) {
   const release = findRelease(kubernetes);
   const intermediate = findIntermediateVersions(practiceKubernetes, kubernetes);
-  if (!release || !intermediate) throw new Error('the catalogue has the version that is practised with');
+  if (!release || !intermediate) throw new Error('the catalogue has no release or upgrade path for the practice version');
   const { programs } = release;
   const kubeadm = kubeadmTags(release);
   const etcd = kubeadm.etcd.replace(/-\d+$/, '');
@@ -147,7 +147,7 @@ function manifest(name: string, text: string): { part: FilePart; blobs: Blob[] }
   return { part: { kind: 'file', name, arch: 'any', ...toDescriptor(blob), text }, blobs: [blob] };
 }
 
-/** Creates the practice bundle in a directory, unless there is one with the same parts: another version may have made it. */
+/** Creates the practice bundle in `dir`. An existing one, perhaps of another Barque version, is kept if its part names match. */
 export async function makePracticeBundle(dir: string, kubernetes = practiceKubernetes): Promise<void> {
   const { programs, images, files } = buildContents(kubernetes);
   const parts = [...programs, ...images, ...files].map(({ part }) => part);
@@ -155,9 +155,9 @@ export async function makePracticeBundle(dir: string, kubernetes = practiceKuber
     .then((text) => bundleManifest.parse(JSON.parse(text)))
     .catch(() => undefined);
   if (existing && formatPartNames(existing.parts) === formatPartNames(parts)) return;
-  const draft = `${dir}.new`;
-  await rm(draft, { recursive: true, force: true });
-  const folder = join(draft, 'blobs', 'sha256');
+  const tempDir = `${dir}.new`;
+  await rm(tempDir, { recursive: true, force: true });
+  const folder = join(tempDir, 'blobs', 'sha256');
   await mkdir(folder, { recursive: true });
   const blobs = new Map([...programs, ...images, ...files].flatMap((built) => built.blobs).map((blob) => [blob.digest, blob]));
   for (const { digest, content } of blobs.values()) await writeFile(join(folder, digest.replace('sha256:', '')), content);
@@ -169,11 +169,11 @@ export async function makePracticeBundle(dir: string, kubernetes = practiceKuber
   }));
   const index = { schemaVersion: 2, mediaType: `${oci}.index.v1+json`, manifests: listed };
   const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes, parts });
-  await writeFile(join(draft, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
-  await writeFile(join(draft, 'index.json'), JSON.stringify(index));
-  await writeFile(join(draft, 'barque.json'), `${JSON.stringify(manifest, undefined, 1)}\n`);
+  await writeFile(join(tempDir, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
+  await writeFile(join(tempDir, 'index.json'), JSON.stringify(index));
+  await writeFile(join(tempDir, 'barque.json'), `${JSON.stringify(manifest, undefined, 1)}\n`);
   await rm(dir, { recursive: true, force: true });
-  await renameWithRetry(draft, dir);
+  await renameWithRetry(tempDir, dir);
 }
 
 const formatPartNames = (parts: readonly BundlePart[]): string => parts.map(({ kind, name }) => `${kind} ${name}`).join('\n');

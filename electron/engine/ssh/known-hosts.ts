@@ -43,8 +43,8 @@ export function plainNames(hosts: string): readonly string[] | undefined {
 }
 
 /**
- * The salt of the hashed names in this file, or a new one. With a single salt a host is found by computing one hash, however many
- * hosts there are.
+ * The salt of the last hashed entry, or a new salt if there is none. With a single salt a host is found by computing one hash,
+ * however many hosts there are.
  */
 export function chooseSalt(entries: readonly KnownHost[]): Buffer {
   const last = entries.findLast(({ hosts }) => isHashed(hosts));

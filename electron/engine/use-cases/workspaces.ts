@@ -42,14 +42,14 @@ export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promis
   }
 }
 
-/** The spec in the file if there is one, or else that of the workspace. @throws {ProblemError} `spec.*`, `workspace.*` */
+/** Loads the spec from `file` if given, or else from the workspace. @throws {ProblemError} `spec.*`, `workspace.*` */
 export async function loadSpecAt({ file, dir }: ClusterLocation): Promise<ClusterSpec> {
   return file === undefined ? (await storedCluster(await openWorkspace(dir))).spec : (await readSpec(file)).spec;
 }
 
 /**
- * Opens a workspace whose own spec may be missing or invalid.
- * @param create whether a spec file without a workspace gets one
+ * Opens a workspace whose stored spec may be missing or invalid.
+ * @param create whether to create the workspace of a spec file if it is missing
  * @throws {ProblemError} `spec.*`, `workspace.*`
  */
 export async function openWorkspaceAt(location: ClusterLocation, create = false): Promise<Workspace> {
@@ -60,8 +60,8 @@ export async function openWorkspaceAt(location: ClusterLocation, create = false)
 }
 
 /**
- * Opens a workspace with the spec in the file if there is one, or else with its own.
- * @param create whether a spec file without a workspace gets one
+ * Opens a workspace, with the spec from `file` if given, or else with the workspace's stored spec.
+ * @param create whether to create the workspace of a spec file if it is missing
  * @throws {ProblemError} `spec.*`, `workspace.*`
  */
 export async function openClusterAt({ file, dir }: ClusterLocation, create: boolean): Promise<Cluster> {

@@ -7,9 +7,9 @@ import { parseSpecOrThrow } from './spec-text.ts';
 import type { Workspace } from './workspace.ts';
 
 /**
- * The text of the spec that was applied last, with the logins and addresses that were edited in the UI since. These only affect how hosts are
- * reached, so they take effect without an apply.
- * @param extraNodes names of nodes that are only in the draft, and are needed too
+ * The text of the spec that was applied last, with the logins and addresses that were edited in the UI since. These only affect
+ * how hosts are reached, so they take effect without an apply.
+ * @param extraNodes the names of nodes to include although they are only in the draft (the UI's unapplied input)
  * @throws {ProblemError} `workspace.broken`, `spec.*`
  */
 export async function readCurrentSpec(

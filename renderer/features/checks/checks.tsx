@@ -64,6 +64,7 @@ export function Checks() {
     groupIdenticalFindings(findings, accepted).filter(([one]) => effectiveSeverity(one, accepted) === severity);
   const [warnings, acceptedGroups] = [groupsWithSeverity('warning'), groupsWithSeverity('accepted')];
 
+  // probes the hosts over SSH: all of them, or those named in `only`
   const survey = (only?: readonly string[]) => {
     if ('text' in draftSpec) void store.getState().survey(draftSpec.text, only);
   };

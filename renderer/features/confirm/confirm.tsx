@@ -120,6 +120,7 @@ function PlanPreview() {
   });
   // the settings may have changed in another window
   const currentPlan = isRefused || plan?.requestKey !== requestKey ? undefined : plan;
+  // the change sheet is the plan as a document for change approval
   const changeSheet = useAction(async (engine, signal, planned: Plan['steps']) => {
     // the document does not show how files differ, which is most of a large plan
     const steps = planned.map((step) => ({ ...step, changes: step.changes.map((change) => ({ ...change, differences: [] })) }));

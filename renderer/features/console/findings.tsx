@@ -50,8 +50,9 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
   const [{ severity, problem }] = group;
   const { what, found, expected, remedies } = explainForUi(problem, language);
   const [recognised] = useCauses(problem);
-  // 'window' selects the remedies' wording for the UI instead of the CLI
   const cause = recognised?.cause.messages[language](...recognised.captures);
+  // 'window' selects the remedies' wording for the UI instead of the CLI
+  const causeRemedies = selectMessages('window', cause?.remedies ?? []);
   // etcd's problems state the consequence in `found`
   const [observed, consequence] = problem.code.startsWith('etcd.') ? ['', found] : [found, expected];
   return (
@@ -72,7 +73,7 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
         <Prose text={consequence} />
       </td>
       <td>
-        {[...new Set([...remedies, ...selectMessages('window', cause?.remedies ?? [])])].map((remedy) => (
+        {[...new Set([...remedies, ...causeRemedies])].map((remedy) => (
           <div key={remedy}>
             <Prose text={remedy} />
           </div>
@@ -86,7 +87,7 @@ function Hosts({ names }: { readonly names: readonly string[] }) {
   const dir = useCluster(({ summary }) => summary.dir);
   const status = useLiveStatus().snapshot?.status;
   const { visibleRows, filter, showMore } = useLongList(names, { limit: 3 });
-  // a host that only serves the endpoint is not a node, so it has no details page
+  // an endpoint host (a dedicated load balancer) is not a node, so it has no details page
   const hasPage = (host: string): boolean =>
     status === undefined || endpointHostStatuses(status).every((one) => one.host !== host);
   return (

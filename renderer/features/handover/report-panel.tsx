@@ -14,7 +14,7 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import { printPage } from './print-page.ts';
 
 /**
- * The report, with buttons to print and save it: the same files as in an export. Generating it runs a health check.
+ * The handover report, with buttons to print and save it. Generating it runs a health check and writes the report files.
  * @param cacheKey the report is regenerated when this changes
  */
 export function ReportPanel({ cacheKey, onWritten }: { readonly cacheKey: string; readonly onWritten: () => void }) {

@@ -14,15 +14,15 @@ interface GridCellProps {
   readonly problems: ReturnType<FieldProblems['get']>;
   readonly active: boolean;
   readonly isSelected: boolean;
-  /** The text at the beginning of editing. */
+  /** The editor's initial text; undefined unless the cell is being edited. */
   readonly editing: string | undefined;
   readonly onSelect: (extend: boolean) => void;
   readonly onStartEditing: () => void;
   /**
-   * Ends editing with the new text (undefined cancels). `to` is the cursor's offset; undefined if the focus has already moved
-   * elsewhere, perhaps out of the table.
+   * Ends editing with the new text (undefined cancels). `offset` moves the active cell; it is undefined if the focus has already
+   * moved elsewhere, perhaps out of the table.
    */
-  readonly onEnd: (text: string | undefined, to: Cell | undefined) => void;
+  readonly onEnd: (text: string | undefined, offset: Cell | undefined) => void;
 }
 
 /** A cell of the table, shown or edited; its tooltip has the error. */
@@ -74,10 +74,10 @@ function CellInput({
 }) {
   const [value, setValue] = useState(text);
   const ended = useRef(false);
-  const end = (to: string | undefined, offset?: Cell) => {
+  const end = (newText: string | undefined, offset?: Cell) => {
     if (ended.current) return;
     ended.current = true;
-    onEnd(to, offset);
+    onEnd(newText, offset);
   };
   return (
     <input

@@ -8,6 +8,7 @@ const lossLabels = {
 
 /** Differences between a node and what Barque and kubeadm put there, and why a repair stops. */
 export const driftProblems = {
+  // A `finding` lists its title, what was observed, the consequence, and the remedies.
   // `user`: the unit or static pod that needs the file; empty if there is none.
   'drift.file-lost': finding<{ path: string; how: keyof typeof lossLabels.en; user: string }>(
     (p) => [

@@ -3,18 +3,20 @@ import type { LocalizedText } from '../../model/language.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
 
+/** The success message of a deployment in which no step was skipped. `exports` is the directory of the exported files. */
 export const passedAllTests = (exports: string): LocalizedText => ({
   en: `The cluster is deployed and passed all tests. Kubeconfig, certificates and configuration are in ${exports}`,
   zh: `集群已建成并通过验证。kubeconfig、证书与配置文件位于 ${exports}`,
 });
 
 const request = z.object({
+  /** `deploy` is the stored name of an apply. */
   operation: z.literal('deploy'),
   ...bundleFields,
   /** On a deployed cluster: the purpose of the apply, and the joining nodes. Both are used only for the run's title. */
   purpose: z.enum(['add-nodes', 'replace', 'change']).optional(),
   nodes: z.array(z.string()).optional(),
-  /** Whether manually edited files may be reset to their baseline or overwritten. */
+  /** Whether manually edited files may be overwritten, or reset to what Barque and kubeadm wrote. */
   discardEdits: z.boolean().optional(),
 });
 
@@ -52,6 +54,7 @@ export const applyOperation = engineOperation(request, {
       zh: { name: '配置变更', running: '正在应用配置', success: '配置已应用', failed: '配置变更已停止' },
     },
   },
+  // `next` is the page that a successful run links to
   display: { result: { next: 'hand-over' }, variantResults: { replace: { next: 'overview' } }, unnamedRuns: 'default' },
   successMessage: (_, { exports, hasSkips }) =>
     hasSkips

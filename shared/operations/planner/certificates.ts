@@ -48,8 +48,8 @@ const trustAnchor: FileResource = {
 };
 
 /**
- * Phase 7: installs the CAs before kubeadm runs, so that init and joins need no upload of certificates, and nothing is read from
- * their output.
+ * Phase 7: installs the CAs before kubeadm runs, so that init and joins need no upload of certificates, and no certificate key is
+ * parsed from kubeadm's output.
  */
 export const certificates = (site: Site): StepDraft[] =>
   site.masters.map((node) => ({

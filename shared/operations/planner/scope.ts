@@ -25,7 +25,9 @@ export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
   const { scope } = site;
   // `create` plans a new cluster; `reconcile` updates an existing one
   const selected =
-    scope.kind === 'create' ? drafts.filter((draft) => !isServing(scope, draft)) : stepsForExistingCluster(site, scope, drafts);
+    scope.kind === 'create'
+      ? drafts.filter((draft) => !changesHealthyEtcdMember(scope, draft))
+      : stepsForExistingCluster(site, scope, drafts);
   const ids = new Set(selected.map(idOf));
   return selected.map((draft) => ({ ...draft, needs: (draft.needs ?? []).filter((id) => ids.has(id)) }));
 }
@@ -34,8 +36,8 @@ export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
 const targetName = ({ node, target = node }: StepDraft): string => target.name;
 const idOf = ({ kind, node, target = node }: StepDraft): StepId => stepId(kind, target);
 
-/** A healthy etcd member is never changed when a deployment is resumed. */
-const isServing = ({ healthyMasters }: Extract<Scope, { kind: 'create' }>, { kind, node }: StepDraft): boolean =>
+/** Whether a step would change a healthy etcd member. A resumed deployment omits such steps. */
+const changesHealthyEtcdMember = ({ healthyMasters }: Extract<Scope, { kind: 'create' }>, { kind, node }: StepDraft): boolean =>
   (kind === core.etcd || kind === core.etcdProgram) && healthyMasters.has(node.name);
 
 const registrySteps = registryChoices.flatMap(({ steps }) => steps);
@@ -84,6 +86,7 @@ function stepsForExistingCluster(
     if (joining.has(name)) return startedMembers.has(name) && etcdStartSteps.includes(kind) ? [] : [draft];
     if (kinds.has(kind)) return [draft];
     const wasSkipped = skipped.has(idOf(draft));
+    // `membership` is the part of a step that depends on which other nodes are in the cluster
     if (membership && (wasSkipped || hasChanged[membership.dependsOn])) return [{ ...draft, resources: membership.resources }];
     return wasSkipped ? [draft] : [];
   });
@@ -91,7 +94,7 @@ function stepsForExistingCluster(
     ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !unreachable.some(({ master }) => master)),
   );
   const steps = serializeRestarts(addCrossNodeDependencies(awaitExistingNodes(selected, joining)), joining);
-  // steps that wait for the nodes-ready check cannot precede these changes
+  // add-ons and the handover wait for the nodes-ready check, so the reconfiguration cannot wait for them
   const before = steps.filter(({ phase }) => phase !== 'add-ons' && phase !== 'hand-over').map(idOf);
   const changes = reconfigure(site, scope, before);
   if (steps.length + changes.length === 0) return parallelizeChecks(site, healthChecks);

@@ -33,7 +33,7 @@ export interface Monitoring {
   readonly periodMs: number;
   /** A request without an answer after this time has failed. */
   readonly timeoutMs: number;
-  /** The nodes that may send the requests; the first one does. */
+  /** The nodes that may send the requests, in order of preference. */
   readonly from: readonly string[];
   /** The titles of disruptive steps. When one starts, its host becomes the last choice for sending requests. */
   readonly disruptiveSteps: readonly string[];
@@ -62,7 +62,7 @@ export const maxOutages = 100;
 /** Gaps shorter than this are normal jitter, in ms. */
 const jitterMs = 200;
 
-/** Adds up the samples of one probe, in the order in which they end. */
+/** Computes the availability of one probe from its samples, which must be added in order of completion. */
 export class Tally {
   #sent = 0;
   #failed = 0;

@@ -10,7 +10,7 @@ export interface TimedSample {
 
 /** What one probe measured during a fault. */
 export interface ProbeResult extends Availability {
-  /** The longest outage that passes. */
+  /** The longest outage that is acceptable. */
   readonly budgetMs: number;
   /** The intervals in which failed requests were sent, whether or not others succeeded. */
   readonly errors: readonly Outage[];
@@ -22,14 +22,14 @@ export interface FaultResult {
   readonly host: string;
   /** The node that sent the requests. */
   readonly from: string;
-  /** Whether a load balancer was between it and the API servers. */
+  /** Whether a load balancer was between that node and the API servers. */
   readonly isBalanced: boolean;
   readonly injectedAt: number;
   readonly healedAt: number;
   /** When the health checks passed again; absent if they did not. */
   readonly recoveredAt?: number | undefined;
   readonly endedAt: number;
-  /** The hosts that had the VIP late in the fault; absent without a VIP. */
+  /** The hosts that held the VIP towards the end of the fault; absent without a VIP. */
   readonly holders?: readonly string[] | undefined;
   readonly probes: readonly ProbeResult[];
 }
@@ -37,7 +37,7 @@ export interface FaultResult {
 /** Failed requests that are closer together than this belong to one span, in ms. */
 const spanGapMs = 1000;
 
-/** Adds up the samples that ended during an interval. */
+/** Computes a probe's result from the requests that completed between `from` and `to`. */
 export function probeResult(
   { id, periodMs, budgetMs }: { readonly id: string; readonly periodMs: number; readonly budgetMs: number },
   samples: readonly TimedSample[],

@@ -34,8 +34,8 @@ export const withVersion = (spec: ClusterSpec, version: string): ClusterSpec => 
 });
 
 /**
- * Installed next to the node's own kubeadm, which stays until the node is upgraded, so that a rollback leaves everything as
- * before.
+ * The path of the kubeadm binary of an upgrade's version. The node's current kubeadm is kept until the node is upgraded, so that
+ * a rollback need not restore it.
  */
 export const kubeadmPath = (version: string): string => `${layout.bin}/${versionedBinaryName('kubeadm', version)}`;
 
@@ -64,7 +64,7 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
     kind: kinds.upgradeControlPlane,
     returnStep: returnToService,
     needs: [],
-    gated: true,
+    gated: true, // no master's upgrade begins after the maintenance window has ended
   } as const;
   const steps = rollingUpdate(site, outdatedMasters, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
     releasesVip: true,
@@ -154,7 +154,7 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
       timeoutSeconds: 480,
     },
     resources: [
-      // a cancel leaves a command running
+      // stop the kubeadm commands that a cancelled run may have left running
       ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: manifestCommandUnit(pod) })),
       // the previous API server may not know the API versions in the new hardening files
       ...hardeningFiles({ ...site, spec: withVersion(site.spec, previous) }),

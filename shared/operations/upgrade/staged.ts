@@ -6,8 +6,8 @@ import type { StepDraft } from '../planner/step.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
 /**
- * Holds the binaries of a staged upgrade, named by digest. It is separate from the blob stores, which every apply empties, and
- * from the upgrade's work directory, which marks an upgrade as unfinished.
+ * Holds the binaries of a staged upgrade (copied to the nodes ahead of time), named by digest. It is separate from the blob
+ * stores, which every apply empties, and from the upgrade's work directory, which marks an upgrade as unfinished.
  */
 export const stagingDirectory = `${layout.state}/staged`;
 /** Lists the images that staging has pinned, so that unstaging can tell them from the cluster's own. */
@@ -34,6 +34,7 @@ export const stagedQueries = (nodes: readonly SiteNode[]): HostQuery[] =>
 
 const imageName = /^\w[\w.:/@-]{0,500}$/gm;
 
+/** Parses the output of `stagedQueries` for one node. `answerTo` looks up the result of a query. */
 export function parseStaged(node: SiteNode, answerTo: AnswerTo): Staged {
   const [files, images] = [answerTo(binariesQuery(node)), answerTo(imagesQuery(node))];
   return {

@@ -20,9 +20,9 @@ export interface ReadinessProbe {
   readonly prints?: readonly string[];
   /** Whether to restart a running unit that is not ready. False if it may only be waiting for its peers. */
   readonly restart: boolean;
-  /** The peers that it may need to become ready, each with a read-only command that exits 0 if the peer is up. */
+  /** The peers that the unit may need to become ready, each with a read-only command that exits 0 if the peer is up. */
   readonly others?: readonly { readonly name: string; readonly argv: readonly string[] }[];
-  /** How long it may take from start to readiness. */
+  /** How long the unit may take from start to readiness. */
   readonly timeoutSeconds: number;
 }
 

@@ -8,7 +8,10 @@ const defaults = new Set<string | number>([6443, '10.96.0.0/12', 'cluster.local'
 const withoutDefaults = (settings: Readonly<Record<string, string | number>>) =>
   Object.fromEntries(Object.entries(settings).filter(([, value]) => !defaults.has(value)));
 
-/** The configuration of `kubeadm init` (v1alpha1) for one master. Only `advertiseAddress` differs between them. */
+/**
+ * One master's `kubeadm init` configuration (v1alpha1) in the "classic" export, the manual installation procedure of 2018. Only
+ * `advertiseAddress` differs between the masters.
+ */
 export function masterConfiguration({ spec, masters, vip }: ClassicSite, { nodeAddress }: Peer): string {
   const { ca, client } = etcdFiles(spec);
   const { podSubnet, serviceSubnet, dnsDomain, nodePorts } = spec.network;

@@ -32,7 +32,7 @@ const messages = {
   },
 };
 
-/** Renders the procedure as a Markdown guide. */
+/** Renders the "classic" export, the manual installation procedure of 2018, as a Markdown guide. */
 export function procedureMarkdown({ spec }: ClassicSite, steps: readonly ProcedureStep[], language: Language): string {
   const msg = messages[language];
   const { labelled, joinList } = runbookMessages[language];

@@ -12,11 +12,12 @@ interface SurveyMessages {
   readonly site: string;
   readonly checkedAt: string;
   readonly hosts: string;
-  readonly hostsChecked: (known: number, all: number) => string;
+  readonly hostsChecked: (checked: number, total: number) => string;
   readonly kubernetes: string;
   readonly noVersion: string;
   readonly whyNot: (minor: string) => string;
-  readonly limit: (limit: VersionBlocker) => string;
+  /** Describes the host requirement that rules out a newer Kubernetes version. */
+  readonly limit: (blocker: VersionBlocker) => string;
   readonly nothingChanged: string;
   readonly nothingChangedValue: string;
   readonly columns: readonly string[];
@@ -38,7 +39,7 @@ interface SurveyMessages {
 
 const gigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 
-/** The texts of survey documents, and of the screen where they are the same. */
+/** The texts of the report of a survey (a read-only probe of the hosts before a bundle is built). The UI shares some of them. */
 export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
   en: {
     title: (site) => `Survey of ${site}`,
@@ -48,7 +49,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     site: 'Site',
     checkedAt: 'Checked at (UTC)',
     hosts: 'Hosts',
-    hostsChecked: (known, all) => `${known} of ${all} were checked`,
+    hostsChecked: (checked, total) => `${checked} of ${total} were checked`,
     kubernetes: 'Newest Kubernetes that all hosts support',
     noVersion: 'no known version',
     whyNot: (minor) => `Why not ${minor}`,
@@ -100,7 +101,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     site: '现场',
     checkedAt: '勘察时间（UTC）',
     hosts: '主机',
-    hostsChecked: (known, all) => `共 ${all} 台，已勘察 ${known} 台`,
+    hostsChecked: (checked, total) => `共 ${total} 台，已勘察 ${checked} 台`,
     kubernetes: '所有主机都能运行的最新 Kubernetes 版本',
     noVersion: '没有已知的版本',
     whyNot: (minor) => `不能使用 ${minor} 的原因`,

@@ -1,7 +1,9 @@
 import type { FoundBastion } from './found.ts';
 import { optionalLogin } from './found.ts';
 
-/** Parses `user@host:port` as in ssh's -J and ProxyJump. Of several hops, the last one reaches the hosts. */
+// Extracts the bastion (jump host) from the SSH settings of an imported file.
+
+/** Parses `user@host:port` as in ssh's -J and ProxyJump. Of several hops, only the last is returned. */
 export function parseProxyJump(text: string): FoundBastion | undefined {
   const last = text.split(',').at(-1)?.trim() ?? '';
   const [, user, address, port] = /^(?:ssh:\/\/)?(?:(?:%r|([^@\s]+))@)?([^\s:@%]+)(?::(\d+))?$/.exec(last) ?? [];

@@ -2,7 +2,7 @@ import { backup, keyAlgorithm } from '../cluster-spec.ts';
 import type { ClusterField, FoundHost, FoundSetting } from './found.ts';
 import { skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
 
-/** The cluster settings of an imported file in the form of the draft's fields, at most one for each field. */
+/** The cluster settings of an imported file, converted for the wizard's form, with at most one setting for each field. */
 export interface ResolvedSettings {
   readonly settings: readonly FoundSetting[];
   readonly skipped: readonly SkippedItem[];
@@ -14,12 +14,13 @@ const listFields: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 
 /** The CNIs that are built in. */
 export const builtInCnis = ['flannel', 'calico', 'canal'] as const;
 
+/** Converts and merges the settings found in another installer's file. A setting's `from` is its name in that file. */
 export function resolveImportedSettings(found: readonly FoundSetting[], hosts: readonly FoundHost[]): ResolvedSettings {
-  const nodes = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
+  const nodeAddresses = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
   const accepted = new Map<ClusterField, FoundSetting>();
   const skipped: SkippedItem[] = [];
   for (const setting of found) {
-    const { settings, skipReasons } = convertSetting(setting, nodes);
+    const { settings, skipReasons } = convertSetting(setting, nodeAddresses);
     // the name of a CNI is not secret, and is more useful than the name of its setting
     const showsValue = skipReasons.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
     skipped.push(
@@ -88,7 +89,7 @@ interface Converted {
 }
 
 /** Converts a setting to the format of its field, with the reasons for any skipped parts. */
-function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undefined>): Converted {
+function convertSetting(setting: FoundSetting, nodeAddresses: ReadonlySet<string | undefined>): Converted {
   const value = setting.value.trim();
   const accept = (...settings: readonly (readonly [ClusterField, string | undefined])[]): Converted => ({
     settings: settings.flatMap(([field, text]) =>
@@ -157,7 +158,7 @@ function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undef
       if (host === '') return skip(/:.*:/.test(value) ? 'ipv6' : 'unsupported');
       if (/^127\./.test(host)) return skip('loopback');
       if (isFalseValue(host) || /^(true|yes)$/i.test(host)) return skip('unused');
-      if (nodes.has(host)) return { ...accept(['endpointPort', port]), skipReasons: ['node-address'] };
+      if (nodeAddresses.has(host)) return { ...accept(['endpointPort', port]), skipReasons: ['node-address'] };
       return accept([/^[\d.]+$/.test(host) ? 'endpointAddress' : 'endpointName', host], ['endpointPort', port]);
     }
     case 'nodeLocalBalancer':
@@ -179,6 +180,6 @@ function parseNtpServers(line: string): string {
     .trim()
     .replace(/^(server|pool|peer)\s+/, '')
     .split(/\s+/);
-  // an option has no dot; but a server may have none either
+  // options such as `iburst` have no dot or colon; the first word is always a server, even without either
   return words.filter((word, i) => i === 0 || /[.:]/.test(word)).join(', ');
 }

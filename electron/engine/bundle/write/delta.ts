@@ -18,7 +18,7 @@ const listBlobs = (manifest: Bundle['manifest']): ReadonlyMap<string, ListedBlob
   return listed.blobs;
 };
 
-const withBoth = <T>(
+const withTwoBundles = <T>(
   one: string,
   other: string,
   signal: AbortSignal,
@@ -26,12 +26,13 @@ const withBoth = <T>(
 ): Promise<T> => withBundle(one, signal, (first) => withBundle(other, signal, (second) => work(first, second)));
 
 /**
- * Writes a delta with the blobs that are missing from `base`. It needs no signature, because it contains that of the bundle.
+ * Writes a delta: the blobs of the bundle at `path` that the bundle at `base` lacks. The delta is not signed itself, because it
+ * contains the full bundle's signature.
  * @returns the paths of the files
  * @throws {ProblemError} `bundle.*`
  */
 export const writeDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
-  withBoth(path, base, options.signal, async (bundle, baseBundle) => {
+  withTwoBundles(path, base, options.signal, async (bundle, baseBundle) => {
     const documents = [...(await readRawDocuments(path, options.signal))];
     const inMemory = new Map(documents.map(([, bytes]) => [digestOf(bytes), bytes]));
     const file = (name: string, digest: string, size: number): FilePart => ({ kind: 'file', name, arch: 'any', digest, size });
@@ -56,7 +57,7 @@ export const writeDelta = (path: string, base: string, to: string, options: Writ
  * @throws {ProblemError} `bundle.*`
  */
 export const joinDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
-  withBoth(path, base, options.signal, async (delta, baseBundle) => {
+  withTwoBundles(path, base, options.signal, async (delta, baseBundle) => {
     if (!isDelta(delta.manifest)) throw new ProblemError(problem('bundle.no-delta', { path: delta.path }));
     const documents = new Map<DocumentName, Buffer>();
     for (const name of documentNames) {

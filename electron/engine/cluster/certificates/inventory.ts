@@ -21,6 +21,7 @@ import { describeCertificate } from '../../secrets/pki/inspect.ts';
 /**
  * Lists a cluster's certificates, sorted by expiry: those on the reachable hosts (one round trip each) and those that exist only
  * in the workspace. Private keys are never read: files that also contain keys are filtered on the host. Changes nothing.
+ * @param stored the workspace's PEM files, by name
  */
 export async function collectCertificateInventory(
   spec: ClusterSpec,
@@ -34,16 +35,16 @@ export async function collectCertificateInventory(
       name.endsWith('.crt') ? [[name, new X509Certificate(pem).fingerprint256]] : [],
     ),
   );
-  const places = listCertificateLocations(clusterFromSpec(spec));
+  const locations = listCertificateLocations(clusterFromSpec(spec));
   const found = await concurrently([...fleet.nodes], fleet.nodes.size, async ([host, node]) => {
-    const hostPlaces = places.filter((place) => place.host === host);
-    const texts = await readCertificateFiles(node, hostPlaces, signal);
-    return hostPlaces.map((place, i) => {
+    const hostLocations = locations.filter((location) => location.host === host);
+    const texts = await readCertificateFiles(node, hostLocations, signal);
+    return hostLocations.map((location, i) => {
       const certificate =
         texts[i] === undefined
           ? 'missing'
-          : tryParseCertificate(texts[i], authorities, expectedValidityDays(place.group, spec.certificates));
-      return buildInventoryEntry(place, certificate, fingerprints);
+          : tryParseCertificate(texts[i], authorities, expectedValidityDays(location.group, spec.certificates));
+      return buildInventoryEntry(location, certificate, fingerprints);
     });
   });
   return sortByExpiry([...found.flat(), ...workspaceEntries(spec, stored, authorities)]);
@@ -86,7 +87,7 @@ const parseAuthorities = (stored: Readonly<Record<string, string>>): Authorities
   });
 
 /** `as` is the file's format: PEM, or a kubeconfig with an embedded certificate. */
-type FilePlace = Pick<CertificateLocation, 'as' | 'path'>;
+type FileLocation = Pick<CertificateLocation, 'as' | 'path'>;
 
 /** sed prints only certificates, so nothing else leaves the host. */
 export const certificatesQuery = (path: string, as: CertificateLocation['as'] = 'pem'): string[] => [
@@ -98,7 +99,7 @@ export const certificatesQuery = (path: string, as: CertificateLocation['as'] = 
   path,
 ];
 
-const readRequest = ({ as, path }: FilePlace): NodeRequest<CommandResult> => run(10, certificatesQuery(path, as));
+const readRequest = ({ as, path }: FileLocation): NodeRequest<CommandResult> => run(10, certificatesQuery(path, as));
 
 /** The maximum size of a certificate chain, in bytes. */
 const maxChainBytes = 256 * 1024;
@@ -106,11 +107,11 @@ const maxChainBytes = 256 * 1024;
 /** Reads the PEM certificates at these locations on a node, in one round trip; undefined for a missing file. */
 export async function readCertificateFiles(
   node: Pick<Node, 'request'>,
-  places: readonly FilePlace[],
+  locations: readonly FileLocation[],
   signal: AbortSignal,
 ): Promise<(string | undefined)[]> {
-  const answers = await node.request(places.map(readRequest), signal);
-  return places.map(({ as }, i) => {
+  const answers = await node.request(locations.map(readRequest), signal);
+  return locations.map(({ as }, i) => {
     const result = answers[i];
     if (result?.status !== 0) return undefined;
     const text = result.output.slice(0, maxChainBytes);

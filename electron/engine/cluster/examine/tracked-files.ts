@@ -32,7 +32,8 @@ const configPaths = (files: readonly TrackedFile[]): string[] =>
   files.flatMap(({ kind, path }) => (kind === 'config' ? [path] : []));
 
 /**
- * The requests for a node's baseline and its tracked files.
+ * The requests that detect drift on a node: they read its baseline (the files as Barque and kubeadm left them), and the current
+ * state of those files.
  * @param extraPaths further paths whose size is needed
  */
 export const trackedFileRequests = (files: readonly TrackedFile[], extraPaths: readonly string[] = []) =>

@@ -5,7 +5,7 @@ import { run } from '../../node/verbs.ts';
 import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from '../../resources/running-containers.ts';
 import type { HealthProbe } from './probe.ts';
 
-/** Checks that these static pods no longer run on this host. */
+/** Checks that the static pods in `components` no longer run on the node. `ended` is the check's stored name. */
 export const podsStopped =
   (node: Node, { node: name, components }: Extract<HealthCheck, { name: 'ended' }>): HealthProbe =>
   async (signal) => {
@@ -17,7 +17,7 @@ export const podsStopped =
       signal,
     );
     const starts = answers.at(-1);
-    // `find` exits with 1 if no container has run since boot; after any other failure it is unknown whether they run
+    // `find` exits with 1 if no container has run since boot; after any other failure the pods' state is unknown
     if (answers.some(({ status }, i) => status > (i < ids.length ? 0 : 1))) return [unmet('no-answer', 'containerd')];
     return components
       .filter((_, i) => parseRunningContainers(answers[i], starts).length > 0)

@@ -18,21 +18,22 @@ export interface ParentMaterial {
 
 /**
  * Reads the company's CA, which will sign the cluster's CAs.
- * @throws {ProblemError} `pki.parent-unusable` if it may not sign, or if clients would reject what it signs
+ * @throws {ProblemError} `pki.parent-unusable` if the CA may not sign certificates, or if clients would reject them
  */
-export function readParent({ certificate: pem, key, passphrase }: ParentMaterial, clock: Date): Authority {
+export function readParent({ certificate: pem, key, passphrase }: ParentMaterial, now: Date): Authority {
   const certificate = parentCertificate(pem);
-  const refuse = (fault: ParentFault) => unusable(subjectText(certificate), fault);
+  const unusableError = (fault: ParentFault) => unusable(subjectText(certificate), fault);
   const privateKey = readKey(key, passphrase);
-  if (!privateKey) throw refuse('key-unreadable');
-  if (!certificate.checkPrivateKey(privateKey)) throw refuse('mismatch');
-  if (!signatureAlgorithmFor(privateKey)) throw refuse('key-kind');
-  if (!certificate.ca || !maySign(certificate)) throw refuse('not-an-authority');
+  if (!privateKey) throw unusableError('key-unreadable');
+  if (!certificate.checkPrivateKey(privateKey)) throw unusableError('mismatch');
+  if (!signatureAlgorithmFor(privateKey)) throw unusableError('key-kind');
+  if (!certificate.ca || !maySign(certificate)) throw unusableError('not-an-authority');
   // a path length of 0 forbids intermediate CAs
-  if (readPathLength(certificate) === 0) throw refuse('no-room');
-  const time = clock.getTime();
+  if (readPathLength(certificate) === 0) throw unusableError('no-room');
+  const time = now.getTime();
   // allow a day of clock skew: a newly issued certificate may not be valid yet on the slowest host clock
-  if (time + DAY < Date.parse(certificate.validFrom) || time >= Date.parse(certificate.validTo)) throw refuse('out-of-date');
+  if (time + DAY < Date.parse(certificate.validFrom) || time >= Date.parse(certificate.validTo))
+    throw unusableError('out-of-date');
   return { certificate: certificate.toString(), key: privatePem(privateKey) };
 }
 
@@ -45,11 +46,11 @@ export function parentCertificate(pem: string): X509Certificate {
   }
 }
 
-/** A warning if the company's CA expires earlier than CAs with this validity in days would. */
-export function parentWarnings(pem: string, days: number, clock: Date): Problem[] {
+/** Warns if the company's CA expires within `days`, the validity period of the cluster's CAs. */
+export function parentWarnings(pem: string, days: number, now: Date): Problem[] {
   const certificate = parentCertificate(pem);
   const end = new Date(certificate.validTo);
-  if (end.getTime() >= clock.getTime() + days * DAY) return [];
+  if (end.getTime() >= now.getTime() + days * DAY) return [];
   // `parent-ends`: the parent CA expires first
   return [problem('pki.parent-ends', { subject: subjectText(certificate), notAfter: end.toISOString(), days })];
 }
@@ -65,7 +66,7 @@ function readKey(key: string, passphrase: string | undefined): KeyObject | undef
   }
 }
 
-/** Whether the key may sign certificates: it says so, or does not limit its usage (RFC 5280 4.2.1.3). */
+/** Whether the key usage extension includes keyCertSign, or is absent (RFC 5280 4.2.1.3). */
 function maySign(certificate: X509Certificate): boolean {
   const usage = findExtension(certificate, '2.5.29.15');
   // the first byte counts the unused bits; keyCertSign is the sixth bit

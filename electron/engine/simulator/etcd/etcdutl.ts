@@ -40,7 +40,7 @@ const defaults = {
   'bump-revision': '0',
 } as const;
 
-/** Members restored from one snapshot with the same token and the same initial members belong to one etcd. */
+/** Members restored from one snapshot with the same token and the same initial members belong to one etcd cluster. */
 function restore(
   { argv, machine, cluster }: Call,
   snapshot: Parameters<typeof deserializeStore>[0],
@@ -64,7 +64,7 @@ function restore(
   const revision = snapshot.revision + bump;
   const key = `restored ${created.id} ${revision} ${hexDigest(Buffer.from(JSON.stringify(snapshot))).slice(0, 16)}`;
   const { id, token, term } = created;
-  // `born` lists the bootstrapped members, and `served` is whether the etcd ever had quorum
+  // `born` lists the bootstrapped members, and `served` is whether the cluster ever had quorum
   const etcd =
     cluster.etcds.get(key) ??
     new Etcd({ key, id, token, born: [], served: false, term }, created.members, deserializeStore({ ...snapshot, revision }));

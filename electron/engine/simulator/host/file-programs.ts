@@ -16,7 +16,7 @@ const mv: Program = (call) => {
   return 0;
 };
 
-/** `ln FROM TO`: another name for a file. */
+/** `ln FROM TO`: simulates a hard link with a copy. */
 const ln: Program = ({ machine: { files }, argv: [, from = '', to = ''] }) => {
   const content = files.read(from);
   if (content === undefined || files.at(to) !== undefined) return 1;
@@ -76,7 +76,7 @@ const sha256sum: Program = (call) => {
   return Number(contents.some(([, content]) => content === undefined));
 };
 
-/** Programs for files, as far as scripts use them. */
+/** The simulated file utilities. They support only the options that Barque's scripts use. */
 export const filePrograms: readonly (readonly [string, Program])[] = [
   ['test', test],
   ['stat', stat],

@@ -83,8 +83,8 @@ function filterContainers(machine: Machine, filter: string): string[] {
 }
 
 /**
- * `ctr plugins ls`, `containers ls --quiet FILTER`, `containers info` and `tasks kill --signal SIGNAL ID`. SIGHUP makes an endpoint's
- * container reload its configuration; otherwise a signal ends the container.
+ * `ctr plugins ls`, `containers ls --quiet FILTER`, `containers info` and `tasks kill --signal SIGNAL ID`. SIGHUP makes a
+ * container of the API endpoint, such as HAProxy, reload its configuration; otherwise a signal ends the container.
  */
 const ctr: Program = ({ argv, machine, print, printError }) => {
   if (argv.includes('plugins')) {
@@ -121,7 +121,7 @@ const ctr: Program = ({ argv, machine, print, printError }) => {
   return 1;
 };
 
-/** `find FILE -newer OTHER`: the file, if it was changed later. */
+/** `find FILE -newer OTHER`: prints FILE if it was modified after OTHER. */
 function findNewer({ argv, machine, print, printError }: Call): number {
   const [, path = '', , reference = ''] = argv;
   const [file, other] = [path, reference].map((name) => machine.files.at(name, true));
@@ -133,14 +133,14 @@ function findNewer({ argv, machine, print, printError }: Call): number {
   return 0;
 }
 
-/** Of all practice pods, only a stacked member that fails writes a log. */
+/** Prints a pod's log. Of the simulated pods, only a failing etcd static pod has one. */
 function printPodLog({ argv, machine, cluster, print }: Call): number {
   const failure = argv.some((word) => word.includes('kube-system_etcd-')) ? findEtcdFailure(cluster, machine) : undefined;
   if (failure !== undefined) print(`{"level":"fatal","error":"${failure}"}\n`);
   return 0;
 }
 
-/** The annotations of the running containers. */
+/** Prints the CRI annotations `container-name` and `sandbox-name` of each running container, as grep would. */
 function printContainerNames({ argv, machine, print }: Call): number {
   for (const component of listStaticPodNames(machine)) {
     const container = findContainer(machine, component);
@@ -180,7 +180,7 @@ const find: Program = (call) => {
   return 0;
 };
 
-/** The name that its kubelet was given, which a later rename of the host does not change. */
+/** The node name that the host's kubelet was given. A later rename of the host does not change it. */
 const readNodeName = ({ files, hostname }: Machine): string =>
   /"hostname": "(.+)"/.exec(files.text(layout.identity) ?? '')?.[1] ?? hostname;
 
@@ -227,7 +227,7 @@ const sed: Program = ({ argv, machine, print, printError }) => {
   return 0;
 };
 
-/** `journalctl --unit UNIT ...`: why a kubelet or another unit failed; empty for all others. */
+/** `journalctl --unit UNIT ...`: prints why the unit failed. The journal of a healthy unit is empty. */
 const journalctl: Program = ({ argv, machine, cluster, print }) => {
   const failure =
     argv.includes(layout.etcdUnit) && machine.unit(layout.etcdUnit)?.active !== 'inactive'
@@ -249,13 +249,13 @@ const date: Program = ({ argv, machine, print }) => {
   return 0;
 };
 
-/** `env NAME=VALUE... COMMAND...`; practice programs ignore the environment. */
+/** `env NAME=VALUE... COMMAND...`; simulated programs ignore the environment. */
 const env: Program = (call) => {
   const words = call.argv.slice(1);
   return execute({ ...call, argv: words.slice(words.findIndex((word) => !word.includes('='))) });
 };
 
-/** `timeout SECONDS COMMAND...` and `nice -n NUMBER COMMAND...`: run the command; both options have no effect in practice. */
+/** `timeout SECONDS COMMAND...` and `nice -n NUMBER COMMAND...`: run the command, and ignore the time limit or priority. */
 const skipOptions =
   (count: number): Program =>
   (call) =>
@@ -266,13 +266,13 @@ const sleep: Program = async (call) => {
   return 0;
 };
 
-/** Programs on every practice host. */
+/** The programs that every simulated host has. */
 export const systemPrograms: ReadonlyMap<string, Program> = new Map<string, Program>([
   // kubeadm's preflight checks look for these but do not run them
   ...allKubeadmBinaries.map((name): [string, Program] => [name, () => 0]),
   ...filePrograms,
   ['sh', sh],
-  // its only script is the connectivity check, and the simulated network passes all traffic
+  // bash only runs the connectivity check (whose $0 is `attempts`), and the simulated network passes all traffic
   ['bash', ({ argv, print }) => (argv[4] === 'attempts' ? (print(`done ${argv.length - 5}\n`), 0) : 127)],
   ['true', () => 0],
   ['false', () => 1],

@@ -19,8 +19,8 @@ export function findPrivateKeys(text: string): string[] {
 }
 
 /**
- * Finds parts of private keys in texts: the body of a PEM as a whole, in lines or joined, and the same again in base64, whatever
- * comes before and after. A regular expression of all keys would be slow with the keys of a thousand nodes, so parts of a fixed
+ * Redacts private keys and parts of them from text. It matches a PEM body with or without line breaks, and a PEM inside base64
+ * at any offset. A regular expression of all keys would be slow with the keys of a thousand nodes, so fragments of a fixed
  * length are looked up in a set.
  */
 export class KeyFragments {

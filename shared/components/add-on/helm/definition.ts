@@ -34,7 +34,7 @@ export const helm: AddOn = {
       phase: 'add-ons',
       kind: install,
       node,
-      // nothing waits for it, so it must not delay the steps that others wait for
+      // no step depends on Helm, so it is installed late and stays off the critical path
       needs: [stepId(nodesReady, first)],
       resources: [
         ...binaryResources(bundle, archOf(node), ['helm']),

@@ -6,7 +6,7 @@ import { setting } from '../../../model/setting.ts';
 import { application } from '../application.ts';
 import { rbacRule, readVerbs, deployController } from '../controller.ts';
 
-// Sources: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the lab's kernel has no NFS.
+// Sources: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the test lab's kernel has no NFS.
 
 const name = 'nfs-volumes';
 const repository = 'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner';
@@ -22,7 +22,7 @@ const nfsExport = z.string(withFormat('nfsExport')).refine((text) => {
   return addressOrName.safeParse(server).success && (path === '/' || absolutePath.safeParse(path).success);
 }, withFormat('nfsExport'));
 
-/** Volumes as directories on the site's NFS server. Pods on any node can use them. */
+/** Volumes as directories on an existing NFS server. Pods on any node can use them. */
 export const nfs = application({
   id: 'nfs',
   schema: z.strictObject({

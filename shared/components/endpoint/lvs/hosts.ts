@@ -18,7 +18,7 @@ export const directorPaths = {
   revision: keepalivedPaths.revision,
 } as const;
 
-/** The hosts that run LVS. */
+/** The LVS directors: dedicated load balancer hosts outside the cluster, which hold the VIP and forward to the masters. */
 export const directors: ExtraHosts = {
   max: 8,
   program: directorPaths.program,

@@ -12,13 +12,13 @@ import {
 } from '../calico/definition.ts';
 import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
-// Sources: Calico's manifests/canal.yaml, and those of Flannel (see flannel/manifest.ts).
+// Sources: Calico's manifests/canal.yaml, and the Flannel sources that flannel/manifest.ts lists.
 
 const podNetwork: StepKind = {
   title: 'canal',
   label: { en: 'pod network (Canal)', zh: 'Pod 网络（Canal）' },
 };
-const configuration = '10-canal.conflist';
+const cniConfigFile = '10-canal.conflist';
 
 /** Canal: Flannel's network with Calico's network policies. */
 export const canal = network({
@@ -40,7 +40,7 @@ export const canal = network({
     ports: [vxlanPort(port, 'flannel'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
     vxlanPort: port,
     modules: ['vxlan'],
-    configuration,
+    configuration: cniConfigFile,
     namespaces: [],
     daemonSet: 'canal',
     apiWatchers: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
@@ -48,7 +48,7 @@ export const canal = network({
     traces: [
       { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
       { kind: 'cleared', what: 'cards', of: ['flannel.1'] },
-      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration, 'calico-kubeconfig'] },
+      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
       ...calicoTraces,
     ],

@@ -18,17 +18,17 @@ import { systemWorkloads } from '../verify.ts';
 /** The settings from which the kubelet's configuration was last generated. */
 const settingsPath = `${layout.config}/kubelet.yaml`;
 
-/** Has kubeadm regenerate a kubelet's configuration from the cluster's ConfigMap, unless it is newer than the file `since`. */
-export function writeKubeletConfig({ master }: SiteNode, since: string): CommandResource {
-  // a master's kubelet uses the local API server, which may be the broken one
+/** Has kubeadm regenerate the kubelet's config file from the cluster's ConfigMap, unless the file is newer than `triggerPath`. */
+export function writeKubeletConfig({ master }: SiteNode, triggerPath: string): CommandResource {
+  // a master's kubelet uses the local API server, which may be down; admin.conf is used instead
   const access = master ? ['--kubeconfig', layout.adminConf] : [];
   return {
     kind: 'command',
     unit: 'settings-kubelet',
     argv: [`${layout.bin}/kubeadm`, 'upgrade', 'node', 'phase', 'kubelet-config', ...access, '--patches', patchDirectory],
-    done: ['find', layout.kubeletConfig, '-newer', since],
+    done: ['find', layout.kubeletConfig, '-newer', triggerPath],
     donePrints: layout.kubeletConfig,
-    watch: [since],
+    watch: [triggerPath],
     timeoutSeconds: 60,
     undo: 'none-needed',
   };
