@@ -22,6 +22,7 @@ export function operationDialogText(
 
 export const operationDialogMessages = dictionary({
   en: {
+    // the stages of preparing an operation, by the ids that the engine sends
     activities: {
       reach: 'Connecting to the hosts',
       survey: 'Checking the cluster',

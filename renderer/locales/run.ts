@@ -2,6 +2,7 @@ import type { PracticeFault } from '../../shared/contract/practice.ts';
 import type { StepStatus } from '../../shared/operations/run/state.ts';
 import { dictionary } from './dictionary.ts';
 
+// A key that ends in `Lead` is an introductory paragraph. A `span` is a formatted duration.
 const en = {
   status: {
     waiting: 'waiting',
@@ -78,6 +79,7 @@ const en = {
   log: 'Log',
   logEmpty: 'This step wrote nothing to the log',
   search: 'Search',
+  // `whole`: the whole log has been searched
   matches: (n: number, whole: boolean) => `${n} ${n === 1 ? 'match' : 'matches'}${whole ? '' : '…'}`,
   nextMatch: 'Next match',
   toCause: 'Go to the cause',

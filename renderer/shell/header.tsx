@@ -15,7 +15,7 @@ export interface HeaderProps {
         readonly isDeployed: boolean;
         /** Whether the draft of a deployed cluster has changes that are not applied. */
         readonly isPending: boolean;
-        /** The controls of a practice cluster. */
+        /** The controls of a practice (simulated) cluster. */
         readonly practice: ReactNode;
       })
     | undefined;

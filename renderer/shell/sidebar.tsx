@@ -19,9 +19,11 @@ interface Props {
 export function Sidebar(props: Props) {
   const messages = useMessages(shellMessages);
   const summary = useCluster((state) => state.summary);
+  // a survey only probes hosts and deploys nothing
   const isSurvey = useCluster(({ draft }) => draft.purpose === 'survey');
   if (isClusterDeployed(summary)) return <ConsolePages {...props} />;
   const hasHistory = hasDeploymentStarted(summary) || summary.condition !== undefined;
+  // `undefined` is the overview page
   const extraPages = isSurvey
     ? []
     : hasHistory
@@ -38,7 +40,7 @@ export function Sidebar(props: Props) {
 }
 
 /** The wizard steps listed under Settings. */
-const settings = ['network', 'nodes', bundleStep, 'checks', 'confirm'] as const;
+const settingsSteps = ['network', 'nodes', bundleStep, 'checks', 'confirm'] as const;
 
 function ConsolePages(props: Props) {
   const { dir, current } = props;
@@ -48,7 +50,7 @@ function ConsolePages(props: Props) {
   const summary = useCluster((state) => state.summary);
   const isDisconnected = useCluster((state) => state.isDisconnected);
   const state = runState({ summary, isDisconnected });
-  const inSettings = settings.some((step) => step === current);
+  const inSettings = settingsSteps.some((step) => step === current);
   return (
     <nav className="rail" aria-label={messages.rail}>
       {[undefined, ...consolePageNames.filter((name) => name !== 'history')].map((step) => (
@@ -57,7 +59,8 @@ function ConsolePages(props: Props) {
       <a className="page" href={routeToHash({ page: 'cluster', dir, step: 'network' })}>
         {messages.settings}
       </a>
-      {inSettings && settings.map((step) => <Page key={step} {...props} step={step} subLabel={messages.settingsPages[step]} />)}
+      {inSettings &&
+        settingsSteps.map((step) => <Page key={step} {...props} step={step} subLabel={messages.settingsPages[step]} />)}
       <Page {...props} step="history" />
       <Page {...props} step="hand-over" />
       {summary.run !== undefined && (

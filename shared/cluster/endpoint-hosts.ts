@@ -2,13 +2,13 @@ import type { NodeSpec } from '../spec/cluster-spec.ts';
 import { declarationOfHost, endpointHostAddress, endpointHostAddresses, endpointHostRows } from '../spec/endpoint-hosts.ts';
 import type { EndpointHost, Site } from './site.ts';
 
-/** The endpoint hosts of the spec that were reached. */
+/** The endpoint hosts (dedicated load balancers for the API) that the spec lists and that were reached. */
 export const wantedEndpointHosts = ({ spec, endpointHosts = [] }: Pick<Site, 'spec' | 'endpointHosts'>): EndpointHost[] =>
   endpointHosts.filter(({ nodeAddress }) => endpointHostAddresses(spec).includes(nodeAddress));
 
 type ProbedSite = Pick<Site, 'spec' | 'cluster' | 'endpointHosts'>;
 
-/** The endpoint hosts with this cluster's marker. Excludes a former one that was cleaned and has the marker again as a node. */
+/** The endpoint hosts whose marker file has this cluster's uid, except hosts that were cleaned and then joined as nodes. */
 export const ownedEndpointHosts = ({ spec, cluster, endpointHosts = [] }: ProbedSite): EndpointHost[] =>
   endpointHosts.filter(
     (host) =>
@@ -38,5 +38,6 @@ export const lostEndpointHosts = (site: SiteWithPreviousSpecs): HostAddress[] =>
 /** Whether an endpoint host can be reconfigured: it is installed, and its address is still on a NIC. */
 export const isUpdatable = (host: EndpointHost, cluster: string): boolean => isInstalled(host, cluster) && host.nic !== undefined;
 
+/** Whether the host belongs to this cluster and has the load balancer's binary. */
 export const isInstalled = ({ name, facts }: EndpointHost, cluster: string): boolean =>
   facts.cluster === cluster && facts.present.includes(declarationOfHost(name).program);

@@ -1,4 +1,4 @@
-/** What a pod network or an add-on needs beyond Kubernetes' own requirements, in the version that the catalogue has. */
+/** What a pod network or an add-on needs beyond Kubernetes' own requirements, at the version that Barque bundles. */
 export interface Requirements {
   readonly kubernetes?: KubernetesRange;
   /** The oldest kernel: `4.18`. */
@@ -12,6 +12,6 @@ export interface KubernetesRange {
   readonly min: string;
   /** Only where a newer version is known not to work. */
   readonly max?: string;
-  /** Outside the range it is known to fail, or only unsupported upstream. */
+  /** Whether the component is known to fail outside the range, or is only unsupported upstream. */
   readonly outside: 'fails' | 'unsupported';
 }

@@ -62,7 +62,7 @@ export const chartPart = z.strictObject({
   ...origin,
 });
 
-/** The largest manifest that a plan can use, in characters. */
+/** The largest Kubernetes manifest that a plan can use, in characters. */
 export const maxManifestLength = 16 * 1024 * 1024;
 
 /** Any other file to ship, such as an upstream manifest. */
@@ -76,7 +76,7 @@ export const filePart = z.strictObject({
   ...origin,
 });
 
-/** Documents next to the manifest whose digests it lists. */
+/** The files beside `barque.json` whose digests `barque.json` lists. */
 export const documentNames = ['index.json', 'sbom.spdx.json'] as const;
 
 /**

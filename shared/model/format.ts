@@ -33,7 +33,7 @@ export type Format =
   | 'text'
   | 'map'
   | 'list'
-  | 'filledList'
+  | 'filledList' // a non-empty list
   | 'setting';
 
 /** Sets a schema's error message to a format name, so that the user-facing message can describe the allowed values. */

@@ -17,7 +17,7 @@ export const intermediateImages = ({ kubernetes, etcd }: IntermediateVersions): 
   ...(etcd === undefined ? [] : [{ name: etcdImage(etcd), licence, from: `quay.io/coreos/etcd:v${etcd}` }]),
 ];
 
-/** The binaries of the intermediate versions. Only this binary is extracted from the catalogue's download of the same name. */
+/** The kubeadm and etcd binaries of the intermediate versions. Other binaries in the same download (etcdctl) are left out. */
 export const listIntermediateBinaries = ({
   kubernetes,
   etcd,

@@ -4,9 +4,12 @@ import { problem } from '../problems/problem.ts';
 import { type Check, warning } from './check.ts';
 
 const gb = 1e9;
-const needed = (auditLog.files * auditLog.megabytes) / 1000;
+const neededGb = (auditLog.files * auditLog.megabytes) / 1000;
 
-/** On a full disk an API server continues without its audit log, and everything else on that disk stops. */
+/**
+ * Warns if a master lacks disk space for the audit log. On a full disk an API server continues without its audit log, and
+ * everything else on that disk stops.
+ */
 export const auditSpace: Check = {
   id: 'audit-log',
   name: { en: 'Audit log disk space', zh: '审计日志的磁盘空间' },
@@ -19,8 +22,8 @@ export const auditSpace: Check = {
           // only existing nodes have a recorded identity
           const isExistingNode = identity !== undefined;
           const hasLog = isExistingNode && applied?.hardening === 'strict';
-          if (hasLog || mount === undefined || mount.freeBytes >= needed * gb) return [];
+          if (hasLog || mount === undefined || mount.freeBytes >= neededGb * gb) return [];
           const free = Math.floor(mount.freeBytes / gb);
-          return [warning(problem('check.audit-space', { path: mount.path, free, needed }, { host: name }))];
+          return [warning(problem('check.audit-space', { path: mount.path, free, needed: neededGb }, { host: name }))];
         }),
 };

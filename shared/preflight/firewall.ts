@@ -13,7 +13,7 @@ const blocksIpvsServices = ({ merge }: ClusterSpec, { facts, identity }: SiteNod
   // existing nodes are not checked again
   identity === undefined && merge.kubeadm.kubeProxy['mode'] === 'ipvs' && facts.firewalls.some((one) => one !== 'firewalld');
 
-/** Warns of a firewall that the spec leaves unmanaged. The deployment opens a managed one. */
+/** Warns of a firewall that the spec leaves unmanaged. With `firewall: manage`, the deployment opens the ports. */
 export const firewall: HostCheck = {
   id: 'firewall',
   name: { en: 'Firewalls', zh: '防火墙' },

@@ -2,7 +2,7 @@ import type { Site, SurveyedSite } from '../cluster/site.ts';
 import { checks, hostChecks } from './all.ts';
 import type { Check, Finding } from './check.ts';
 
-/** Runs every check for a site; blockers come first. */
+/** Runs every preflight check on a site (the spec, the hosts' facts and the bundle); blockers come first. */
 export const runChecks = (site: Site): readonly Finding[] => collectFindings(checks, site);
 
 /** Runs the checks that need no bundle; blockers come first. */

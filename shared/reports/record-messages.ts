@@ -44,7 +44,7 @@ const en = {
     sentences: (all: readonly string[]) => all.map((one) => `${one}.`).join(' '),
   },
   findingColumns: { severity: 'Severity', host: 'Node', cause: 'Finding', consequence: 'Consequence', cure: 'What to do' },
-  // open issues: current findings, and preflight findings that the operator accepted
+  // "open points" are unresolved issues: current findings, and preflight findings that the operator accepted
   openPoints: 'Open points',
   pointColumns: {
     finding: 'Finding',

@@ -24,10 +24,10 @@ export interface ReportedNode {
   readonly hardware?: Pick<HostFacts, 'os' | 'cpus' | 'memoryBytes'> | undefined;
 }
 
-/** An accepted finding, with the problem that was found. */
+/** A preflight finding that the operator accepted, with the problem that was found. */
 export type AcceptedFinding = Acceptance & { readonly problem?: Problem | undefined };
 
-/** The ids and findings of a run's preflight checks, and the SHA-256 of the file with their facts. */
+/** The ids and findings of a run's preflight checks, and the SHA-256 of the file with the host facts they used. */
 export interface PreflightRecord {
   readonly run: string;
   readonly checks: readonly string[];

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { unwrapSchema } from '../model/setting.ts';
 
-/** The keys that the schema allows in the map at `path`; the present value decides between alternatives. */
+/** The keys that the schema allows in the map at `path`; `value` selects the variant of a discriminated union. */
 export function allowedKeys(schema: z.core.$ZodType, value: unknown, path: readonly PropertyKey[]): readonly string[] {
   const baseSchema = unwrapSchema(schema);
   const [key, ...rest] = path;
@@ -26,7 +26,7 @@ export function allowedKeys(schema: z.core.$ZodType, value: unknown, path: reado
 const shapeOf = (schema: z.core.$ZodType): Readonly<Record<string, z.core.$ZodType>> | undefined =>
   schema instanceof z.ZodObject ? schema.shape : undefined;
 
-/** Whether a key may be missing in its map. */
+/** Whether the schema lets the key at `path` be omitted. */
 export function isOptional(schema: z.core.$ZodType, value: unknown, path: readonly PropertyKey[]): boolean {
   const [key, ...rest] = path;
   const child = shapeOf(unwrapSchema(schema))?.[String(key)];

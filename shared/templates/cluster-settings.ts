@@ -25,8 +25,8 @@ export const kubeletConfigMap = (spec: ClusterSpec): string =>
   yaml(configMap('kubelet-config', 'kubelet', kubeletDocument(spec)));
 
 /**
- * The configuration of kube-proxy, and an annotation on its pods: when it changes, Kubernetes replaces them, one node after the other.
- * kube-proxy reads its configuration only when it starts.
+ * kube-proxy's ConfigMap, and a pod template annotation with the hash of the configuration. kube-proxy reads its configuration
+ * only at startup, so a changed hash triggers a rolling update of the DaemonSet.
  */
 export function kubeProxySettings(spec: ClusterSpec): string {
   const config = kubeProxyDocument(spec, {

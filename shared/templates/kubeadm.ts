@@ -14,11 +14,11 @@ import { yaml } from '../model/text/yaml.ts';
 // Sources: https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/ and .../kubeadm-config.v1beta3/,
 // https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/ and .../kube-proxy-config.v1alpha1/.
 
-/** Where the patch of a node's kubelet configuration is (`kubeletPatch`). */
+/** kubeadm's patches directory, which holds the patch of a node's KubeletConfiguration (`kubeletPatch`). */
 export const patchDirectory = `${layout.config}/patches`;
 export const kubeletPatchFile = `${patchDirectory}/kubeletconfiguration+merge.yaml`;
 
-/** The second number of the Kubernetes version: 34 of 1.34.4. */
+/** The Kubernetes minor version: 34 for 1.34.4. */
 export const minor = (spec: ClusterSpec): number => Number(spec.kubernetes.version.split('.')[1]);
 
 /** kubeadm 1.31 and later reads v1beta4, 1.22 and later v1beta3. */
@@ -39,7 +39,7 @@ function kubeadmDocument(spec: ClusterSpec, kind: string, rendered: JsonObject, 
 }
 
 /**
- * The documents for `kubeadm init --config` on the first master. The CAs are installed before. `--skip-token-print` keeps
+ * The documents for `kubeadm init --config` on the first master. The CAs are already in place. `--skip-token-print` keeps
  * kubeadm's token out of the output.
  */
 export function kubeadmInit(cluster: Cluster, node: NamedNode): string {
@@ -64,10 +64,10 @@ export function kubeadmInit(cluster: Cluster, node: NamedNode): string {
 
 /** The ClusterConfiguration, as kubeadm stores it in the ConfigMap `kubeadm-config`. */
 export const clusterDocument = (cluster: Cluster): JsonObject =>
-  kubeadmDocument(cluster.spec, 'ClusterConfiguration', clusterConfiguration(cluster), withVolumes(cluster.spec));
+  kubeadmDocument(cluster.spec, 'ClusterConfiguration', clusterConfiguration(cluster), overridesWithVolumes(cluster.spec));
 
 /** The spec's overrides. Their `extraVolumes` would replace Barque's, so the volumes that the API server needs are added. */
-function withVolumes(spec: ClusterSpec): JsonObject {
+function overridesWithVolumes(spec: ClusterSpec): JsonObject {
   const overrides = spec.merge.kubeadm.cluster;
   const apiServer = isObject(overrides['apiServer']) ? overrides['apiServer'] : {};
   const custom = apiServer['extraVolumes'];
@@ -184,7 +184,7 @@ const taints = (spec: ClusterSpec, node: NamedNode): JsonObject =>
     ? {}
     : { taints: initialTaints(spec, node).map((taint) => ({ ...taint })) };
 
-/** The input of a hardening level. */
+/** The values that the settings of a hardening level depend on. */
 export const hardeningInput = (spec: ClusterSpec): HardeningInput => ({
   minor: minor(spec),
   namespaces: ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces],
@@ -238,9 +238,9 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
 }
 
 /**
- * External: each API server talks to the etcd of its own machine and to no other. With all three endpoints, its etcd client keeps a
- * dead one for up to 40 s (keep-alive 30 s and 10 s), which was measured as failing writes until 14 s after a power cut. A master
- * whose etcd is gone fails its health check, and the endpoint fails over to another.
+ * With external etcd, each API server talks only to the member on its own host. Given all three members, its etcd client keeps
+ * using a dead one for up to 40 s (keep-alive 30 s and 10 s); writes were measured to fail until 14 s after a power cut. A master
+ * whose member is down fails its health check, and the control plane endpoint fails over to another master.
  */
 function etcd(spec: ClusterSpec): JsonObject {
   const { topology, extraSans } = spec.etcd;
@@ -302,6 +302,7 @@ export const kubeletPatch = (spec: ClusterSpec, node: NamedNode, host: KubeletHo
 
 const patches: JsonObject = { patches: { directory: patchDirectory } };
 
+/** The kubeadm command that is run on a node. */
 export type Attempt = 'init' | 'join-master' | 'join-worker';
 
 const preflightError = (kind: 'FileAvailable' | 'DirAvailable', path: string) => `${kind}-${path.replaceAll('/', '-')}`;

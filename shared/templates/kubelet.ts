@@ -41,7 +41,7 @@ WantedBy=multi-user.target
  */
 const http2KeepAlive = 'Environment=HTTP2_READ_IDLE_TIMEOUT_SECONDS=10 HTTP2_PING_TIMEOUT_SECONDS=5\n';
 
-/** kubeadm's drop-in: the flags that kubeadm writes at run time, then the site's own KUBELET_EXTRA_ARGS. */
+/** kubeadm's drop-in: the flags that kubeadm writes at run time, then the administrator's KUBELET_EXTRA_ARGS. */
 export const kubeletDropIn = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string => `[Service]
 ${resolveEndpoint(endpoint).onNodesOnly ? http2KeepAlive : ''}\
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
@@ -56,9 +56,10 @@ ExecStart=${layout.bin}/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $K
 `;
 
 /**
- * The kubeconfig of a kubelet, as kubeadm writes it: on a master its own API server, and the certificate that the kubelet keeps in
- * `pki` and renews there. Before 1.33 kubeadm already uses it while the node joins, when its own API server does not run yet, so it has the
- * endpoint (ControlPlaneKubeletLocalMode). https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/
+ * The kubeconfig of a kubelet, as kubeadm writes it, with the client certificate that the kubelet rotates in `pki`. From 1.33 a
+ * master's kubelet uses the local API server (ControlPlaneKubeletLocalMode). Before that it uses the control plane endpoint,
+ * because kubeadm needs the kubeconfig during the join, when the local API server is not running yet.
+ * https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/
  */
 export const kubeletKubeconfig = (
   spec: ClusterSpec,

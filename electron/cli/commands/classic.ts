@@ -5,7 +5,7 @@ import { missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import type { Command } from './command.ts';
 
-/** `barque classic`: writes the manual Kubernetes 1.10 procedure for the nodes of a spec. Contacts no host. */
+/** `barque classic`: writes a guide to installing Kubernetes 1.10 by hand on the nodes of a spec. Contacts no host. */
 export const classic: Command = async ({ arguments: { file, to }, console }) => {
   if (file === undefined || to === undefined) throw missingArgumentError('-f SPEC --to DIR', '-f 配置 --to 目录');
   const { spec } = await readSpec(file);

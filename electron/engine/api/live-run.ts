@@ -25,20 +25,20 @@ export interface LiveRunOptions {
   readonly language?: Language | undefined;
   /** Called after all checks have passed, before the first step. */
   readonly beforeStart?: (() => Promise<unknown>) | undefined;
-  /** Starts the next run of the same operation. This run ends only afterwards, so that a follower finds the next one. */
+  /** Starts the next run of the same operation. This run ends only afterwards, so a watching client finds the next. */
   readonly afterSuccess?: (() => Promise<unknown>) | undefined;
 }
 
 /** What a run is doing before its first step, as reported in `doing` events. */
 type PreparationStage = Extract<RunFollowEvent, { type: 'doing' }>['what'];
 
-/** A run in this process. It continues whether or not anybody watches. */
+/** A run (one execution of an operation) in this process. It continues whether or not anybody watches. */
 export class LiveRun {
-  /** Its id, once it has started. */
+  /** The run id; empty until the run has started. */
   run = '';
   readonly dir: string;
   request: AnyRequest;
-  /** Resolves when it has ended and its journal is on disk; never rejects. */
+  /** Resolves when the run has ended and its journal is on disk; never rejects. */
   ended: Promise<void> = Promise.resolve();
   /** Resolves when the webhook notification of its result has been sent. */
   notified: Promise<unknown> = Promise.resolve();
@@ -68,7 +68,7 @@ export class LiveRun {
       this.#openQuestions.delete(question.id);
       this.#notifyChange();
     };
-    const stage = (what: PreparationStage | undefined) => {
+    const setStage = (what: PreparationStage | undefined) => {
       this.#preparationStage = what;
       this.#notifyChange();
     };
@@ -81,19 +81,19 @@ export class LiveRun {
         skipped: newRequest.skipped,
         openConnection: () => openConnectionContext(workspace, operator, signal),
         pausing: this.#pause,
-        journalRefusal: true,
+        journalRefusal: true, // write a thrown error to the journal, where the UI reads it
       },
       // the UI has already shown the plan and asked for confirmation
       {
-        stage,
+        stage: setStage,
         // some hosts are not reachable yet
-        missing: () => stage('await-hosts'),
-        verifyingBundle: () => stage('verify-bundle'),
+        missing: () => setStage('await-hosts'),
+        verifyingBundle: () => setStage('verify-bundle'),
         confirm: async () => {
           await this.#options.beforeStart?.();
           return true;
         },
-        event: () => stage(undefined),
+        event: () => setStage(undefined),
       },
       signal,
     );

@@ -17,7 +17,10 @@ import type { Observation } from './observe.ts';
 
 type StatusDetails = Required<Pick<StatusInput, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
 
-/** Collects what the status shows beyond an observation, in one round trip per node; an older etcd needs another for its quota. */
+/**
+ * Collects the status details that `observation` lacks: VIP holders, endpoint hosts (dedicated load balancers), scheduled
+ * backups, etcd quotas and host usage. It takes one round trip per node; an older etcd needs a second one for its quota.
+ */
 export async function collectStatusDetails(
   spec: ClusterSpec,
   fleet: Fleet,
@@ -70,7 +73,7 @@ async function queryWorker(node: Node, signal: AbortSignal): Promise<NodeDetails
 }
 
 async function queryMaster(node: Node, vip: string | undefined, signal: AbortSignal): Promise<NodeDetails> {
-  const [load, snapshots, [timer], clock, ...held] = await node.request(
+  const [load, snapshots, [timer], clock, ...vipResults] = await node.request(
     [
       run(5, usageQuery),
       run(5, scheduledQuery),
@@ -81,7 +84,7 @@ async function queryMaster(node: Node, vip: string | undefined, signal: AbortSig
     signal,
   );
   const timerAge = timer?.type === 'file' ? (Number(clock.output) - timer.changed) * 1000 : NaN;
-  return { load: load.output, snapshots, timerAge, holdsVip: held.includes(true) };
+  return { load: load.output, snapshots, timerAge, holdsVip: vipResults.includes(true) };
 }
 
 /** Queries the backend quota of the etcd members whose status does not include it. */
@@ -99,7 +102,7 @@ async function queryQuotas({ nodes }: Fleet, { observed }: Observation, signal: 
 /** Finds the newest scheduled etcd snapshot on these masters, and the age of the oldest timer. */
 function summarizeSchedule(masters: readonly (MasterDetails & { readonly name: string })[], now: number): ObservedSchedule {
   const { newest, unknown } = findNewestSnapshot(new Map(masters.map(({ name, snapshots }) => [name, snapshots])), now);
-  // if the clock was set back by more than an hour since, the age is unknown
+  // if the clock was set back by more than an hour since the timer was installed, its age is unknown
   const ages = masters.map(({ timerAge = NaN }) => timerAge).filter((age) => age >= -3_600_000);
   return {
     ...(newest && { latest: { host: newest.host, at: parseBackupTime(newest.name) } }),

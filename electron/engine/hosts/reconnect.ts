@@ -88,7 +88,7 @@ export class Reconnector {
         return await work();
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
-        // its timeouts expired while the operator's machine was suspended
+        // the work's timeouts expired while the operator's machine was suspended
         if (sleep.hasHappened() && !signal.aborted) continue;
         const lost = this.#findLostHosts(error);
         if (lost === undefined || signal.aborted) throw error;

@@ -17,12 +17,15 @@ const GREETING = /^barque-node 1 (\d+)$/;
 /** The time limit for the helper to start, in seconds; it only has to read about 53 kB. */
 const GREETING_SECONDS = 30;
 
-/** One helper process on a host. It handles one exchange at a time, and cannot be used any more after an error. */
+/**
+ * The connection to one helper process: a shell script that executes Barque's requests on a host as root. It handles one
+ * exchange at a time, and is unusable after an error.
+ */
 export class Channel {
   readonly #host: string;
   readonly #stream: RootStream;
   readonly #frames = new FrameReader();
-  #pending: { readonly take: (frame: Frame) => void; readonly fail: (error: Error) => void } | undefined;
+  #pending: { readonly onFrame: (frame: Frame) => void; readonly fail: (error: Error) => void } | undefined;
   #failure: Error | undefined;
   #nextId = 1;
 
@@ -109,7 +112,7 @@ export class Channel {
     const stopListening = onAbort(signal, (reason) => this.destroy(reason));
     try {
       await new Promise<void>((resolve, reject) => {
-        const take = (frame: Frame) => {
+        const onFrame = (frame: Frame) => {
           timer.refresh();
           const request = requests[answers.length];
           if (request === undefined || frame.id !== firstId + answers.length) {
@@ -124,7 +127,7 @@ export class Channel {
             resolve();
           } else if (answers.length === requests.length) resolve();
         };
-        this.#pending = { take, fail: reject };
+        this.#pending = { onFrame, fail: reject };
         if (this.#failure) reject(this.#failure);
         else if (requests.length === 0) resolve();
         else this.#send(requests, firstId, timer).catch((error: unknown) => this.#sendFailed(error));
@@ -174,8 +177,8 @@ export class Channel {
     try {
       for (let next = await output.next(); !next.done; next = await output.next())
         for (const frame of this.#frames.push(next.value)) {
-          if (!this.#pending) throw new SyntaxError('an answer without a request');
-          this.#pending.take(frame);
+          if (!this.#pending) throw new SyntaxError('the helper sent an answer while no request was pending');
+          this.#pending.onFrame(frame);
         }
       const { code, signal } = await this.#stream.closed;
       this.destroy(new ProblemError(problem('root.shell-ended', { exit: String(signal ?? code) }, { host: this.#host })));

@@ -12,7 +12,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Node } from '../node/node.ts';
 
-/** The cluster record before a run, at its start, and after its success. */
+/** The cluster record (node identities and last applied spec) before a run, at its start, and after its success. */
 export interface RecordTransition {
   /** The record before the run. */
   readonly found: ClusterRecord | undefined;
@@ -52,7 +52,7 @@ export function refuseUnsafeRecordChange(recording: RecordTransition, omittedSte
     throwAll(checkSafeToChange(recording.found, observed));
 }
 
-/** @throws {ProblemError} `workspace.stale` if the master holds a generation of the record that this one does not descend from */
+/** @throws {ProblemError} `workspace.stale` if the master holds a generation of the record that `record` does not descend from */
 export async function refuseSupersededRecord(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,

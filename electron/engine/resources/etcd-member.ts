@@ -29,9 +29,10 @@ const listQuery = ({ pki }: EtcdMemberResource, layout: HostLayout): ResourceQue
   argv: [layout.etcdctl, ...etcdMembersQuery(pki)],
 });
 
+/** What to read from the host: `runs` are the commands to run. */
 const probesFor = (resource: EtcdMemberResource, layout: HostLayout): Probes => ({ runs: [listQuery(resource, layout)] });
 
-/** A member in etcd's list. */
+/** Reconciles one entry of etcd's member list. Like every `SlowKind`, it is not batched with other resources. */
 export const etcdMember: SlowKind<EtcdMemberResource> = {
   probes: probesFor,
   differences: (resource, { layout, observed }) => {
@@ -44,7 +45,7 @@ export const etcdMember: SlowKind<EtcdMemberResource> = {
 
 const pollIntervalMs = 500;
 
-/** Queries etcd's current membership from the member on this host; undefined if it has no quorum. */
+/** Queries etcd's current membership from the member on this host; undefined if etcd has no quorum. */
 export async function queryEtcdMembership(node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<Membership | undefined> {
   const [list, states] = await node.request(
     [run(10, [node.layout.etcdctl, ...etcdMembersQuery(pki)]), statusRequest(node, pki)],
@@ -78,7 +79,7 @@ async function reconcile(
   let lastReported = '';
   for (;;) {
     const [states] = await node.request([statusRequest(node, pki)], signal);
-    // this observation is final; a moment later there may be a leader election and no response
+    // returned as the final state: a second query a moment later could hit a leader election and get no response
     const latest = await observeBatch([probesFor(resource, layout)], current.contents, context);
     const membership = parseMembership(latest.observed.runs.get(queryKey(listQuery(resource, layout).argv)), states);
     // `etcd-silent`: etcd does not answer

@@ -4,6 +4,7 @@ import { classifyOwnership } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
+/** Reconciles a symbolic link: `probes` says what to read from the host, and `changes` are batched with other resources'. */
 export const link: QuickKind<LinkResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: ({ path, to, unlessPresent }, current) => {

@@ -11,7 +11,10 @@ import { observedPath } from './path-state.ts';
 /** How long a host may take to end its sessions, in seconds. */
 const shutdownSeconds = 300;
 
-/** Reboots a host once. Both paths are marker files: `requested` survives the reboot, and `pending` does not. */
+/**
+ * Reboots a host once. Both paths are marker files: `requested` survives the reboot, and `pending` does not. Like every
+ * `SlowKind`, it is reconciled on its own, not batched with other resources.
+ */
 export const rebooted: SlowKind<RebootedResource> = {
   probes: ({ requested, pending }) => ({ paths: [requested, pending] }),
   differences: ({ requested, pending }, current) => {

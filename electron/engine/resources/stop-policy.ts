@@ -3,6 +3,7 @@ import { tryParseJson } from '../../../shared/model/text/json.ts';
 
 /** How a container is stopped: with this signal, and with SIGKILL after this many seconds. */
 export interface StopPolicy {
+  /** The pod's name, or else the short container id. */
   readonly name: string;
   readonly signal: string;
   readonly seconds: number;

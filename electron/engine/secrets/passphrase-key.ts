@@ -22,7 +22,7 @@ export type ScryptCost = z.infer<typeof scryptCost>;
 /** 256 MiB and almost a second: twice OWASP's minimum (Password Storage Cheat Sheet). */
 export const defaultScryptCost: ScryptCost = { N: 2 ** 18, r: 8, p: 1 };
 
-/** Whether a guess is cheaper with `cost` than with `wanted`. */
+/** Whether guessing a passphrase is cheaper with `cost` than with `wanted`. */
 export const isCheaper = (cost: ScryptCost, wanted: ScryptCost): boolean =>
   cost.N * cost.r * cost.p < wanted.N * wanted.r * wanted.p;
 

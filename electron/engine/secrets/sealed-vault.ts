@@ -6,9 +6,9 @@ import { isCheaper, derivePassphraseKey, type ScryptCost, scryptCost } from './p
 import type { KeyProtector } from './vault.ts';
 
 /**
- * The format of an encrypted vault. A random data key encrypts the secrets, and protectors encrypt the data key. The header is
- * authenticated together with the content, so that no protector can be added, removed or copied from another vault. The checksum
- * needs no key: it only distinguishes damage from a wrong passphrase.
+ * The format of an encrypted vault. A random data key encrypts the secrets, and protectors (the passphrase, OS keychains) encrypt
+ * the data key. The header is authenticated together with the content, so that no protector can be added, removed or copied from
+ * another vault. The checksum needs no key: it only distinguishes damage from a wrong passphrase.
  */
 const base64 = z.base64().max(128 * 1024 * 1024);
 const id = z.string().regex(/^[0-9a-f]{32}$/);
@@ -119,11 +119,11 @@ export const withoutProtector = (sealed: SealedVault, key: DataKey, name: string
 
 function withHeader(sealed: SealedVault, key: DataKey, change: Partial<Pick<Header, 'passphrase' | 'system'>>): SealedVault {
   const secrets = openSecrets(sealed, key);
-  if (secrets === undefined) throw new Error('the key is not of this vault');
+  if (secrets === undefined) throw new Error('cannot update the vault header: the data key does not decrypt this vault');
   return seal({ ...sealed.header, ...change, revision: sealed.header.revision + 1 }, key, secrets);
 }
 
-/** The data key, decrypted with the passphrase; undefined if that is wrong or the protector was changed. */
+/** The data key, decrypted with the passphrase; undefined if the passphrase is wrong or the protector was changed. */
 export async function unwrapWithPassphrase({ header }: SealedVault, passphrase: string): Promise<DataKey | undefined> {
   const { scrypt, salt, key } = header.passphrase;
   const wrapping = await derivePassphraseKey(passphrase, Buffer.from(salt, 'base64'), scrypt);
@@ -132,7 +132,7 @@ export async function unwrapWithPassphrase({ header }: SealedVault, passphrase: 
   return bytes?.length === 32 ? { id: header.dataKey, bytes } : undefined;
 }
 
-/** The data key, decrypted with another protector; undefined if the vault does not have it, or it has lost its key. */
+/** The data key, decrypted with `protector`; undefined if the vault has no entry for it, or the protector has lost its key. */
 export async function unwrapWithProtector({ header }: SealedVault, protector: KeyProtector): Promise<DataKey | undefined> {
   const entry = header.system.find(({ name }) => name === protector.name);
   if (entry === undefined) return undefined;
@@ -169,8 +169,8 @@ async function wrapUnderPassphrase(
 ): Promise<Header['passphrase']> {
   const salt = randomBytes(16);
   const wrapping = await derivePassphraseKey(passphrase, salt, cost);
-  const text = salt.toString('base64');
-  const wrapped = encrypt(wrapping, key.bytes, keyWrapContext(ids, cost, text));
+  const encodedSalt = salt.toString('base64');
+  const wrapped = encrypt(wrapping, key.bytes, keyWrapContext(ids, cost, encodedSalt));
   wrapping.fill(0);
-  return { kind: 'passphrase', scrypt: cost, salt: text, key: wrapped };
+  return { kind: 'passphrase', scrypt: cost, salt: encodedSalt, key: wrapped };
 }

@@ -61,10 +61,10 @@ export function connectTcp(to: Endpoint, timeoutMs: number, signal: AbortSignal)
       reject(error);
     };
     const timer = setTimeout(() => fail(unreachable(to, 'timeout')), timeoutMs);
-    const stop = onAbort(signal, fail);
+    const removeAbortListener = onAbort(signal, fail);
     const finish = () => {
       clearTimeout(timer);
-      stop();
+      removeAbortListener();
       socket.removeAllListeners();
       // An error without a listener would end the process.
       socket.on('error', () => {});

@@ -131,6 +131,7 @@ function ObservedState({
 function StateDetails({ status: { state, health } }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const isDiagnosed = health?.findings.every(({ problem }) => problem.code !== 'health.cluster-state') === true;
+  // `said`: the error lines that the hosts printed
   const hostOutput = 'said' in state ? state.said : [];
   const lines = isDiagnosed ? [] : hostOutput;
   const { visibleRows, filter, showMore } = useLongList(lines);

@@ -6,6 +6,7 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import type { RunExtension } from '../operations/extensions.ts';
 import { drillPageMessages } from './words.ts';
 
+/** Extends the run page for a failover drill: one result line per injected fault, and a link to the report. */
 export const drillRun: RunExtension = {
   measurements: ({ faults = [] }, language) => faults.map((fault) => formatFaultResult(fault, language)),
   SuccessActions: ReportLink,

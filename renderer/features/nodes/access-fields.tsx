@@ -31,7 +31,7 @@ const firstErrorText = (problems: readonly Problem[] | undefined, language: 'en'
   return first && first.code !== 'spec.missing' ? explainForUi(first, language).expected : undefined;
 };
 
-/** How to log in to hosts and become root. Changing the method removes the names of the earlier secrets. */
+/** How to log in to hosts and become root. Changing the method drops the references to the previous secrets. */
 export function AccessFields({
   access,
   change,

@@ -19,6 +19,7 @@ export interface GridKeyContext {
   readonly moveTo: (row: number, column: number, extend?: boolean) => void;
   readonly startEditing: (text: string) => void;
   readonly currentText: () => string;
+  /** Sets both corners of the selection; `moveTo` moves the active cell. */
   readonly move: (cursor: Cursor) => void;
   readonly columns: number;
 }

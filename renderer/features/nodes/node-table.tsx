@@ -37,6 +37,7 @@ export function NodeTable({
   const isDeployed = useIsDeployed();
   const draft = useDraft((current) => current);
   const { nodes, change, undo, redo } = edits;
+  // a wide table shows the advanced columns too
   const [wide, setWide] = useState(() =>
     nodes.some((node) => gridColumns.slice(basicColumnCount).some((column) => node[column] !== '')),
   );

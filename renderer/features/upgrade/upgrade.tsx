@@ -30,7 +30,7 @@ export function Upgrade() {
         </div>
       )}
       <WithStatus>{(status) => <Versions status={status} />}</WithStatus>
-      <Target variant={isPaused ? 'default' : 'filled'} />
+      <TargetBundlePanel variant={isPaused ? 'default' : 'filled'} />
     </Screen>
   );
 }
@@ -61,7 +61,7 @@ function Versions({ status }: { readonly status: ClusterStatus }) {
   );
 }
 
-function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
+function TargetBundlePanel({ variant }: { readonly variant: 'filled' | 'default' }) {
   const messages = useMessages(upgradePageMessages);
   const language = useLanguage();
   const practice = useCluster(({ summary }) => summary.practice);

@@ -9,7 +9,7 @@ import type { StepName } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { parseClusterName } from './cluster-name.ts';
 
-/** Creates a cluster, which only needs a name, with its workspace and vault. */
+/** A form that asks for a cluster name, creates the workspace (the cluster's local folder), and opens the wizard. */
 export function NewCluster({
   title,
   lead,
@@ -28,11 +28,11 @@ export function NewCluster({
   /** The first step to open. */
   readonly firstStep: StepName;
   readonly purpose?: Draft['purpose'];
-  /** The path of its bundle. */
+  /** The path of the new cluster's bundle. */
   readonly bundle?: string | undefined;
   /** The names of other clusters. */
   readonly existingNames?: readonly string[];
-  /** Whether it is the screen's primary action. */
+  /** Whether the submit button is the screen's primary action. */
   readonly isPrimary?: boolean;
 }) {
   const messages = useMessages(welcomeMessages);

@@ -1,5 +1,8 @@
 import { list } from '../../problems/define.ts';
 
+// The keys in this file are stored in journals and cannot be renamed; the English label gives the meaning of each.
+
+/** Why a node is unavailable. */
 const unavailabilityLabels = {
   en: {
     unreached: 'unreachable',
@@ -86,7 +89,7 @@ export function formatUnavailableNode(unreachable: string, language: 'en' | 'zh'
   return `${host} ${labels[reason] ?? reason}`;
 }
 
-/** The same for several nodes. */
+/** Formats several unavailable nodes as a list. */
 export const formatUnavailableNodes = (unreachable: readonly string[], language: 'en' | 'zh'): string =>
   list(
     unreachable.map((one) => formatUnavailableNode(one, language)),

@@ -5,9 +5,9 @@ import type { Mirror } from '../registry/registry.ts';
 
 /** What a container runtime needs on a node. */
 export interface RuntimePart {
-  /** The binaries that a bundle must have for it. */
+  /** The binaries that a bundle must contain for the runtime. */
   readonly programs: readonly string[];
-  /** The names of its further handlers. The cluster gets a RuntimeClass for each. */
+  /** The names of the runtime handlers besides the default one. The cluster gets a RuntimeClass for each. */
   readonly classes: readonly string[];
   /** The CRI socket for the kubelet and crictl. */
   readonly socket: string;
@@ -15,7 +15,7 @@ export interface RuntimePart {
   readonly unit: string;
   /** Everything to install and run it on a node. @param mirror the registry to try first, if there is one */
   readonly resources: (context: ComponentContext, node: ComponentNode, mirror: Mirror | undefined) => Resource[];
-  /** The files with the servers of a registry. Nodes get them again when masters join or leave. */
+  /** The files that list a registry mirror's servers. They are rewritten on the nodes when masters join or leave. */
   readonly servers: (context: ComponentContext, mirror: Mirror) => Resource[];
 }
 

@@ -5,14 +5,14 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { longestOutage } from '../run/availability.ts';
 import type { FaultResult, ProbeResult } from '../run/fault-result.ts';
 
-/** Requests that keep failing for this long after the budget is used up count as a persistent failure, in ms. */
+/** Requests that keep failing for this long after the allowed outage (the budget) count as a persistent failure, in ms. */
 const persistentMs = 2000;
 
-const isApi = ({ probe }: ProbeResult): boolean => probe.startsWith('api-');
+const isApiProbe = ({ probe }: ProbeResult): boolean => probe.startsWith('api-');
 export const isOverBudget = (probe: ProbeResult): boolean => longestOutage(probe) > probe.budgetMs;
 export const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
 
-/** Returns the most likely reasons why a fault fails the drill; empty if it passes. */
+/** Returns the most likely reasons why an injected fault fails the failover drill; empty if it passes. */
 export function evaluateFault({ fault, host, holders, isBalanced, injectedAt, healedAt, probes }: FaultResult): Problem[] {
   const location = { host };
   const findWorstOutage = (candidates: readonly ProbeResult[]) => {
@@ -20,9 +20,10 @@ export function evaluateFault({ fault, host, holders, isBalanced, injectedAt, he
     return first && { fault, probe: first.probe, seconds: inSeconds(longestOutage(first)), budget: first.budgetMs / 1000 };
   };
   const apiFinding = (): Problem | undefined => {
+    // `holders`: the hosts that had the VIP; `isBalanced`: the requests went through a load balancer
     if (holders !== undefined && holders.length > 1) return problem('drill.split-brain', { fault, holders }, location);
     if (holders?.length === 0) return problem('drill.no-vip', { fault }, location);
-    const newConnectionProbes = probes.filter((probe) => isApi(probe) && probe.probe.endsWith('-new'));
+    const newConnectionProbes = probes.filter((probe) => isApiProbe(probe) && probe.probe.endsWith('-new'));
     const outage = findWorstOutage(newConnectionProbes);
     if (outage) return problem('drill.over-budget', outage, location);
     const failing = newConnectionProbes.find(({ errors, budgetMs }) =>
@@ -34,10 +35,10 @@ export function evaluateFault({ fault, host, holders, isBalanced, injectedAt, he
         { fault, failed: failing.failed, sent: failing.sent },
         location,
       );
-    const stale = findWorstOutage(probes.filter(isApi));
+    const stale = findWorstOutage(probes.filter(isApiProbe));
     return stale && problem(isBalanced ? 'drill.stale-connections' : 'drill.over-budget', stale, location);
   };
-  const workloads = probes.filter((probe) => !isApi(probe)).flatMap((probe) => findWorstOutage([probe]) ?? []);
+  const workloads = probes.filter((probe) => !isApiProbe(probe)).flatMap((probe) => findWorstOutage([probe]) ?? []);
   return [
     ...[apiFinding() ?? []].flat(),
     ...workloads.map((outage) => problem('drill.over-budget', outage, location)),

@@ -32,7 +32,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
   nodesMayBeGone: true,
   needsEndpointHosts: true,
   queries: (cluster, request) => [...drainQueries(cluster.first, selectNodes(cluster, request)), unreadyPodsQuery(cluster.first)],
-  plan: (cluster, request, answerTo) => {
+  plan: (cluster, request, getQueryResult) => {
     const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
@@ -42,9 +42,9 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       : cluster.gone;
     const site = remaining && { ...remaining, gone: lostAddresses };
     const options = { losePods: request.losePods, isHostLost: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
-    const drainFindings = checkDrain(cluster.first, nodes, answerTo, options);
-    const unready = findUnreadyPods(cluster, answerTo, false);
-    const refused = [
+    const drainFindings = checkDrain(cluster.first, nodes, getQueryResult, options);
+    const unready = findUnreadyPods(cluster, getQueryResult, false);
+    const blockers = [
       ...checkRemovable(cluster, request),
       ...(masters.length > 0 ? checkQuorumAfterRemoval(cluster, request) : []),
       ...drainFindings.refused,
@@ -52,7 +52,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       ...(masters.length > 0 && site && !isGone(request) ? checkNextTimeSource(site) : []),
     ];
     return {
-      refused,
+      refused: blockers,
       warnings: [
         ...drainFindings.warnings,
         // a lost host is expected to be NotReady and to have unready pods
@@ -61,11 +61,11 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
         ...masters.flatMap((node) => loadBalancerWarnings(cluster, node)),
         ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
-      steps: site === undefined || refused.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
+      steps: site === undefined || blockers.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
       ...(request.gone === 'replaced' && { replaced: request.nodes }),
       recordOnSuccess: (record) => {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(lostAddresses && { gone: [...lostAddresses] }) };
-        // the steps that the next apply must still run
+        // `left`: the steps that the next apply must still run
         const { left: pendingSteps = [] } = updated;
         return site
           ? { ...updated, left: [...new Set([...pendingSteps, ...missedByUnreachable(site, masters.length > 0)])] }
@@ -92,7 +92,7 @@ function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Prob
   const known = record.nodes.map(({ name }) => name);
   return request.nodes.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
-    // its join was interrupted, and its spec entry, which has the SSH settings, was deleted
+    // the node's join was interrupted, and its spec entry, which has the SSH settings, was deleted
     if (selectNodes(cluster, { ...request, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
     if (isGone(request)) return checkHostGone(cluster, node);
     return unreachable.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];

@@ -23,13 +23,13 @@ import { manifestPath } from '../../model/host-layout.ts';
 /** The inputs of a restore that has passed its checks. */
 export interface RestoreContext {
   readonly backup: Backup;
-  /** When it was requested, in the format of a backup's name. */
+  /** When the restore was requested, in the format of a backup's name. */
   readonly requestedAt: string;
   /** The revision that etcd starts with. */
   readonly revision: bigint;
   /** The masters that are restored. */
   readonly masters: readonly SiteNode[];
-  /** The masters whose members have the backup's data already. */
+  /** The masters whose etcd members have the backup's data already. */
   readonly restored: ReadonlySet<SiteNode>;
   /** The nodes that joined since the backup: Kubernetes will not know them, or only as they were before. */
   readonly joined: ReadonlySet<SiteNode>;
@@ -43,9 +43,9 @@ const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-schedul
 export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
 
 /**
- * Orders a restore so that nothing writes while a member is restored, no member starts before all are restored, and no API server
- * starts before they agree. A master that loses power in between starts nothing on boot, because its static pod manifests are
- * moved out of the kubelet's directory.
+ * Plans an etcd restore so that nothing writes while a member is restored, no member starts before all are restored, and no API
+ * server starts before all members have the same data. A master that loses power in between starts nothing on boot, because its
+ * static pod manifests are moved out of the kubelet's directory.
  */
 export function restoreSteps(cluster: FoundCluster, context: RestoreContext): StepDraft[] {
   const { backup, requestedAt, masters, restored, joined, gone: removedNodes } = context;
@@ -57,9 +57,9 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
   const { digest, size } = backup.snapshot;
   const pki = etcdClientPki(spec, coordinator.layout);
   const network = resolveNetwork(spec.network.plugin);
-  const { podCidrState: clearPodRange = [] } = network;
+  const { podCidrState: podCidrCleanup = [] } = network;
   // while no API server runs, no pod gets an address
-  const nodesToClearRange = clearPodRange.length > 0 && pending.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
+  const nodesWithStalePodCidr = podCidrCleanup.length > 0 && pending.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
   const apiWatchers = [
     ...['coredns', 'kube-proxy', ...(network.apiWatchers ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
@@ -91,14 +91,14 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
       ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const),
-      // waits until they have stopped
+      // waits until the static pods have stopped
       healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
     ]),
-    ...stepsOn(steps.clearPodCidr, nodesToClearRange, stepIds(steps.stopControlPlane, masters), () => clearPodRange),
+    ...stepsOn(steps.clearPodCidr, nodesWithStalePodCidr, stepIds(steps.stopControlPlane, masters), () => podCidrCleanup),
     ...stepsOn(
       steps.restoreEtcd,
       pending,
-      [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.clearPodCidr, nodesToClearRange)],
+      [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.clearPodCidr, nodesWithStalePodCidr)],
       (node) => [
         ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
         { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
@@ -169,5 +169,5 @@ const joinLabelsAndTaints = (spec: ClusterSpec, node: SiteNode): LabelsResource 
   unwanted: { labels: [], taints: [] },
 });
 
-/** The file that names the restore after which a node's kubelet was last started. */
+/** Holds the request time of the latest restore. The kubelet is restarted when this file changes. */
 const restoredFile = `${barqueFiles.state}/restored`;

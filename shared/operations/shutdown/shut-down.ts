@@ -20,7 +20,7 @@ import type { ShutDownRequest } from './request.ts';
  */
 export const shutDown: Planner<ShutDownRequest> = {
   plan: (cluster, { powerOff = false }) => ({
-    refused: [],
+    refused: [], // no blockers
     warnings: [
       ...cluster.unreachable.map(({ name }) => problem('shut-down.unreached', {}, { host: name })),
       ...wipedHostWarnings(cluster),
@@ -49,11 +49,11 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
     }));
 
   // workloads need DNS, the pod network and their volume drivers until they have stopped
-  const system = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
+  const systemNamespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
   const workloads = stepsOn(power.stopWorkloads, nodes, [], (node) => [
     stopKubelet(node),
     // stops all containers except these
-    { kind: 'no-containers', but: system },
+    { kind: 'no-containers', but: systemNamespaces },
   ]);
   const etcd = isStacked ? [{ namespace: 'kube-system', container: 'etcd' }] : [];
   const systemPods = stepsOn(power.stopSystemPods, nodes, workloads, (node) => [

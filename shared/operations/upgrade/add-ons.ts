@@ -49,7 +49,7 @@ const container = z.object({
 });
 const workload = z.object({ spec: z.object({ template: z.object({ spec: z.object({ containers: z.array(container) }) }) }) });
 
-/** The planned image change of one of these add-ons. */
+/** The planned image change of kube-proxy or CoreDNS. */
 interface ImageChange {
   /** The new image; absent if the add-on is not changed. */
   readonly image?: string;
@@ -59,9 +59,9 @@ interface ImageChange {
 }
 
 /** An add-on is left alone if the operator has deleted it, or has set a newer or a custom image. */
-function planImageChange({ spec, bundle, first }: Site, name: SystemPod, answerTo: AnswerTo): ImageChange {
+function planImageChange({ spec, bundle, first }: Site, name: SystemPod, getQueryResult: AnswerTo): ImageChange {
   const { object, repository } = systemPods[name];
-  const { status, output } = answerTo({ host: first.name, argv: objectQuery(name) });
+  const { status, output } = getQueryResult({ host: first.name, argv: objectQuery(name) });
   if (!listKubeadmAddOns(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
   const { name: image } = requireImage(bundle, archOf(first), repository);
   const containers = workload.safeParse(tryParseJson(output)).data?.spec.template.spec.containers ?? [];
@@ -84,14 +84,14 @@ function planImageChange({ spec, bundle, first }: Site, name: SystemPod, answerT
   };
 }
 
-export const customImageWarnings = (site: Site, answerTo: AnswerTo): Problem[] =>
-  (['kube-proxy', 'coredns'] as const).flatMap((name) => planImageChange(site, name, answerTo).warning ?? []);
+export const customImageWarnings = (site: Site, getQueryResult: AnswerTo): Problem[] =>
+  (['kube-proxy', 'coredns'] as const).flatMap((name) => planImageChange(site, name, getQueryResult).warning ?? []);
 
 /**
- * Upgrades the registry on the masters, then kube-proxy, CoreDNS, the pod network, the endpoint and the other add-ons. Each is
- * rolled out before the next.
+ * Upgrades the registry on the masters, then kube-proxy, CoreDNS, the pod network, the control plane endpoint and the other
+ * add-ons. Each is rolled out before the next.
  */
-export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
+export function addOnStages(site: Site, getQueryResult: AnswerTo): Stage[] {
   const { spec, first, nodes } = site;
   const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
   const rollOut = (label: string): Stage => ({
@@ -119,9 +119,9 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
         resources: step.resources.filter((one) => one.kind !== 'file' || !one.unlessPresent),
       })),
     },
-    proxyStage(site, planImageChange(site, 'kube-proxy', answerTo)),
+    proxyStage(site, planImageChange(site, 'kube-proxy', getQueryResult)),
     rollOut('kube-proxy'),
-    dnsStage(site, planImageChange(site, 'coredns', answerTo)),
+    dnsStage(site, planImageChange(site, 'coredns', getQueryResult)),
     { steps: network(site) },
     rollOut(spec.network.plugin.kind),
     { steps: reconfigureEndpoint(site, nodes, []) },

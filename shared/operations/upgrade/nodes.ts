@@ -27,7 +27,7 @@ import * as kinds from './steps.ts';
 const binaryDiffers = ({ bundle }: Site, { node, digests }: Installed, binary: string): boolean =>
   digests.get(binary) !== findBinary(bundle, binary, archOf(node))?.installed.digest;
 
-/** Kubernetes requires a drain for a kubelet's new minor version. Its patches and a new runc leave the pods running. */
+/** Kubernetes requires a drain for a kubelet's new minor version. A kubelet patch release or a new runc leaves pods running. */
 export const needsDrain = (site: Site, installed: Installed): boolean =>
   minorOf(installed.kubelet ?? '') !== minorOf(site.bundle.kubernetes) || binaryDiffers(site, installed, 'containerd');
 
@@ -42,7 +42,7 @@ export function nodesStage(site: Site, all: readonly Installed[], drain: Drain |
     kind: kinds.upgradeNode,
     returnStep: returnToService,
     needs: [],
-    gated: true,
+    gated: true, // no node's upgrade starts after the maintenance window has ended
     batch,
   } as const;
   const steps = rollingUpdate(
@@ -64,7 +64,7 @@ function planNodeUpgrade(site: Site, installed: Installed): NodeUpdate {
     watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
   };
   const changes: Resource[] = [
-    // the registries' files may hold logins, which only an apply has
+    // registry configuration files may hold credentials, which are available only to `barque apply`
     ...runtime(site, node).resources.filter((resource) => !('path' in resource) || !isRegistryFile(resource.path)),
     ...kubernetes(site, node).resources,
     ...(isNewKubelet ? [...kubeletConfiguration(site, installed), restartKubelet] : []),
@@ -123,8 +123,8 @@ function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: 
 }
 
 /**
- * Rewrites kubeadm-flags.env for a kubelet of this minor version. The socket moved into a file in 1.34, and a kubelet does not
- * start with a removed flag.
+ * Rewrites kubeadm-flags.env for a kubelet of this minor version. The CRI socket moved into a file in 1.34, and a kubelet does
+ * not start with a removed flag.
  * @param changed the flags that the spec no longer has, with their replacements
  */
 export function upgradeKubeletFlags(

@@ -14,15 +14,15 @@ export const upgradeRequest = z.object({
   batch: z.int().min(1).max(limits.nodes).optional(),
   /** Manifests of the control plane that were edited by hand may be overwritten. */
   discardEdits: z.boolean().optional(),
-  /** Nodes that joined without Barque may stay behind. */
+  /** Nodes that joined without Barque may keep their old version. */
   allowUnmanaged: z.boolean().optional(),
   skipBackup: z.boolean().optional(),
 });
 export type UpgradeRequest = z.infer<typeof upgradeRequest>;
 
 /**
- * Stages an upgrade, whose options decide the preflight's findings. It is an operation of its own rather than a flag, so that no
- * release can resume it as an upgrade.
+ * Stages an upgrade: copies it to the nodes ahead of time. It takes the upgrade's options, because the preflight checks depend on
+ * them. It is a separate operation rather than a flag, so that no release of Barque can resume it as an upgrade.
  */
 export const stageRequest = upgradeRequest.extend({ operation: z.literal('stage-upgrade') });
 export type StageRequest = z.infer<typeof stageRequest>;

@@ -46,14 +46,14 @@ function withSetting(spec: ClusterSpec, keyPath: string, value: Json | undefined
   return { ...spec, merge: { ...spec.merge, kubeadm } };
 }
 
-/** Merges the correctable settings of the operator's spec into the recorded spec. */
-function mergeCorrections(recorded: ClusterSpec, wanted: ClusterSpec): ClusterSpec {
+/** Merges the correctable settings of the operator's spec into the recorded (last applied) spec. */
+function mergeCorrections(recorded: ClusterSpec, desired: ClusterSpec): ClusterSpec {
   const onlyDeletes = (keyPath: string): boolean => {
     const before = flagsAt(recorded, keyPath).map(String);
-    return flagsAt(wanted, keyPath).every((entry) => before.includes(String(entry)));
+    return flagsAt(desired, keyPath).every((entry) => before.includes(String(entry)));
   };
   const merged = [...correctablePaths, ...immutablePaths.filter(onlyDeletes)].reduce(
-    (spec, keyPath) => withSetting(spec, keyPath, valueAt(wanted, keyPath)),
+    (spec, keyPath) => withSetting(spec, keyPath, valueAt(desired, keyPath)),
     recorded,
   );
   return excludedPaths.reduce((spec, keyPath) => withSetting(spec, keyPath, valueAt(recorded, keyPath)), merged);
@@ -92,19 +92,24 @@ function dropSetting(spec: ClusterSpec, { kind, name, path }: RemovedSetting): C
 /** The settings that an upgrade writes. */
 export interface UpgradeSettings {
   readonly spec: ClusterSpec;
-  /** Whether it differs from the recorded spec in something that an apply can change. */
+  /** Whether `spec` differs from the recorded spec in something that an apply can change. */
   readonly isReconfigured: boolean;
   readonly warnings: readonly Problem[];
 }
 
-/** Takes the operator's corrections, and drops the removed settings that no apply could remove. */
-export function upgradeSettings(recorded: ClusterSpec, wanted: ClusterSpec, fromMinor: number, toMinor: number): UpgradeSettings {
-  const merged = mergeCorrections(recorded, wanted);
+/** Takes the operator's corrections, and drops the immutable settings that the new Kubernetes version has removed. */
+export function upgradeSettings(
+  recorded: ClusterSpec,
+  desired: ClusterSpec,
+  fromMinor: number,
+  toMinor: number,
+): UpgradeSettings {
+  const merged = mergeCorrections(recorded, desired);
   const pathsBetween = (a: ClusterSpec, b: ClusterSpec): string[] =>
     diffSpecs(a, b, [])
       .map(({ path }) => path)
       .filter((path) => path.startsWith('merge.'));
-  const [changed, ignored] = [pathsBetween(recorded, merged), pathsBetween(merged, wanted)];
+  const [changed, ignored] = [pathsBetween(recorded, merged), pathsBetween(merged, desired)];
   const dropped = removedSettings(merged, fromMinor, toMinor).filter(({ path }) =>
     immutablePaths.includes(path.slice(prefix.length)),
   );

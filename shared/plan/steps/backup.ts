@@ -1,5 +1,7 @@
 import { notVerified, type StepKind } from '../step-kind.ts';
 
+// The steps of etcd backup and restore. Each `title` is an id that is stored in journals, and cannot be renamed.
+
 export const sendSnapshot: StepKind = {
   title: 'bring-snapshot',
   label: { en: 'copy the snapshot to the master', zh: '将快照传到 master' },

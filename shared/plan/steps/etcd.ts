@@ -1,6 +1,8 @@
 import { returnMasterToService } from './renewal.ts';
 import type { StepKind } from '../step-kind.ts';
 
+// The steps of etcd maintenance. Each `title` is an id that is stored in journals, and cannot be renamed.
+
 export const compact: StepKind = {
   title: 'compact-etcd',
   label: { en: 'compact etcd: discard earlier revisions', zh: '压缩 etcd：丢弃历史版本' },

@@ -20,6 +20,7 @@ export interface Matrix {
   readonly details: readonly (readonly string[])[];
 }
 
+/** Ranks a gap in connectivity: a failed connection is worse than an untested one. */
 const severity = ({ outcome }: Gap) => (outcome === 'failed' ? 2 : 1);
 
 /** Builds a row per source node. If not all nodes fit as columns, those with the worst results are shown. */

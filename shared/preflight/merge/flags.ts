@@ -52,7 +52,7 @@ interface OptionUse {
   readonly name: string;
   /** Only for a feature gate. */
   readonly value?: string;
-  /** The names of its kind in an entry of the catalogue. */
+  /** Selects the names of this kind of option from one minor version's additions or removals. */
   readonly namesIn: (entry: Pick<Removal, 'gates' | 'admissionPlugins' | 'flags'> & Partial<Removal>) => readonly string[];
 }
 
@@ -123,7 +123,7 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: st
   const lock = opposite && past.find(({ lockedGates }) => lockedGates[opposite].includes(name));
   if (lock) return [removedOptionFault('locked-gate', name, configPath, lock.minor)];
   const added = additions.find((entry) => namesIn(entry).includes(name));
-  // the help lists no gate that is generally available, and the additions may end before the removals
+  // `additions` comes from `--help`, which omits GA gates, and may cover fewer versions than `removals`
   const isMentioned = history.some((entry) =>
     [...namesIn(entry), ...entry.lockedGates.true, ...entry.lockedGates.false].includes(name),
   );

@@ -15,7 +15,7 @@ import { shapeFaults } from './shapes.ts';
 const findFaults = (input: MergeInput): Fault[] =>
   [ownedFaults, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((check) => check(input));
 
-/** The problems in a spec's `merge` that can be found without probing hosts. */
+/** The problems in a spec's `merge` section (kubeadm and containerd overrides) that can be found without probing hosts. */
 export const mergeProblems = (spec: ClusterSpec): Problem[] =>
   masters(spec)
     .slice(0, 1)
@@ -42,8 +42,9 @@ export const merge: Check = {
   run: (site) => {
     const { spec, scope, previousSpecs, backedUp = [] } = site;
     const input = buildInput(site);
-    // settings are in effect once `kubeadm init` has started
+    // settings are in effect on an existing cluster (`reconcile`), and once `kubeadm init` has started
     const applied = scope.kind === 'reconcile' || scope.initStarted ? previousSpecs.slice(0, 1) : [];
+    // restoring a backup needs the settings that its cluster ran with
     const toRestore = backedUp.filter(({ kubernetes }) => minorOf(kubernetes.version) === minorOf(spec.kubernetes.version));
     const inUse = new Set([...applied, ...toRestore].flatMap((one) => findFaults({ ...input, spec: one })).map(faultKey));
     return findFaults(input).map((fault) => {

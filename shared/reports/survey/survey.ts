@@ -13,9 +13,9 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { assembleSurveyedSite } from '../../cluster/site.ts';
 import { effectiveCapabilities } from '../../spec/system-verification.ts';
 
-/** What can be reported about hosts before there is a bundle, whatever else the draft contains. */
+/** The result of probing hosts read-only before there is a bundle. The rest of the wizard's draft may still be invalid. */
 export interface Survey {
-  /** The newest Kubernetes that all hosts can run, and why it is not a newer one. */
+  /** The newest Kubernetes that all hosts can run, and what rules out newer versions. */
   readonly newest: NewestSupported;
   /** Findings of the checks that only need facts about hosts, for the role of each host. */
   readonly findings: readonly Finding[];
@@ -23,23 +23,23 @@ export interface Survey {
   readonly inventory: Inventory | undefined;
 }
 
-/** @param cluster the workspace's uid: hosts of other clusters are reported */
+/** @param cluster this cluster's uid, to report hosts that belong to another cluster */
 export function buildSurvey(draft: Draft, facts: ReadonlyMap<string, HostFacts>, cluster: string): Survey {
   const listed = new Set(draft.nodes.map(({ name }) => name.trim()));
-  const known = new Map([...facts].filter(([name]) => listed.has(name)));
-  const commonArch = mostCommonArch([...known.values()]);
-  const hosts = [...known].map(([name, host]) => ({ ...host, name }));
+  const probedHosts = new Map([...facts].filter(([name]) => listed.has(name)));
+  const commonArch = mostCommonArch([...probedHosts.values()]);
+  const hosts = [...probedHosts].map(([name, host]) => ({ ...host, name }));
   const settings = hosts.some(({ cgroup }) => cgroup !== 'v2')
     ? buildSpec(draft, releases.map(latestPatchVersion).at(-1), commonArch)
     : undefined;
   const newest = findNewestSupported(effectiveCapabilities(settings, hosts));
   const spec = buildSpec(draft, newest.version, commonArch);
-  if (spec === undefined || known.size === 0) return { newest, findings: [], inventory: undefined };
-  const nodes = spec.nodes.filter(({ name }) => known.has(name));
+  if (spec === undefined || probedHosts.size === 0) return { newest, findings: [], inventory: undefined };
+  const nodes = spec.nodes.filter(({ name }) => probedHosts.has(name));
   return {
     newest,
-    findings: runHostChecks(assembleSurveyedSite({ ...spec, nodes }, cluster, known)),
-    inventory: newest.version === undefined ? undefined : buildInventory(spec, known),
+    findings: runHostChecks(assembleSurveyedSite({ ...spec, nodes }, cluster, probedHosts)),
+    inventory: newest.version === undefined ? undefined : buildInventory(spec, probedHosts),
   };
 }
 

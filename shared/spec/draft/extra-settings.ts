@@ -4,8 +4,8 @@ import { parseExtraYaml } from './document.ts';
 import type { Draft } from './draft.ts';
 
 /**
- * Adds settings without a field to the draft's extra YAML (`more`). They are appended if the result is valid; otherwise the YAML is
- * rewritten below its comment lines.
+ * Adds settings that have no form field to the extra YAML (`more`) of the wizard's draft. They are appended if the result is
+ * valid; otherwise they are merged in and the YAML is reformatted, with its comment lines moved to the top.
  */
 export function withExtraSettings(draft: Draft, settings: JsonObject): Draft {
   const appended = `${draft.more.trimEnd()}\n${yaml(settings)}`.replace(/^\n/, '');

@@ -15,12 +15,12 @@ export function packetBody(signature: Buffer): Buffer {
   return signature.subarray(1 + lengthBytes);
 }
 
-/** Whether it is an RSA signature of a document by one of the keys, which was valid at that time or has been renewed since. */
+/** Whether the packet `body` is an RSA signature of `document` by one of `keys` that was valid when signing, or is valid now. */
 export async function verifiesV3(document: Buffer, body: Buffer, keys: readonly PublicKey[]): Promise<boolean> {
   const [, hashedLength, type] = body;
   const hash = hashes[body[16] ?? 0];
   if (hashedLength !== 5 || (type !== 0 && type !== 1) || body[15] !== 1 || hash === undefined) return false;
-  // a text is signed with CRLF
+  // type 1 is a text signature, which is computed over CRLF line endings
   const signed = type === 0 ? document : Buffer.from(document.toString('latin1').replace(/\r?\n/g, '\r\n'), 'latin1');
   const signedAt = new Date(body.readUInt32BE(3) * 1000);
   const issuer = body.toString('hex', 7, 15);
@@ -34,8 +34,8 @@ export async function verifiesV3(document: Buffer, body: Buffer, keys: readonly 
         .catch(() => undefined));
     const { data: rsa } = rsaKey.safeParse(signer?.keyPacket.publicParams);
     if (!rsa) continue;
-    const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
-    const verifier = createPublicKey({ format: 'jwk', key: { kty: 'RSA', n: text(rsa.n), e: text(rsa.e) } });
+    const base64url = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
+    const verifier = createPublicKey({ format: 'jwk', key: { kty: 'RSA', n: base64url(rsa.n), e: base64url(rsa.e) } });
     // OpenPGP leaves out leading zeros, which OpenSSL needs
     const value = body.subarray(21);
     const padded = Buffer.concat([Buffer.alloc(Math.max(0, rsa.n.length - value.length)), value]);

@@ -1,4 +1,4 @@
-/** The documents of a bundle, in the order in which a file has them. */
+/** The metadata files ("documents") of a bundle, in their order in a single-file bundle. */
 export const documents = ['oci-layout', 'index.json', 'barque.json', 'barque.json.sig', 'sbom.spdx.json'] as const;
 export type DocumentName = (typeof documents)[number];
 
@@ -34,7 +34,7 @@ export interface Store {
 export interface OpenBlob {
   /** The real size. */
   readonly size: number;
-  /** The positions of its bytes in open files, for reading on another thread, until it is closed. */
+  /** Where the blob's bytes are in open files, for reading on another thread. Valid until the blob is closed. */
   readonly extents: readonly Extent[];
   /** Fills `into` completely or partly; returns the number of bytes, 0 at the end. */
   readonly read: (into: Buffer, from: number) => Promise<number>;

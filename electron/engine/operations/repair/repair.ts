@@ -32,12 +32,12 @@ type Health = NonNullable<ClusterCheckResult['health']>;
 /** How long the final health check waits for nodes and pods to become Ready. */
 const settleSeconds = 180;
 
-/** Repairs what the health check finds. It needs neither the API nor, on nodes with a baseline, the bundle. */
+/** Repairs what the health check finds. It needs no API server, and no bundle on nodes with a baseline (recorded files). */
 export const prepareRepair: Prepare<RepairRequest> = async (request, context, signal) => {
   const { workspace, stage } = context;
   const spec = await loadSpecWithAccess(workspace, context.spec);
   const connected = await context.connect(withEndpointHosts(spec));
-  stage('survey');
+  stage('survey'); // observing the hosts
   const [found, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(spec), (hosts) =>
     findCluster(workspace, spec, hosts, signal),
   );
@@ -138,7 +138,8 @@ export async function buildRepairDeployment(
   const { workspace, fleet, spec } = options;
   const { health, excused } = repair; // `excused`: the hosts that the final health check does not wait for
   const { record, status } = health;
-  throwAll(repair.refused);
+  const { refused: blockers } = repair;
+  throwAll(blockers);
   const accepted = acceptedFor(options.bundle.digest, options.accepted);
   const findings = options.bundle === noBundle ? [] : await checkSignature(options, accepted);
   const hasEndpointFault = health.diagnoses.some((diagnosis) => isEndpointHostFault(diagnosis.problem));
@@ -178,7 +179,7 @@ export async function buildRepairDeployment(
     // hosts are expected to change in the meantime, and every step observes its host again
     confirm: () => saveClusterPki(workspace, pki, storedPki),
     finish: () => Promise.resolve(),
-    adoptsFiles: true,
+    adoptsFiles: true, // record a missing baseline even if the run changes nothing
     contextOf,
   };
 }

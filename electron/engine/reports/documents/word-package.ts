@@ -7,6 +7,7 @@ export const escapeXml = (text: string): string => printable(text).replace(/[<>&
 export const printable = (text: string): string =>
   text.replace(/\p{Cs}/gu, '\ufffd').replace(/[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu, '');
 
+/** A "run" is WordprocessingML's term for a span of text with one format. */
 const run = (text: string, bold = false): string =>
   `<w:r>${bold ? '<w:rPr><w:b/></w:rPr>' : ''}<w:t xml:space="preserve">${escapeXml(text)}</w:t></w:r>`;
 

@@ -3,7 +3,7 @@ import { balancer } from '../../../../shared/components/endpoint/node-local/bala
 import { findContainer } from '../machine/containers.ts';
 import type { SimulatedEndpoint } from './endpoint.ts';
 
-/** An HAProxy on each worker. */
+/** Simulates the node-local API load balancer: an HAProxy on each worker. */
 export const nodeLocal: SimulatedEndpoint = {
   containers: [balancer.name],
   configs: [{ ...haproxyFiles(balancer), pattern: / string "(\w+) up"/ }],

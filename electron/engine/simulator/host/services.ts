@@ -9,7 +9,7 @@ import { registerKubelet } from '../kubernetes/registration.ts';
 import { execute } from '../program/execute.ts';
 import type { Host } from '../program/program.ts';
 
-/** Stops and removes a unit. */
+/** Stops and removes a systemd unit on a simulated host. */
 export function removeUnit({ machine, cluster }: Pick<Host, 'machine' | 'cluster'>, name: string): void {
   reconcileEtcd(cluster);
   if (name === layout.etcdUnit) machine.etcd = undefined;

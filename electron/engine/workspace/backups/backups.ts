@@ -51,7 +51,7 @@ export async function listBackupSummaries(workspace: Pick<Workspace, 'dir'>): Pr
     kubernetes: inferBackupVersion(one, all),
     nodes: one.record.nodes.length,
     tested: one.tested === true,
-    // whether it predates the recreation of the cluster
+    // whether the backup predates the recreation of the cluster
     former: record === undefined || isFromPreviousCluster(one.kubeSystem, record),
   }));
 }

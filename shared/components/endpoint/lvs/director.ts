@@ -11,7 +11,7 @@ import { directorPaths } from './hosts.ts';
 
 const { root } = directorPaths;
 
-/** The kernel settings that a director turns on. */
+/** The kernel settings that a director (a dedicated LVS load balancer in front of the API servers) turns on. */
 export const directorSysctls = [
   // replies are routed back through the director
   'net.ipv4.ip_forward',
@@ -27,23 +27,24 @@ export const directorSysctls = [
 export interface Members {
   readonly masters: readonly string[];
   readonly directors: readonly string[];
-  /** Whether adverts of other hosts are ignored. */
+  /** Whether VRRP advertisements from hosts outside `directors` are ignored. */
   readonly peersOnly: boolean;
 }
 
 /**
  * keepalived.conf. The director that has the VIP keeps it while it can forward to a master.
- * - Two checks for each master. The kernel accepts a connection however busy the host is, so that check can have a short timeout: it finds a
- *   lost host in 1.3 s, before the third retransmission of a client. `/readyz` may take as long as an election in etcd. It is refused twice within
- *   the second in which a killed API server is down: its successor accepts connections long before it answers them.
- * - `alpha`: a master gets requests only once it has passed both.
- * - `rr`: by least connections, all new ones would go to a master that was just lost.
+ * - TCP_CHECK can have a short timeout, because the kernel accepts a connection however busy the host is. It detects a lost host
+ *   in 1.3 s, before a client's third retransmission.
+ * - SSL_GET of `/readyz` may take as long as an etcd election. The checks are frequent enough to fail twice in the second that a
+ *   killed API server is down: the restarted server accepts connections long before it answers them.
+ * - `alpha`: a master gets requests only once it has passed both checks.
+ * - `rr`: least-connections scheduling would send all new connections to a master that was just lost.
  * - `lvs_flush` removes what a killed Keepalived has left. A reload keeps the table and its connections.
  */
 export function directorConfiguration(service: VirtualService, members: Members, node: ComponentNode): Configuration {
   const { address, port, virtualRouterId } = service;
   const { nic } = node;
-  if (!nic) throw new Error(`no NIC has the address of ${node.name}: the checks refuse that`);
+  if (!nic) throw new Error(`cannot configure Keepalived on ${node.name}: no NIC has its address`);
   const realServer = (master: string): string => `    real_server ${master} ${port} {
         TCP_CHECK {
             delay_loop 0.25

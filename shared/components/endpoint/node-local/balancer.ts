@@ -10,16 +10,17 @@ export const balancer: Balancer = {
   run: `${layout.run}/balancer`,
 };
 
-/** Its readiness probe, which also records the revision that it runs with. */
+/** HAProxy's readiness probe. The probe also records which revision of the configuration is loaded. */
 export const readinessScript = haproxyIsReady(balancer);
 
 /**
  * haproxy.cfg: spreads a worker's connections over all masters.
- * - Only processes on the node reach it.
- * - Every worker polls every master's /readyz, so it polls only every 3 s: with 500 workers a master gets 170 requests a second. Failed
- *   connections count too, and then it polls every second. A new connection goes to another master after 0.5 s.
+ * - It listens on loopback only.
+ * - Every worker polls every master's /readyz, so the interval is 3 s: with 500 workers a master gets 170 requests a second.
+ *   A failed connection counts as a failed check and cuts the interval to 1 s. A new connection tries another master after 0.5 s.
  * - `tcp-ut`: a connection ends when an unreachable master has not acknowledged its data for 1.5 s, without waiting for the checks.
- *   HAProxy 2.6 ignores it in `default-server`. It also ends an upload that stalls, such as `kubectl cp`, so the balancer of a VIP has none.
+ *   HAProxy 2.6 ignores it in `default-server`. It also ends an upload that stalls, such as `kubectl cp`, so the HAProxy behind
+ *   a VIP does not set it.
  * - The checks trust any certificate: the balancer passes on encrypted connections, and the clients verify the certificates.
  */
 export const balancerConfiguration = (port: number, masters: readonly Peer[]): Configuration =>

@@ -40,7 +40,10 @@ export const ansibleIni: TextFormat = {
   },
 };
 
-/** Whether the text is a table: rows such as `192.0.2.11 root secret` below `[master]` and `[node]`. With other groups, or a host in several, it is an inventory. */
+/**
+ * Whether the text is a plain host table: rows such as `192.0.2.11 root secret` below `[master]` and `[node]`. A text with other
+ * groups, or with a host in several groups, is an Ansible inventory.
+ */
 function isTable(text: string): boolean {
   const groups = [...text.matchAll(/^[ \t]*\[([^\]\r\n]+)\]/gm)].map(([, group = '']) => parseNodeRoles(group));
   const addresses = [...text.matchAll(/^[ \t]*([\d.]+)(?=\s|$)/gm)].map(([, address]) => address);
@@ -60,7 +63,7 @@ function addHosts(
   problems: Problem[],
 ): void {
   const [pattern = '', ...settings] = splitWords(line);
-  // a sentence, or a setting in the configuration of another program
+  // skip prose, and settings from another program's INI file
   if (
     /=/.test(pattern) ||
     settings[0] === '=' ||

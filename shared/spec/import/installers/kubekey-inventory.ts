@@ -32,6 +32,7 @@ export const kubekeyInventory: DocumentFormat = {
         .texts()
         .forEach((child) => target.children.add(child));
     }
+    // by host name: `nodes` has the roles, and `assumed` says how a role was inferred if the inventory does not state it
     const { nodes, assumed, skipped } = inventory.classify();
     const hosts = rows.map(([name, row]) => {
       const connector = row.at('connector');
@@ -42,7 +43,7 @@ export const kubekeyInventory: DocumentFormat = {
       const internalAddress = row.at('internal_ipv4').text();
       return {
         name,
-        // the host may be given by its name, or be the one that KubeKey runs on
+        // `connector.host` may be a host name or localhost, so the first IPv4 address of the three is used
         address: [host, name, internalAddress].find((one) => /^[\d.]+$/.test(one ?? '')) ?? host ?? '',
         port: connector.at('port').text() ?? '',
         nodeAddress: internalAddress ?? '',
