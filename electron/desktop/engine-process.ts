@@ -2,7 +2,7 @@ import { type MessagePortMain, utilityProcess, type UtilityProcess } from 'elect
 import type { ToEngine } from './engine-messages.ts';
 import { callKeyring, detectKeyring } from './keyring.ts';
 
-/** Loaded with the engine's first message, because zod would delay the window. */
+/** The schema is loaded on the engine's first message, because importing zod at startup would delay the window. */
 const loadMessageSchema = async () => (await import('./engine-messages.ts')).fromEngineProcess;
 
 /** Runs the engine in its own process, and restarts it for the next page if it has exited. */

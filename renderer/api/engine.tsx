@@ -14,6 +14,6 @@ export const EngineProvider = ({ engine, children }: { readonly engine: Engine; 
 /** Returns the engine of the nearest `EngineProvider`. */
 export function useEngine(): Engine {
   const engine = useContext(EngineContext);
-  if (engine === undefined) throw new Error('no EngineProvider above');
+  if (engine === undefined) throw new Error('useEngine was called outside an EngineProvider');
   return engine;
 }

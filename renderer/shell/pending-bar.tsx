@@ -5,7 +5,7 @@ import { routeToHash } from '../router/route.ts';
 import { listUnappliedChanges } from '../store/pending.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 
-/** On every screen of a deployed cluster, until its changed settings are applied or discarded. */
+/** The banner about unapplied settings. Every screen of a deployed cluster shows it until they are applied or discarded. */
 export function PendingBar() {
   const messages = useMessages(consoleMessages).pending;
   const dir = useCluster(({ summary }) => summary.dir);

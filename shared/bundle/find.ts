@@ -10,8 +10,8 @@ export const repositoryOf = (name: string): string => name.slice(0, name.lastInd
 const multiVersionRepositories: readonly string[] = [r.apiServer, r.controllerManager, r.scheduler, r.etcd];
 
 /**
- * Finds an image by name or repository (a name without a tag), optionally for one architecture. Among several tags the
- * catalogue's image wins; the others have no licence and were added for the operator's manifests.
+ * Finds an image by name or repository (a name without a tag), optionally for one architecture. Among several tags, the image
+ * from Barque's catalogue wins. Only those have a `licence` field; the others were added for the operator's manifests.
  */
 export function findImage(manifest: BundleManifest, name: string, arch?: Arch): ImagePart | undefined {
   const found = images(manifest).filter(

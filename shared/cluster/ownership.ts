@@ -11,7 +11,7 @@ export interface ExistingObject {
   readonly name: string;
   /** Whether Barque or its runbook applied it, or the operator has transferred it to Barque. */
   readonly isOwn: boolean;
-  /** Whether it is a class that is marked as the default. */
+  /** Whether it is the default StorageClass or IngressClass. */
   readonly isDefault: boolean;
 }
 
@@ -51,14 +51,14 @@ const line = `${fields.join('{"\\t"}')}{"\\n"}`;
 /** kubectl prints one object as it is, and several in a List. */
 const output = ['-o', `jsonpath=${line}{range .items[*]}${line}{end}`];
 
-/** Prints the given objects if they exist. All must be in one namespace. */
+/** The kubectl arguments that print the given objects if they exist. All must be in one namespace. */
 export function objectsQuery(objects: readonly KubernetesObject[]): string[] {
   const namespace = objects[0]?.metadata.namespace ?? '';
   const names = objects.map((object) => `${kubectlResourceType(object)}/${object.metadata.name}`);
   return ['get', '--ignore-not-found', ...(namespace === '' ? [] : [`--namespace=${namespace}`]), ...output, '--', ...names];
 }
 
-/** Prints all classes of a type. */
+/** The kubectl arguments that print all StorageClasses or all IngressClasses, depending on `type`. */
 export const classesQuery = (type: string): string[] => ['get', ...output, '--', type];
 
 /** Parses the output of `objectsQuery` or `classesQuery`; undefined if a line is unreadable. */
@@ -98,17 +98,17 @@ export interface Existing {
 const MAX_LISTED = 30;
 
 /** Why these objects must not be applied: they would overwrite objects of another owner, or add a second default class. */
-export function findOwnershipConflicts(wanted: readonly KubernetesObject[], { objects, classes }: Existing): Problem[] {
+export function findOwnershipConflicts(desired: readonly KubernetesObject[], { objects, classes }: Existing): Problem[] {
   const foreign = objects
     .filter(({ isOwn }) => !isOwn)
     .map(({ kind, namespace, name }) => `${kind}/${name}${namespace === '' ? '' : ` (${namespace})`}`);
-  const defaults = wanted.filter(isDefaultClass);
+  const defaults = desired.filter(isDefaultClass);
   const secondDefaults = [...new Set(defaults.map(({ kind }) => kind))].flatMap((kind): Problem[] => {
     const namesIn = (list: readonly KubernetesObject[]) =>
       list.filter((one) => one.kind === kind).map((one) => one.metadata.name);
     const present = classes.filter((one) => one.kind === kind && one.isDefault).map(({ name }) => name);
-    const names = [...new Set([...present.filter((name) => !namesIn(wanted).includes(name)), ...namesIn(defaults)])];
-    // two existing defaults are the site's own choice
+    const names = [...new Set([...present.filter((name) => !namesIn(desired).includes(name)), ...namesIn(defaults)])];
+    // two defaults that already exist are the cluster administrator's choice
     const isNew = names.some((name) => !present.includes(name));
     return names.length > 1 && isNew ? [problem('manifest.second-default', { kind, names: names.slice(-MAX_LISTED) })] : [];
   });

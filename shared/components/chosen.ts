@@ -14,6 +14,9 @@ import { emptyRegistryPart, type RegistryPart } from './registry/registry.ts';
 import type { RuntimePart } from './runtime/runtime.ts';
 import * as runtimes from './runtimes.ts';
 
+// Resolves the pluggable components that a spec selects: API endpoint, CNI, registry, container runtime, hardening and add-ons.
+
+/** The alternative implementations of one component, by `kind`. */
 type Group = Readonly<Record<string, Component>>;
 type SettingsOf<All extends Group, K extends keyof All> = {
   [P in K]: z.output<All[P]['schema']> & { readonly kind: P };
@@ -58,7 +61,7 @@ export const resolveHardening = (id: HardeningId | undefined): Hardening | undef
 /** The hardening level of a new cluster whose spec sets none. */
 export const defaultHardening: HardeningId = 'standard';
 
-/** The names of an endpoint beside its address. */
+/** The DNS names of the API endpoint, in addition to its address. */
 export function endpointNames(settings: EndpointSettings): readonly string[] {
   const { name } = resolveEndpoint(settings);
   return name === undefined ? [] : [name];
@@ -71,7 +74,7 @@ export const componentImages = (kind: EndpointId | NetworkId): readonly Componen
 /** The components of a group, the default first. An empty group is a bug. */
 function choices<C extends Component>(group: Readonly<Record<string, C>>): readonly [C, ...C[]] {
   const [first, ...more] = Object.values(group).sort((a, b) => Number(b.isDefault ?? false) - Number(a.isDefault ?? false));
-  if (!first) throw new Error('a group has a component at least');
+  if (!first) throw new Error('the component group is empty');
   return [first, ...more];
 }
 export const endpointChoices = choices<(typeof endpoints)[EndpointId]>(endpoints);
@@ -79,7 +82,7 @@ export const networkChoices = choices<(typeof networks)[NetworkId]>(networks);
 export const registryChoices = choices<(typeof registries)[RegistryId]>(registries);
 export const runtimeChoices = choices<(typeof runtimes)[keyof typeof runtimes]>(runtimes);
 const applicationChoices = choices<(typeof applications)[keyof typeof applications]>(applications);
-/** The applications that a bundle gets from their publishers. */
+/** The optional add-ons: applications that are downloaded from their upstream projects when a bundle is built. */
 export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addOn }) =>
   addOn ? [{ id, name, images, ...addOn }] : [],
 );
@@ -87,15 +90,15 @@ export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addO
 export const findChoice = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];
 
-/** An endpoint's declaration of its extra hosts, with its kind. */
+/** Describes the endpoint hosts (dedicated load balancers, not nodes) that one kind of endpoint needs. */
 export type DeclaredHosts = ExtraHosts & { readonly kind: EndpointId };
 function hostDeclarations(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
   const [first, ...more] = endpointChoices.flatMap(({ id, extraHosts }) => (extraHosts ? [{ ...extraHosts, kind: id }] : []));
-  if (!first) throw new Error('the spec has a list of endpoint hosts, so an endpoint declares them');
+  if (!first) throw new Error('no endpoint component declares extraHosts');
   return [first, ...more];
 }
 export const declaredHosts = hostDeclarations();
-/** Undefined for an endpoint without hosts of its own. */
+/** Undefined for a kind of endpoint that needs no dedicated hosts. */
 export const findDeclaredHosts = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
 /** The endpoint that puts nothing on any host. It is used where a spec is needed and its endpoint is not known. */
 export const placeholderEndpoint: EndpointId = endpoints.external.id;

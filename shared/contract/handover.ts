@@ -11,7 +11,9 @@ export const certificateSummary = z.strictObject({
   /** ISO 8601. */
   notBefore: z.string(),
   notAfter: z.string(),
+  /** Whether it is a CA certificate. */
   authority: z.boolean(),
+  /** Its subject alternative names. */
   names: z.array(z.string()),
 });
 export type CertificateSummary = z.infer<typeof certificateSummary>;

@@ -44,6 +44,7 @@ export interface Assessment {
   readonly report: HealthReport;
   /** The report's findings, in the same order. */
   readonly diagnoses: readonly Diagnosis[];
+  /** The health of each node's components, by node name. */
   readonly components: ReadonlyMap<string, Components>;
 }
 
@@ -63,7 +64,7 @@ export function assessHealth(evidence: Evidence): Assessment {
     displayState === 'locked-out' ||
     displayState === 'foreign' ||
     (displayState === 'split' && !diverged);
-  // other findings would only repeat this one
+  // an abnormal state is the only finding: any others would just be its symptoms
   const { diagnoses, components, plane } = isAbnormal
     ? {
         diagnoses: [critical('works', problem('health.cluster-state', { state: displayState }))],
@@ -98,7 +99,7 @@ export function assessHealth(evidence: Evidence): Assessment {
 export const preventsReboot = ({ question, severity, blocksRestart, outlastsReboot }: Diagnosis): boolean =>
   (question === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
 
-/** The single master whose etcd has formed a separate cluster, while the others match the record. */
+/** The single master whose etcd has formed a separate cluster, while the other masters still form the recorded cluster. */
 function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
   if (status.state.kind !== 'split' || record.nodes.filter(({ master }) => master).length < 3) return undefined;
   const { seen: lastObserved } = record;
@@ -118,7 +119,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const examined = evidence.nodes.map((one) =>
     one.node.name === diverged ? { ...one, view: withoutControlPlane(one.view) } : one,
   );
-  // excludes wiped hosts
+  // excludes wiped hosts: those with neither Barque's cluster marker nor any file of a Kubernetes node
   const nodes = examined.filter(({ view: { mark: marker, signs: nodeFiles } }) => marker !== undefined || nodeFiles.length > 0);
   const [apiNodes] = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []));
   const objects = new Map(apiNodes?.map((object) => [object.name, object]));
@@ -146,21 +147,21 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const stopped = new Set(
     nodes.filter(({ node, inspection }) => !isActive(inspection, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
   );
-  const working = new Map(
+  const readyNodes = new Map(
     [...objects.values()]
       .filter(({ name, ready }) => ready && !stopped.has(name))
       .map(({ name }) => [name, identities.get(name)?.name ?? name]),
   );
-  const addOns = { spec, workloads, nodes, working };
+  const addOns = { spec, workloads, nodes, working: readyNodes };
   const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
   const masters = record.nodes.filter(({ master, joined }) => master && joined);
   const dns = dnsHosts(addOns);
-  // a master's kubelet talks only to the local API server; without it, its pods drop out of their Services within a minute
-  const isCutOff = (host: string): boolean => minor(spec) >= 33 && components.get(host)?.get('kube-apiserver') === 'no';
+  // a master's kubelet talks only to the local API server; if that is down, the node's pods leave their Services in a minute
+  const isKubeletOffline = (host: string): boolean => minor(spec) >= 33 && components.get(host)?.get('kube-apiserver') === 'no';
   const plane: ControlPlane = {
     masters: masters.map(({ name, hostname }) => assessMaster(evidence, name, components.get(name), objects.get(hostname))),
     voters: members?.filter(({ learner }) => !learner).length ?? masters.length,
-    dns: typeof dns === 'string' ? dns : dns.filter((host) => !isCutOff(host)),
+    dns: typeof dns === 'string' ? dns : dns.filter((host) => !isKubeletOffline(host)),
   };
 
   const nodeFindings = perNode.flatMap(({ examinedNode, findings, running }) => {
@@ -183,7 +184,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
         ...(!canRebuild && kind !== 'learner' && spec.etcd.topology === 'stacked' && { blocksRestart: true }),
       }),
     );
-    // starting a member without its data does not help, and may bootstrap a new cluster
+    // starting an etcd member without its data does not help, and may bootstrap a new cluster
     const rest =
       damage === undefined || damage === 'learner'
         ? findings
@@ -281,7 +282,7 @@ function apiFindings(
   const { vip, hosts } = status;
   const transient = { mayBeTransient: true } as const;
   const { address, port } = record.spec.endpoint;
-  // if the API still answers at the VIP, another device has that address
+  // no host holds the VIP; if the API still answers there, another device has that address
   const isVipUnheld =
     vip?.holders.length === 0 &&
     hosts.every(({ reached }) => reached) &&

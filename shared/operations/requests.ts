@@ -10,11 +10,11 @@ export const allOperations = Object.values(operations);
 export const clusterOperations = allOperations.filter((operation) => 'planner' in operation);
 
 function buildUnion<S extends z.ZodObject>([first, ...others]: readonly S[]): z.ZodDiscriminatedUnion<[S, ...S[]]> {
-  if (first === undefined) throw new Error('there is no operation');
+  if (first === undefined) throw new Error('cannot build a request schema from an empty list of operations');
   return z.discriminatedUnion('operation', [first, ...others]);
 }
 
-/** The request of any run. */
+/** The schema of the request (operation name and parameters) that any run is started with. */
 export const anyRequest = buildUnion(allOperations.map(({ request }) => request));
 export type AnyRequest = z.infer<typeof anyRequest>;
 

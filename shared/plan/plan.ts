@@ -17,9 +17,9 @@ export interface Step {
   readonly host: string;
   readonly needs: readonly StepId[];
   readonly risk: Risk;
-  /** It does not begin after the end of a maintenance window, like a step that cannot be undone. */
+  /** If set, the step does not start once the maintenance window has ended. Irreversible steps are always treated that way. */
   readonly gated?: true;
-  /** Whether a run may skip it; its kind describes the consequences. */
+  /** Whether a run may skip the step; its `StepKind` describes the consequences. */
   readonly skippable: boolean;
   readonly resources: readonly Resource[];
   /** If several steps are ready and only some can run, higher numbers run first: the critical path. */
@@ -30,6 +30,6 @@ export interface Plan {
   /** The cluster's name. */
   readonly cluster: string;
   readonly kubernetes: string;
-  /** In topological order: a step comes after all that it needs. */
+  /** In topological order: every step comes after the steps in its `needs`. */
   readonly steps: readonly Step[];
 }

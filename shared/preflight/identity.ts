@@ -3,6 +3,7 @@ import { blocker, type HostCheck, refusal } from './check.ts';
 
 /**
  * An existing node must still be the recorded machine, with the same host name. To be renamed it must be removed and join again.
+ * The operator may override a `blocker`, but not a `refusal`.
  */
 export const identity: HostCheck = {
   id: 'identity',

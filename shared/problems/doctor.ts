@@ -6,7 +6,11 @@ const properties = {
   cgroup: { en: 'cgroup version', zh: 'cgroup 版本' },
 };
 
-/** Problems that `barque doctor` finds besides missing parts: the bundle would install, but the deployment would then hang. */
+/**
+ * Problems that `barque doctor` finds in a bundle besides missing parts: it would install, but the deployment would then hang.
+ * An inventory is the file that a survey (a read-only probe of the hosts) writes. `cli` and `window` are the texts for the
+ * command line and for the UI.
+ */
 export const doctorProblems = {
   'doctor.inventory-unusable': kind<{ path: string; reason: string }>({
     retry: false,

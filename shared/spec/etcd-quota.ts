@@ -19,7 +19,7 @@ const extraArgs = z.union([
 ]);
 const stackedEtcdConfig = z.object({ etcd: z.object({ local: z.object({ extraArgs }) }) });
 
-/** The quota that `merge` sets for a stacked etcd, in bytes; undefined if it sets none. */
+/** The quota that the spec's kubeadm overrides (`merge`) set for a stacked etcd, in bytes; undefined if they set none. */
 export function mergedQuota({ etcd, merge }: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
   const value = stackedEtcdConfig.safeParse(merge.kubeadm.cluster).data?.etcd.local.extraArgs[flag];
   return etcd.topology === 'stacked' && value !== undefined ? Number(value) : undefined;

@@ -4,7 +4,7 @@ import { isObject, type JsonObject } from '../model/merge.ts';
 /** Flags of a component by name; a flag that is given more than once has a list. */
 export type Arguments = Record<string, string | string[]>;
 
-const fields = new Set(['extraArgs', 'kubeletExtraArgs']);
+const argumentFields = new Set(['extraArgs', 'kubeletExtraArgs']);
 
 /**
  * Converts extra arguments from either of kubeadm's two forms (a map in v1beta3, a list of name and value in v1beta4) to a map,
@@ -12,7 +12,7 @@ const fields = new Set(['extraArgs', 'kubeletExtraArgs']);
  */
 export const argumentsAsMaps = (value: JsonObject): JsonObject => mapArguments(value, toMap);
 
-/** The reverse, for v1beta4. */
+/** Converts maps of extra arguments to v1beta4's lists of name and value. */
 export const argumentsAsLists = (value: JsonObject): JsonObject => mapArguments(value, toList);
 
 /** For v1beta3, whose maps take only strings: `v: 2` becomes `v: '2'`. */
@@ -21,7 +21,7 @@ export const argumentsAsStrings = (value: JsonObject): JsonObject => mapArgument
 function mapArguments(value: JsonObject, convert: (list: Json) => Json): JsonObject {
   return Object.fromEntries(
     Object.entries(value).map(([key, v]) => {
-      if (fields.has(key)) return [key, convert(v)];
+      if (argumentFields.has(key)) return [key, convert(v)];
       return [key, isObject(v) ? mapArguments(v, convert) : v];
     }),
   );

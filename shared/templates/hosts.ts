@@ -6,8 +6,8 @@ import type { Peer } from '../spec/resolve.ts';
 export const hostsTemplates = ['debian', 'redhat', 'suse'].map((family) => `/etc/cloud/templates/hosts.${family}.tmpl`);
 
 /**
- * The lines for /etc/hosts: every node by its cluster address, and the endpoint where the nodes know it by a name. Some hosts have no line for
- * localhost; then a lookup goes to a nameserver that does not know it either, and health checks fail.
+ * The lines for /etc/hosts: every node with its node IP, and the API endpoint if it has a host name. localhost is included
+ * because some hosts lack that line; the lookup then goes to a nameserver that cannot resolve it, and health checks fail.
  */
 export function hostLines(
   { endpoint }: Pick<ClusterSpec, 'endpoint'>,

@@ -16,15 +16,15 @@ import { readClusterCondition } from '../workspace/condition.ts';
 
 /** A summary of a run; undefined if it ended before its first event. */
 async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Promise<RunSummary | undefined> {
-  const ends = await readJournalEnds(workspace.journalOf(run));
+  const journalEnds = await readJournalEnds(workspace.journalOf(run));
   const localRun = runs.find(workspace.dir, run);
   // another process, such as the CLI, may be running it
-  const live = localRun !== undefined || (ends?.end === undefined && (await isInProgress(workspace.dir, run)));
+  const live = localRun !== undefined || (journalEnds?.end === undefined && (await isInProgress(workspace.dir, run)));
   // a damaged request must not prevent the runs from being listed
   const request = localRun?.request ?? (await readRunRequest(workspace, run).catch(() => undefined));
   const identity = { id: run, ...(request && buildRunName(request)) };
-  if (ends === undefined) return live ? { ...identity, startedAt: timeOfRun(run), live } : undefined;
-  const { startedAt, end } = ends;
+  if (journalEnds === undefined) return live ? { ...identity, startedAt: timeOfRun(run), live } : undefined;
+  const { startedAt, end } = journalEnds;
   return {
     ...identity,
     startedAt,
@@ -49,7 +49,7 @@ export async function runHistory(workspace: Workspace, runs: LiveRuns): Promise<
   return summaries.filter((summary) => summary !== undefined).reverse();
 }
 
-/** A summary of a cluster: the result of its latest run, and whether an earlier one succeeded. */
+/** A summary of a cluster: the result of its latest run, and whether it was ever fully deployed. */
 export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Promise<ClusterSummary> {
   const { dir, cluster } = workspace;
   let latest: RunSummary | undefined;
@@ -63,9 +63,9 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
       : await readRequestedSettings(workspace, latest.id);
   const isDeployed = await wasDeployed(workspace);
   const storedCondition = await readClusterCondition(workspace).catch(() => undefined);
-  // a run in progress is not unfinished
+  // the condition that earlier runs left (shut down, upgrade paused, ...) does not apply while a run is in progress
   const condition = latest?.live === true ? undefined : storedCondition;
-  const isEnded = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
+  const wasReset = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
   const health = isDeployed ? await readLastCheck(workspace) : undefined;
   return {
     dir,
@@ -73,7 +73,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     name: cluster.name,
     created: cluster.created,
     practice: cluster.practice === true,
-    stage: latest !== undefined && !isEnded ? stageOf(latest) : isDeployed ? 'finished' : await stageWithoutRuns(workspace),
+    stage: latest !== undefined && !wasReset ? stageOf(latest) : isDeployed ? 'finished' : await stageWithoutRuns(workspace),
     // whether the cluster was ever fully deployed
     stands: isDeployed,
     ...(condition && { condition }),
@@ -98,7 +98,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
   };
 }
 
-/** The stage of a workspace without runs: the purpose of its draft. A damaged draft must not prevent the list from being shown. */
+/** The stage of a workspace without runs: the `purpose` of its wizard draft. A damaged draft must not break the cluster list. */
 async function stageWithoutRuns(workspace: Workspace): Promise<Stage> {
   const draft = await workspace.readDraft().catch(() => undefined);
   return draft?.purpose ?? 'draft';

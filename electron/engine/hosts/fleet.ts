@@ -37,14 +37,14 @@ export interface Fleet {
 }
 
 /**
- * The number of parallel handshakes: each takes some 90 ms of processor time on the operator's machine. If all hosts are behind one sshd, it
- * drops connections once ten are unauthenticated (MaxStartups).
+ * The number of parallel SSH handshakes: each takes some 90 ms of CPU time on the operator's machine. If all hosts are behind
+ * one sshd, that sshd drops connections once ten are unauthenticated (MaxStartups).
  */
 export const maxParallelHandshakes = ({ access }: Pick<ClusterSpec, 'access'>): number =>
   access.bastion?.login === undefined ? 32 : 8;
 
 /**
- * Connects to every host of the spec. All are tried; if `all` are required and one fails, the others are closed again.
+ * Connects to every host of the spec. All are tried; in mode `all`, one failure closes the other connections again.
  * @param mode `BootWaitOptions` is like `reachable`, but also waits for hosts that are booting
  * @throws {ProblemError} `ssh.*` and `root.*`, for every unreachable host
  */
@@ -56,9 +56,9 @@ export async function openFleet(
 ): Promise<Fleet> {
   const nodes = new Map<string, Node>();
   const { open, reconnect, close } = createHostConnector(spec, options);
-  const attempt = async (rows: readonly NodeSpec[]): Promise<readonly Problem[]> => {
+  const connectAll = async (specs: readonly NodeSpec[]): Promise<readonly Problem[]> => {
     try {
-      await concurrently(rows, maxParallelHandshakes(spec), async (node) => void nodes.set(node.name, await open(node, signal)));
+      await concurrently(specs, maxParallelHandshakes(spec), async (node) => void nodes.set(node.name, await open(node, signal)));
       return [];
     } catch (error) {
       if (mode === 'all' || !(error instanceof ProblemError)) throw error;
@@ -66,8 +66,8 @@ export async function openFleet(
     }
   };
   try {
-    const initialProblems = await attempt(spec.nodes);
-    const retry = (hosts: readonly string[]) => attempt(spec.nodes.filter(({ name }) => hosts.includes(name)));
+    const initialProblems = await connectAll(spec.nodes);
+    const retry = (hosts: readonly string[]) => connectAll(spec.nodes.filter(({ name }) => hosts.includes(name)));
     const unreachable = typeof mode === 'object' ? await waitForBoot(initialProblems, retry, mode, signal) : initialProblems;
     return { nodes, unreachable, reconnect, close };
   } catch (error) {

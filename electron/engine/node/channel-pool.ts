@@ -9,14 +9,15 @@ const MAX_CHANNELS = 3;
 interface Waiter {
   /** Whether the request waits or sends much data. */
   readonly long: boolean;
+  /** Hands the waiting request its channel. */
   readonly take: (channel: Channel) => void;
   readonly fail: (error: unknown) => void;
   readonly signal: AbortSignal;
 }
 
 /**
- * The channels to a host. They are opened when needed, while the existing ones are busy. Long requests leave one channel free for
- * quick ones, if the host allows more than one. A broken channel is replaced when it is needed again.
+ * The SSH channels to a host. A new one is opened only when all others are busy. Long requests leave one channel free for quick
+ * requests, if the host allows more than one. A broken channel is replaced when it is needed again.
  */
 export class ChannelPool {
   readonly #transport: Transport;

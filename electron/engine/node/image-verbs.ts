@@ -1,6 +1,9 @@
 import { z } from 'zod';
 import { requireSuccess, type Answer, type NodeRequest, type Payload } from './request.ts';
 
+// Requests about containerd's images. Each `verb` is a subcommand of Barque's helper script on the host, and `limitAt` is the
+// index of the argument that is its timeout.
+
 const lines = (answer: Answer): string[] =>
   requireSuccess(answer)
     .toString('utf8')
@@ -40,7 +43,7 @@ export const queryContentStore = (socket: string): NodeRequest<ReadonlySet<strin
   read: (answer) => new Set(lines(answer).map((line) => z.string().max(200).parse(line.trim()))),
 });
 
-/** An archive in parts: bytes that are sent, or a blob that the host already has, by its digest. */
+/** An archive in pieces: each is a number of bytes that are sent, or the digest of a blob that the host already has. */
 export interface SegmentedPayload extends Payload {
   readonly pieces: readonly (number | string)[];
 }

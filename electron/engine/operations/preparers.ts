@@ -17,8 +17,8 @@ import { prepareWithPlanner } from './cluster-operation.ts';
 type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<P>> };
 
 /**
- * The operations with engine code. An entry is required without a planner, and optional for an operation that extends its
- * run.
+ * The functions that turn a request into a run that is ready to execute. An operation without a planner must have one; an
+ * operation with a planner has one only if it needs more than `prepareWithPlanner`.
  */
 const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Preparers<OperationId>> = {
   deploy: prepareApply,

@@ -35,6 +35,10 @@ function isDone({ done, donePrints: expectedLine }: CommandResource, { observed 
   );
 }
 
+/**
+ * A supervised command on a host, such as `kubeadm join`. It is satisfied once its `done` check passes. `probes` lists what is
+ * observed: the command's state (`commands`), read-only commands (`runs`) and files (`paths`).
+ */
 export const command: SlowKind<CommandResource> = {
   probes: (resource) => ({
     commands: [resource.unit],
@@ -59,7 +63,7 @@ export const command: SlowKind<CommandResource> = {
 
 /**
  * Runs a command to completion, or waits for it if it is already running. Its input files are on the host only during that time.
- * Without `state`, it is observed first.
+ * Without `state`, the host is observed first.
  * @throws {ProblemError} `command.guarded`, `command.not-shown` if it was not started; `command.failed`, `command.timeout`,
  * `command.lost` with the end of its output and of the diagnostic commands
  */
@@ -125,7 +129,7 @@ async function launchCommand(
   const { node, cluster, signal } = context;
   const isOurs = (state: CommandState | undefined): boolean =>
     state !== undefined && state.state !== 'none' && state.cluster === cluster;
-  const wasAttempted = isOurs(await awaitContinued(resource, context)) || isOurs(previous);
+  const wasAttempted = isOurs(await waitForEarlierCommand(resource, context)) || isOurs(previous);
   const resume = wasAttempted ? await selectResumeCommand(resource, context) : undefined;
   const { argv } = resume ?? resource;
   const inputs = await Promise.all(
@@ -148,8 +152,8 @@ async function launchCommand(
   throw new ProblemError(problem('command.guarded', found, { host: node.host }));
 }
 
-/** Waits, within the command's time limit, for the end of the command that it continues. Returns that command's state. */
-async function awaitContinued(
+/** Waits, within the time limit, for the earlier command named by `continues` to exit. Returns that earlier command's state. */
+async function waitForEarlierCommand(
   { continues: unit, timeoutSeconds }: CommandResource,
   { node, signal }: ResourceContext,
 ): Promise<CommandState | undefined> {

@@ -42,6 +42,7 @@ function diffLabels(resource: LabelsResource, current: DiffInput): Difference[] 
   ];
 }
 
+/** Sets and removes a Node's labels and taints. `probes` lists the read-only commands (`runs`) that observe them. */
 export const labels: QuickKind<LabelsResource> = {
   probes: (resource, layout) => ({ runs: [nodeQuery(resource, layout)] }),
   differences: diffLabels,

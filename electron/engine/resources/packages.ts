@@ -62,6 +62,7 @@ function parseInstalled(result: CommandResult | undefined): ReadonlySet<string> 
   return new Set(lines.flatMap(([name, state]) => (state === 'installed' && name !== undefined ? [name] : [])));
 }
 
+/** Installs OS packages from the bundle. `probes` lists the read-only commands (`runs`) that show which are installed. */
 export const packages: SlowKind<PackagesResource> = {
   probes: (resource) => ({ runs: [statusQuery(resource)] }),
   differences: (resource, { observed }) => {
@@ -99,6 +100,7 @@ async function reconcile(resource: PackagesResource, context: ResourceContext, {
     const state = stored[i];
     return missing.includes(file) && !(state?.type === 'file' && state.digest === file.digest);
   });
+  // other hosts may relay the files, which saves the upload
   const delivered = await isDelivered(
     unsent.map(({ digest }) => digest),
     context,

@@ -14,13 +14,13 @@ export class Progress {
     this.#emit = emit;
   }
 
-  /** Adds a transfer with this many bytes. Call the returned function with the number of bytes that were sent. */
+  /** Adds a transfer with this many bytes. Call the returned function with the number of bytes sent so far. */
   transfer(size: number): (sent: number) => void {
     this.#total += size;
-    let before = 0;
+    let previouslySent = 0;
     return (sent) => {
-      this.#sent += sent - before;
-      before = sent;
+      this.#sent += sent - previouslySent;
+      previouslySent = sent;
       const now = performance.now();
       if (this.#sent < this.#total && now - this.#lastEventAt < 1000 / EVENTS_PER_SECOND) return;
       this.#lastEventAt = now;

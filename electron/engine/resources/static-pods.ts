@@ -92,6 +92,7 @@ const findCurrentFlag = (wanted: string, flags: readonly string[] = []): string 
 const toDifferences = (mismatches: readonly Mismatch[]): Difference[] =>
   mismatches.map(({ component, found, wanted }) => ({ aspect: component, found, wanted }));
 
+/** Keeps static pods running with their current files and flags. `probes` lists the commands (`runs`) and paths to observe. */
 export const staticPods: SlowKind<StaticPodsResource> = {
   probes: (resource, layout) => ({ runs: buildQueries(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
   differences: (resource, current) =>
@@ -101,7 +102,7 @@ export const staticPods: SlowKind<StaticPodsResource> = {
         current,
       ),
     ),
-  // a command may have written a manifest
+  // an earlier command of the same step may have written a manifest
   dependsOnEarlier: () => true,
   watches: ({ pods }) => pods.flatMap((pod) => pod.watch),
   reconcile,
@@ -126,8 +127,8 @@ const requeueRequest = (layout: HostLayout, { component }: Pod) =>
 const REQUEUE_AFTER_MS = [700, 4000];
 const POLL_MS = 250;
 
-/** Repeats the queries on request. They start a process each, so they are sent only if the set of running containers has changed. */
-function containerWatcher({ node, signal }: ResourceContext, queries: readonly ResourceQuery[]) {
+/** Returns a poll function. Each query starts a process, so it reruns only if it failed or the running containers changed. */
+function createContainerPoller({ node, signal }: ResourceContext, queries: readonly ResourceQuery[]) {
   const startsQuery = containerStartsQuery(node.layout);
   const results = new Map<string, CommandResult | undefined>();
   const resultOf = ({ argv }: ResourceQuery): CommandResult | undefined => results.get(queryKey(argv));
@@ -163,7 +164,7 @@ async function reconcile(
   const isReplaceable = ({ component, watch }: Pod): boolean =>
     watch.includes(manifestPath(layout, component)) && observedPath(current, manifestPath(layout, component)).type !== 'missing';
   const replaceable = resource.pods.filter(isReplaceable);
-  const poll = containerWatcher(context, [
+  const poll = createContainerPoller(context, [
     ...buildQueries(layout, resource),
     ...replaceable.map((pod) => sandboxIdsQuery(layout, resource, pod)),
   ]);
@@ -180,15 +181,15 @@ async function reconcile(
   };
   const deadline = new Deadline(timeoutSeconds, node);
   /** The time and the signal of each container's next stop attempt. */
-  const due = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
+  const nextKills = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
   const nextSignal = (id: string): 'SIGTERM' | 'SIGKILL' | undefined => {
     const now = performance.now();
-    const { at, signalName } = due.get(id) ?? { at: now + kubeletSeconds * 1000, signalName: 'SIGTERM' };
+    const { at, signalName } = nextKills.get(id) ?? { at: now + kubeletSeconds * 1000, signalName: 'SIGTERM' };
     if (now < at) {
-      due.set(id, { at, signalName });
+      nextKills.set(id, { at, signalName });
       return undefined;
     }
-    due.set(id, { at: now + graceSeconds * 1000, signalName: signalName === 'SIGTERM' ? 'SIGKILL' : undefined });
+    nextKills.set(id, { at: now + graceSeconds * 1000, signalName: signalName === 'SIGTERM' ? 'SIGKILL' : undefined });
     return signalName;
   };
   for (let lastReported = ''; ;) {

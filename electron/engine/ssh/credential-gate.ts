@@ -62,20 +62,20 @@ export class CredentialGate {
       new ProblemError(problem('ssh.credential-refused', { user, secret: secret || kind, refusedBy }, { host }));
     const allHosts = this.#limiterFor([use, user, kind, secret]);
     const thisHost = this.#limiterFor([use, user, kind, secret, host]);
-    const first = await allHosts.enter(host, signal, refused, isRequired);
-    if (first.tryWithout) return first;
+    const allHostsAttempt = await allHosts.enter(host, signal, refused, isRequired);
+    if (allHostsAttempt.tryWithout) return allHostsAttempt;
     try {
-      const second = await thisHost.enter(host, signal, refused, true);
+      const thisHostAttempt = await thisHost.enter(host, signal, refused, true);
       return {
-        waited: first.waited || second.waited,
+        waited: allHostsAttempt.waited || thisHostAttempt.waited,
         tryWithout: false,
         settle: (outcome) => {
-          second.settle(outcome);
-          first.settle(outcome);
+          thisHostAttempt.settle(outcome);
+          allHostsAttempt.settle(outcome);
         },
       };
     } catch (error) {
-      first.settle('inconclusive');
+      allHostsAttempt.settle('inconclusive');
       throw error;
     }
   }

@@ -14,13 +14,14 @@ const isRefusal = (error: unknown) => ['ssh.login-refused', 'ssh.login-cut-off']
 
 /**
  * Coordinates the logins of one account to a bastion that needs a connection per host. If the bastion prompts for a code, logins
- * run one at a time and reuse the typed code while it is accepted. After a refusal the user is prompted again; after two in a row
- * no login is attempted, so that the account is not locked.
+ * run one at a time and reuse the typed code while it is accepted. If a reused code is refused, the user is prompted again; if a
+ * freshly typed code is refused, no further login is attempted, so that the account is not locked.
  */
 export class OneTimeCodes {
   #queue: Promise<unknown> = Promise.resolve();
-  #kind: 'unknown' | 'no-codes' | 'reusable' | 'single-use' = 'unknown';
+  #policy: 'unknown' | 'no-codes' | 'reusable' | 'single-use' = 'unknown';
   #cached: { readonly answers: Answers; readonly at: number } | undefined;
+  /** The host whose login failed with a freshly typed code. */
   #refusedBy: string | undefined;
   #unreachable: Problem | undefined;
 
@@ -37,7 +38,7 @@ export class OneTimeCodes {
       await raceAbort(previous, signal);
       // an earlier login found the bastion unreachable: do not wait for the same timeout again
       if (this.#unreachable && this.#unreachable !== unreachable) throw new ProblemError({ ...this.#unreachable, host });
-      if (this.#kind === 'no-codes') done();
+      if (this.#policy === 'no-codes') done();
       return await this.#tryLogin(host, ask, attempt);
     } finally {
       done();
@@ -50,7 +51,7 @@ export class OneTimeCodes {
       throw new ProblemError(problem('ssh.credential-refused', params, { host }));
     }
     const cached =
-      this.#kind !== 'single-use' && this.#cached && Date.now() - this.#cached.at < reuseMs ? this.#cached.answers : undefined;
+      this.#policy !== 'single-use' && this.#cached && Date.now() - this.#cached.at < reuseMs ? this.#cached.answers : undefined;
     const typed: Answers = new Map();
     const reused = new Set<string>();
     try {
@@ -65,7 +66,7 @@ export class OneTimeCodes {
         return [...answers];
       });
       if (typed.size > 0) this.#cached = { answers: typed, at: Date.now() };
-      else this.#kind = reused.size > 0 ? 'reusable' : 'no-codes';
+      else this.#policy = reused.size > 0 ? 'reusable' : 'no-codes';
       return result;
     } catch (error) {
       const failure = firstProblem(error);
@@ -80,6 +81,6 @@ export class OneTimeCodes {
   /** Drops a code that is no longer accepted. If the bastion never accepted one twice, codes are not reused again. */
   #dropCachedCode(): void {
     this.#cached = undefined;
-    if (this.#kind !== 'reusable') this.#kind = 'single-use';
+    if (this.#policy !== 'reusable') this.#codePolicy = 'single-use';
   }
 }

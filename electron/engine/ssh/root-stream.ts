@@ -6,7 +6,11 @@ import type { RootStream } from './transport.ts';
 /** How many unread bytes are buffered before backpressure is applied. */
 const HIGH_WATER_MARK = 256 * 1024;
 
-/** Wraps a running root process. `early` is its output after `ready`; `stderr` returns the end of stderr so far. */
+/**
+ * Wraps a running root process as a stream.
+ * @param early the output that was already read after the process signalled that it is ready
+ * @param stderr returns the tail of stderr so far
+ */
 export function rootStream(host: string, process: HostProcess, early: Buffer, stderr: () => string): RootStream {
   const { stdin, stdout } = process;
   const endedError = (): ProblemError => {
@@ -15,11 +19,11 @@ export function rootStream(host: string, process: HostProcess, early: Buffer, st
   };
   let exit = 'input closed';
   let hasExited = false;
-  let dropped = false;
+  let hasHungUp = false;
   const pendingWrites = new Set<(error: Error) => void>();
 
-  const drop = () => {
-    dropped = true;
+  const hangUp = () => {
+    hasHungUp = true;
     stdout.off('data', forward).resume();
     process.hangUp();
   };
@@ -28,7 +32,7 @@ export function rootStream(host: string, process: HostProcess, early: Buffer, st
     read: () => void stdout.resume(),
     destroy: (error, done) => {
       // A reader that stops early does not need the process any more.
-      drop();
+      hangUp();
       done(error);
     },
   });
@@ -40,7 +44,7 @@ export function rootStream(host: string, process: HostProcess, early: Buffer, st
   };
   stdout.on('data', forward);
   stdout.once('end', () => {
-    if (dropped) return;
+    if (hasHungUp) return;
     // ssh2 ends the output of a broken connection as if it were complete.
     if (process.lostBecause() === undefined) output.push(null);
     else output.destroy(endedError());
@@ -50,7 +54,7 @@ export function rootStream(host: string, process: HostProcess, early: Buffer, st
     hasExited = true;
     exit = signal ?? (code === null ? 'connection closed' : `exit status ${code}`);
     for (const fail of pendingWrites) fail(endedError());
-    if (process.lostBecause() !== undefined && !dropped) output.destroy(endedError());
+    if (process.lostBecause() !== undefined && !hasHungUp) output.destroy(endedError());
   });
 
   return {
@@ -75,8 +79,8 @@ export function rootStream(host: string, process: HostProcess, early: Buffer, st
     },
     closed: process.closed.then((status) => ({ ...status, stderr: stderr() })),
     destroy: () => {
-      if (dropped) return;
-      drop();
+      if (hasHungUp) return;
+      hangUp();
       if (!output.destroyed) output.push(null);
     },
   };

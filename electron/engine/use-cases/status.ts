@@ -12,7 +12,10 @@ import type { Cluster } from './workspaces.ts';
 import type { ClusterAccess } from './session.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** The state of a cluster, from the reachable hosts. Changes nothing on them. @throws {ProblemError} `cluster.identity-unknown` */
+/**
+ * The state of a cluster, from its reachable nodes and endpoint hosts (dedicated load balancers). Changes nothing on them.
+ * @throws {ProblemError} `cluster.identity-unknown`
+ */
 export async function clusterStatus(
   { workspace, spec, connectOptions }: ClusterAccess,
   signal: AbortSignal,
@@ -28,8 +31,8 @@ export async function clusterStatus(
 export type NonInteractiveAccess = Pick<Operator, 'given' | 'local' | 'inProcess' | 'timeoutFactor'>;
 
 /**
- * Runs the health check for a document. It never prompts, trusts no new host key, and has a time limit. Any problem that prevents
- * it is part of the result.
+ * Runs the health check for a report or handover document. It never prompts, trusts no new host key, and has a time limit. A
+ * problem that prevents the check is returned, not thrown.
  */
 export function healthForDocument(
   { workspace, spec }: Cluster,

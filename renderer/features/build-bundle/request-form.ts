@@ -11,18 +11,18 @@ import type { Arch } from '../../../shared/model/scalars.ts';
 /** The form fields for an operating system whose packages are included. */
 export interface SystemForm {
   readonly system: string;
-  /** One per line. */
+  /** The package repositories or ISO images, one per line. */
   readonly repositories: string;
   /** The path of the file with the repositories' OpenPGP keys. */
   readonly keys: string;
-  /** One per line. */
+  /** The checksums of the ISO images, one per line. */
   readonly isoSums: string;
 }
 
 /** A system with empty fields. */
 export const emptySystem = (system: string): SystemForm => ({ system, repositories: '', keys: '', isoSums: '' });
 
-/** The content of the form, valid or not. Lists have one entry on each line. */
+/** The content of the form for building a bundle, valid or not. Lists have one entry on each line. */
 export interface RequestForm {
   readonly kubernetes: string;
   /** The version to upgrade from; empty for a bundle that only deploys. */
@@ -90,7 +90,7 @@ const isMissingKeys = ({ keys, repositories }: SystemForm): boolean => {
   return keys.trim() === '' && (entries.length === 0 || entries.some((text) => parseRepositorySource(text)?.kind !== 'iso'));
 };
 
-/** Validates the version and the proxy, and finds the first invalid mirror rule. */
+/** `kubernetes` and `proxy` are true if that field is invalid; `mirror` is the first invalid mirror rule. */
 export const validateFormFields = ({ kubernetes, proxy, mirrors }: Pick<RequestForm, 'kubernetes' | 'proxy' | 'mirrors'>) => ({
   kubernetes: !bundleRequest.shape.kubernetes.safeParse(kubernetes.trim()).success,
   proxy: proxy.trim() !== '' && !bundleRequest.shape.proxy.safeParse(proxy.trim()).success,
@@ -135,7 +135,7 @@ export function formToRequest(form: RequestForm): { readonly request: BundleRequ
   return data ? { request: data } : { missing: 'invalid' };
 }
 
-/** The fields that a site's inventory fills in. OS packages are included only if the inventory requests some. */
+/** The fields that an inventory (the result of probing the target hosts) fills in. OS packages only if it requests some. */
 export const inventoryToForm = ({ kubernetes, network, packages, hosts }: Inventory): Partial<RequestForm> => ({
   kubernetes,
   ...networkIds.filter((id) => id === network).map((known) => ({ network: known }))[0],

@@ -12,7 +12,7 @@ import { wizardMessages } from '../../locales/wizard.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
 import { mergeByCause } from './merge-by-cause.ts';
 
-/** Missing and invalid settings, with links to the fields; one line for the same fault in several fields. */
+/** The missing and invalid settings of the wizard's draft, with links to the fields. Fields with the same error share a row. */
 export function DraftErrors({ problems: allProblems }: { readonly problems: readonly FieldProblem[] }) {
   const problems = mergeByCause(allProblems);
   const messages = useMessages(wizardMessages);

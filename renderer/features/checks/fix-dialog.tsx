@@ -10,8 +10,8 @@ import { useEdit } from '../../store/use-cluster.tsx';
 import { groupByKey } from '../../components/group-by-key.ts';
 
 /**
- * Previews how findings will be resolved: the settings that will change, what the deployment fixes automatically, and the
- * commands to run on the hosts.
+ * Previews how preflight findings will be resolved: the settings that will change, what the deployment fixes automatically,
+ * and the commands to run on the hosts.
  */
 export function FixDialog({
   fixes,

@@ -17,7 +17,7 @@ import { StatusLabel } from './status-label.tsx';
 import { isExpectedToRun } from './tones.ts';
 import { declarationOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** The state that each master's API server and etcd member report, and which master holds the VIP. */
+/** The state of each master's API server and etcd member, the VIP's holder, and any endpoint hosts (dedicated load balancers). */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
@@ -105,7 +105,7 @@ function VipHolder({
   );
 }
 
-/** The state that a member reports. */
+/** The table cells with an etcd member's role, version, database size, quota and revision. */
 function MemberCells({ member }: { readonly member: MemberStatus }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();

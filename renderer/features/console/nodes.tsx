@@ -30,7 +30,7 @@ export function NodeStatus() {
         <span className="buttons">
           <OperationButton
             disabled={isDown}
-            // a reboot request with no `nodes` reboots all of them
+            // an empty `nodes` list reboots all nodes; `ordered` is the stored name of the request time
             buildRequest={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}
           >
             {messages.nodes.rebootAll}

@@ -21,7 +21,7 @@ export function ChapterPage({
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.scrollIntoView();
-    // without a section the frame focuses the whole page
+    // without a section, the surrounding layout focuses the whole page
     if (section !== undefined) heading.current?.focus({ preventScroll: true });
   }, [chapter.name, section, scrollRequest]);
   return (

@@ -14,7 +14,7 @@ import { useThrottledRun, type SelectedCell, type RunStore } from './use-run.ts'
 import { stepTones, StepProgress } from './step-activity.tsx';
 import { StepLog } from './step-log.tsx';
 
-/** The details of a cell: the steps of a phase on a host, and the output of the selected one. */
+/** The details of a cell in a run's host-by-phase matrix: its steps, and the output of the selected step. */
 export function CellPanel({
   dir,
   store,
@@ -88,7 +88,7 @@ export function CellPanel({
   );
 }
 
-/** The lines with known causes in a problem's evidence. */
+/** The lines of a problem's captured output (`evidence`) that match a known cause. */
 const findCauseLines = (problem: Problem): string[] =>
   findProblemCauses(problem).flatMap(({ line }) => (problem.evidence?.includes(line) === true ? [line] : []));
 

@@ -20,7 +20,9 @@ export interface MatrixRowProps {
   readonly host: string;
   /** The index among the visible rows, from 0. */
   readonly index: number;
+  /** The vertical offset in pixels. */
   readonly top: number;
+  /** The value of CSS `grid-template-columns`. */
   readonly columns: string;
   readonly phases: readonly Phase[];
   readonly cells: readonly (Cell | undefined)[];

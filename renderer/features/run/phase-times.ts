@@ -10,11 +10,11 @@ export interface PhaseTime {
   readonly time: { readonly from: number; readonly to: number } | undefined;
 }
 
-type Timed = Pick<StepState, 'phase' | 'status' | 'startedAt' | 'finishedAt'>;
+type TimedStep = Pick<StepState, 'phase' | 'status' | 'startedAt' | 'finishedAt'>;
 
 /** When each phase of a run was worked on; a running step lasts until `now`. */
 export function phaseTimes(
-  run: { readonly phases: readonly Phase[]; readonly steps: Iterable<Timed> },
+  run: { readonly phases: readonly Phase[]; readonly steps: Iterable<TimedStep> },
   now: number,
 ): PhaseTime[] {
   const sums = new Map(run.phases.map((phase) => [phase, { counts: { ...noCounts }, from: Infinity, to: -Infinity }]));

@@ -22,8 +22,8 @@ import { SurveyFiles } from './survey-files.tsx';
 import { bundleStep } from '../../router/route.ts';
 
 /**
- * The results of a survey: each host, possible conflicts, and the usable Kubernetes versions. They can be saved, or used for a
- * new cluster.
+ * The results of a survey (a read-only probe of hosts before a bundle is built): each host, possible conflicts, and the usable
+ * Kubernetes versions. The results can be saved, or used for a new cluster.
  */
 export function Survey() {
   const messages = useMessages(surveyPageMessages);
@@ -33,7 +33,7 @@ export function Survey() {
   const store = useClusterStore();
   const { dir, uid } = useCluster((state) => state.summary);
   const draft = useDraft((draft) => draft);
-  // with hundreds of hosts, the checks do not run again for each new one
+  // deferred, so that with hundreds of hosts the checks do not run again after each probe
   const hosts = useDeferredValue(useCluster((state) => state.hosts));
   const surveying = useCluster((state) => state.surveying);
   const surveyProblems = useCluster((state) => state.surveyProblems);

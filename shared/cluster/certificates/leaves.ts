@@ -64,7 +64,7 @@ export function listLeafCertificates(cluster: LeafCluster): Leaf[] {
       group: 'kubeconfigs',
       names: pkiNames.admin,
       signer: 'kubernetes',
-      // kubeadm 1.29 and later bind this group; the operator's kubeconfig has always had it
+      // kubeadm 1.29 and later bind this group to cluster-admin; the operator's kubeconfig uses it with every version
       identity: client('kubernetes-admin', 'kubeadm:cluster-admins'),
       on: undefined,
     },
@@ -185,10 +185,10 @@ function apiServerLeaves(cluster: LeafCluster, node: NamedNode): Leaf[] {
     sans: apiServerSans(cluster, node),
     purposes: ['server'],
   };
-  const kubelets = client('kube-apiserver-kubelet-client', adminGroup(spec));
+  const kubeletClient = client('kube-apiserver-kubelet-client', adminGroup(spec));
   return [
     leaf('apiserver', pkiNames.apiServer(node.name), 'kubernetes', server, 'apiserver'),
-    leaf('apiserver', pkiNames.apiServerKubeletClient(node.name), 'kubernetes', kubelets, 'apiserver-kubelet-client'),
+    leaf('apiserver', pkiNames.apiServerKubeletClient(node.name), 'kubernetes', kubeletClient, 'apiserver-kubelet-client'),
     leaf('front-proxy', pkiNames.frontProxyClient(node.name), 'front-proxy', client('front-proxy-client'), 'front-proxy-client'),
   ];
 }
@@ -214,7 +214,7 @@ function kubeconfigs({ spec }: LeafCluster, node: NamedNode): Leaf[] {
   ];
 }
 
-/** The registry on a master serves under the master's names and the endpoint's. */
+/** The serving certificate of the image registry on a master, valid for the master's and the API endpoint's names. */
 function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, master }: NamedNode): KeyPairLeaf[] {
   const { tls } = resolveRegistry(spec.registry);
   if (tls === undefined || !master) return [];

@@ -1,7 +1,7 @@
 /** What a certificate of a cluster is used for. */
 export type Purpose = (typeof purposes)[number][0];
 
-/** The names under which the workspace stores certificates (model/pki-names.ts), the most specific first. */
+/** Each purpose with the pattern of its certificates' stored names (model/pki-names.ts), the most specific first. */
 const purposes = [
   ['etcd-authority', /^pki\.etcd-ca$/],
   ['kubernetes-authority', /^pki\.kubernetes-(ca|anchor)$/],

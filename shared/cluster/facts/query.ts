@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
-/** What a probe looks for besides the facts that it always collects. */
+/** What a host probe looks for (executables, paths, addresses) besides the facts that it always collects. */
 export interface FactsQuery {
   readonly programs: readonly string[];
   readonly paths: readonly string[];

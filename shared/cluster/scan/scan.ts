@@ -22,7 +22,7 @@ export const scannedListener = z.strictObject({
   host: text,
   component: text,
   port: z.int().min(1).max(65_535),
-  /** The highest protocol version that it negotiates, such as TLSv1.3; absent if it was unreachable. */
+  /** The highest protocol version that the listener negotiates, such as TLSv1.3; absent if it was unreachable. */
   protocol: text.optional(),
   cipher: text.optional(),
   /** The signer of its certificate. */

@@ -4,7 +4,7 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import type { ComponentNode, ComponentContext } from '../component.ts';
 
 interface Preparation<Schema extends z.ZodType> {
-  /** Its setting in the spec; the default is to do nothing. */
+  /** The schema of this host setup's setting in the spec; its default value does nothing. */
   readonly schema: Schema;
   readonly step: StepKind;
   /** The resources on a node; none if nothing was requested. */

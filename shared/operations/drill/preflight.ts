@@ -30,12 +30,14 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
 ];
 
 /**
- * Finds visible reasons why the cluster would not survive the loss of a master, and anything that would keep a fault from
- * healing.
+ * Finds what blocks a failover drill: visible reasons why the cluster would not survive the loss of a master, and anything that
+ * would keep an injected fault from healing.
  * @param isolated the hosts whose network may be cut
+ * @param answerTo returns the result of one of the `preflightQueries`
  */
 export function findDrillBlockers(cluster: FoundCluster, isolated: ReadonlySet<string>, answerTo: AnswerTo): Problem[] {
   const { masters, nodes } = cluster;
+  // a client is pinned if its kubeconfig names one master instead of the highly available endpoint
   const checkPinnedClient = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
     const master = masters.find((one) => one !== clientNode && (one.nodeAddress === server || one.hostname === server));
@@ -73,6 +75,7 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
   const learners = members.filter(({ learner }) => learner);
   if (learners.length > 0)
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
+  // endpoint hosts are dedicated load balancers; a drill needs at least two, and all must be reachable
   const endpointHostCount = listedEndpointHosts(spec).length;
   const declared = findDeclaredHosts(spec.endpoint.kind);
   if (declared && endpointHostCount === 1) return [declared.problems.single()];

@@ -1,6 +1,8 @@
 import { type FaultName, faultNames, faultLabels } from '../../plan/resources/fault.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 
+// The steps of a failover drill: start test pods, inject and heal each fault, and delete the pods.
+
 export const startProbes: StepKind = {
   title: 'start-drill-pods',
   label: { en: 'start the test pods', zh: '启动测试 Pod' },

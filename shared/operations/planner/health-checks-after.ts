@@ -10,7 +10,10 @@ import { systemPodsReady } from './verify.ts';
 import { verifyEndpointHosts } from './endpoint-hosts.ts';
 import { healthCheck } from './restart.ts';
 
-/** Verifies after all of these steps that the cluster still works. The etcd check is skipped while a master is unreachable. */
+/**
+ * Plans the health checks that follow `steps`: nodes, system pods, etcd, the VIP and endpoint hosts (dedicated load balancers).
+ * They run on `first`, a reachable master. The etcd check is skipped while any master is unreachable.
+ */
 export function healthChecksAfter(
   {
     spec,

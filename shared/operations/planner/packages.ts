@@ -17,7 +17,7 @@ import type { StepDraft } from './step.ts';
  */
 export function packages(site: Site): StepDraft[] {
   const after = afterPrepare(site);
-  return site.nodes.flatMap((node) => [runtime, kubernetes].map((part) => ({ ...part(site, node), needs: after(node) })));
+  return site.nodes.flatMap((node) => [runtime, kubernetes].map((toStep) => ({ ...toStep(site, node), needs: after(node) })));
 }
 
 export function runtime(site: Site, node: SiteNode): StepDraft {
@@ -31,6 +31,7 @@ export function runtime(site: Site, node: SiteNode): StepDraft {
     kind: core.runtime,
     node,
     resources: resources(context, node, mirror),
+    // `membership`: the resources to apply again when nodes join or leave
     ...(mirror &&
       (clusterRegistry || mirror.login !== undefined) && {
         membership: { dependsOn: clusterRegistry ? 'masters' : 'always', resources: servers(context, mirror) },
@@ -50,7 +51,7 @@ export function kubernetes(site: Site, node: SiteNode): StepDraft {
       ...binaryResources(bundle, archOf(node), [
         ...kubernetesBinaries,
         ...(node.master && spec.etcd.topology === 'stacked' ? etcdToolBinaries : []),
-        // kubeadm needs it before 1.31
+        // kubeadm needs crictl before 1.31
         ...(findBinary(bundle, 'crictl', archOf(node)) ? ['crictl'] : []),
       ]),
       ...cniPlugins(bundle, archOf(node)),
@@ -64,7 +65,7 @@ export function kubernetes(site: Site, node: SiteNode): StepDraft {
       },
       { kind: 'link', path: '/etc/crictl.yaml', to: `${layout.config}/crictl.yaml`, unlessPresent: true },
       { kind: 'link', path: '/usr/local/bin/kubectl', to: `${layout.bin}/kubectl`, unlessPresent: true },
-      // kubeadm starts it after writing its configuration; the `kubelet` step then probes it
+      // kubeadm starts the kubelet after writing its configuration; the `kubelet` step then probes it
       { kind: 'service', unit: layout.kubeletUnit, started: false, watch: [unit, dropIn] },
     ],
   };

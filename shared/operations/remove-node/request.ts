@@ -3,7 +3,7 @@ import { hostname } from '../../model/scalars.ts';
 import { acceptance } from '../../spec/draft/draft.ts';
 import { limits } from '../../model/limits.ts';
 
-/** Removes nodes from the cluster. */
+/** Removes nodes from the cluster. `leave` is the operation's stored name. */
 export const removeNodeRequest = z.object({
   operation: z.literal('leave'),
   /** The spec's names of the nodes. */
@@ -13,13 +13,14 @@ export const removeNodeRequest = z.object({
    * them, so the nodes stay in the spec.
    */
   gone: z.union([z.boolean(), z.literal('replaced')]).optional(),
-  /** The apply that follows a replacement. Its new hosts are checked before anything is removed. */
+  /** When nodes are replaced: the `apply` run that then joins the new hosts. They are checked before anything is removed. */
   successor: z
     .object({
       bundle: z.string(),
+      /** The preflight findings that the operator has accepted. */
       accepted: z.array(acceptance),
       allowUnsigned: z.boolean().optional(),
-      /** The text of its spec; by default that of this run. */
+      /** The spec to apply, as YAML; by default the spec of the removal. */
       spec: z.string().optional(),
     })
     .optional(),

@@ -16,11 +16,12 @@ import { kubeletSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { staticPods } from '../planner/restart.ts';
 import { type FileSource, workDirectory } from './sources.ts';
 
-/** The context that all steps of a repair share. */
+/** The context that all steps of a repair share. `site` is the cluster: its spec, host facts and bundle. */
 export interface RepairContext {
   readonly site: Site;
+  /** Builds the resources that restore a file. */
   readonly source: FileSource;
-  /** When it was planned, in the format of a backup's name. */
+  /** When the repair was planned, in the format of a backup's name. */
   readonly requestedAt: string;
 }
 
@@ -29,15 +30,18 @@ export interface RepairTarget extends ExaminedNode {
   readonly components: Components;
 }
 
-/** The unit or static pod that a fix restarts although it may be healthy. */
-function interruptedBy(fix: Fix): string | undefined {
+/**
+ * The unit or static pod that a fix restarts even if that component is healthy. The fix `manifest-copy` removes a duplicate
+ * static pod manifest; a `lost` file is a missing one.
+ */
+function componentRestartedBy(fix: Fix): string | undefined {
   if (fix.kind === 'manifest-copy') return fix.pod;
   return fix.kind === 'file' && fix.reason !== 'lost' ? fix.file.consumer : undefined;
 }
 
 /** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
 export function findDisruption({ spec, node, components }: RepairTarget, fix: Fix): 'etcd' | 'api' | undefined {
-  const consumer = interruptedBy(fix);
+  const consumer = componentRestartedBy(fix);
   if (consumer === undefined || !node.master) return undefined;
   if (consumer === etcdUnitOrPod(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
   const servesApi =
@@ -60,8 +64,8 @@ export function restartUnitOnce(context: RepairContext, unit: string, markerName
 }
 
 /**
- * Restarts the API server. Without its stacked member it accepts requests but answers none, so a restarted kubelet waits for it
- * and never starts the member.
+ * Restarts the API server. While its stacked etcd member is down it accepts requests but answers none, so a restarted kubelet
+ * waits for the API server and never starts etcd.
  */
 export function restartApiServer(context: RepairContext, node: SiteNode, markerName: string): Resource[] {
   const marker = restartMarker(context, markerName);
@@ -104,12 +108,12 @@ export function planNodeFixes(
 
   const services = tracked.units.flatMap((unit): Resource[] => {
     const changed = filesUsedBy(unit).filter(({ file }) => file.kind !== 'program' && !file.isMinor);
-    const isMember = unit === layout.etcdUnit;
-    // a healthy member keeps running with the files that it has read; a failed one is started in a later step
-    const restarts = isMember
+    const isEtcd = unit === layout.etcdUnit;
+    // a healthy etcd member keeps running with the files that it has read; a failed member is started in a later step
+    const restarts = isEtcd
       ? components.get('etcd') !== 'no' && changed.some(({ reason }) => reason !== 'lost')
       : changed.length > 0;
-    if (hasFix('start', unit) && !isMember) return [startService(site, unit)];
+    if (hasFix('start', unit) && !isEtcd) return [startService(site, unit)];
     if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, markerName);
     const needsEnabling = hasFix('enable', unit) || files.some(({ file }) => file.path === unitPath(unit));
     return needsEnabling ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
@@ -145,12 +149,12 @@ export function startExternalMember(
   return hasNewFiles && components.get('etcd') === 'no' ? restartUnitOnce(context, unit, 'etcd') : [];
 }
 
-/** A certificate and its key are two findings with the same resources. */
+/** Removes duplicates: a certificate and its key are two findings that are fixed by the same resources. */
 const dedupe = (resources: readonly Resource[]): Resource[] => [
   ...new Map(resources.map((one) => [JSON.stringify(one), one])).values(),
 ];
 
-/** The path of the backup copy of a discarded edit. */
+/** Where a manually edited file is saved before the repair overwrites or removes it. */
 const editBackupPath = ({ requestedAt }: RepairContext, path: string): string =>
   `${layout.state}/discarded/${requestedAt}/${path.slice(1).replaceAll('/', '_')}`;
 

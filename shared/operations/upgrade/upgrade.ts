@@ -70,15 +70,16 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
   ...drainQueries(cluster.first, cluster.nodes),
 ];
 
-const refuse = (refused: readonly Problem[]): Intent => ({
-  refused,
+/** A planner's result (`Intent`) with only blockers (`refused`) and no steps. */
+const blockedIntent = (blockers: readonly Problem[]): Intent => ({
+  refused: blockers,
   warnings: [],
   steps: [],
   recordOnSuccess: (record) => record,
 });
 
 export interface UpgradeIntent extends Intent {
-  /** The refusals that concern only the maintenance window. They do not stop staging. */
+  /** The blockers that matter only in the maintenance window. They do not stop staging (copying binaries and images ahead). */
   readonly windowBlockers?: readonly Problem[];
 }
 
@@ -89,6 +90,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
   // `silent` is an unresponsive cluster
   toleratesState: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
+  // `cluster` is the observed cluster; `answerTo` returns the result of one of the `queries`
   plan: (cluster, request, answerTo) => {
     const cordons = answerTo(cordonsQuery(cluster.first));
     const nodesInOrder = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
@@ -96,7 +98,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
     const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;
     const blockers = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
-    if (blockers.length > 0) return refuse(blockers);
+    if (blockers.length > 0) return blockedIntent(blockers);
     const unmanagedKubeNodes = unmanagedNodes(cluster);
     const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedProblems(site, unmanagedKubeNodes);
     const path = findUpgradePath(
@@ -104,7 +106,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
       installed,
       unmanagedKubeNodes.flatMap((one) => extractVersion(one.version) ?? []),
     );
-    if ('refused' in path) return refuse([...path.refused, ...unmanaged]);
+    if ('refused' in path) return blockedIntent([...path.refused, ...unmanaged]);
 
     const drain = drainPolicy(cluster, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
@@ -193,13 +195,13 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
   },
 };
 
-/** Builds the site as it will be after the upgrade. No node joins. */
+/** Builds the `Site` (spec, host facts and bundle) as it will be after the upgrade. No node joins. */
 function buildTarget(
   cluster: FoundCluster,
   installed: readonly Installed[],
 ): { readonly site: Site; readonly settings: UpgradeSettings } {
   const { bundle, spec, wanted = spec } = cluster;
-  if (bundle === undefined) throw new Error('the runner opens the bundle of a request');
+  if (bundle === undefined) throw new Error('cannot plan the upgrade: its bundle was not opened');
   const none = new Set<never>();
   // the scope of an existing cluster in which nothing changes
   const scope = {
@@ -214,7 +216,7 @@ function buildTarget(
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
 }
 
-/** etcd's leader may have changed since an interruption. A master whose upgrade had started still comes before the next drain. */
+/** Sorts partly upgraded masters first, so they finish before the next drain even if etcd's leader has changed since. */
 function startedMastersFirst(cluster: FoundCluster, installed: readonly Installed[], version: string): Installed[] {
   const cordoned = new Set(listKubeNodes(cluster).flatMap((node) => (node.cordoned ? [node.name] : [])));
   const hasStarted = ({ node, kubelet }: Installed): number =>
@@ -225,7 +227,7 @@ function startedMastersFirst(cluster: FoundCluster, installed: readonly Installe
 /** The label of the backup that an upgrade ends with. */
 const finalBackupLabel = 'upgraded';
 
-/** The backups by the labels of their stages: one before each version of Kubernetes, one before the last of etcd, and one at the end. */
+/** The backups by stage label: one before each Kubernetes version, one before the last etcd version, and one at the end. */
 function planBackups(
   cluster: FoundCluster,
   { kubernetes, etcd }: UpgradePath,
@@ -302,8 +304,8 @@ const uploadConfigStage = (site: Site, recorded: ClusterSpec): Stage => ({
 });
 
 /**
- * The repositories whose old images are deleted. Undrained pods still use the earlier pause image, and workloads may use any
- * other.
+ * The repositories whose old images are deleted. The rest are kept: undrained pods still use the earlier pause image, and
+ * workloads may use any other image.
  */
 const prunedRepositories = (['apiServer', 'controllerManager', 'scheduler', 'proxy', 'coredns', 'etcd'] as const).map(
   (name) => repositories[name],

@@ -13,7 +13,7 @@ export interface BinaryResource {
   readonly mode?: number;
   readonly blob: { readonly digest: string; readonly size: number; readonly compression: 'none' | 'gzip' };
   readonly installed: string;
-  /** A directory on the host that already has the file, named by its digest. It is transferred only if that copy is damaged. */
+  /** A directory on the host with a copy of the file, named by its digest. The blob is sent only if that copy is damaged. */
   readonly store?: string | undefined;
   /** The resource is satisfied if the file at this other path has the content. */
   readonly unlessInstalledAt?: string;

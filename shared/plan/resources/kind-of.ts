@@ -2,7 +2,7 @@ import * as all from './kinds.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import type { KindName, Resource, ResourceOf } from './resource.ts';
 
-/** All kinds, by name. */
+/** All kinds of plan resource (file, service, command, ...), by name. */
 export const kinds: { readonly [K in KindName]: ResourceKind<ResourceOf<K>> } = all;
 
 export const kindOf = <K extends KindName>(resource: ResourceOf<K>): ResourceKind<ResourceOf<K>> => kinds[resource.kind];

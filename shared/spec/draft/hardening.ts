@@ -3,7 +3,7 @@ import { type HardeningId, hardeningSchema } from '../../components/chosen.ts';
 import { isObject } from '../../model/merge.ts';
 import type { Draft } from './draft.ts';
 
-// Stored drafts have the hardening in their extra YAML (`more`), so the form control reads and writes that text.
+// A draft (the wizard's input) stores the hardening level in its extra YAML (`more`), so the form reads and writes that text.
 
 function parseMap(text: string): object | undefined {
   try {

@@ -1,7 +1,7 @@
 import type { LocalizedText } from '../../model/language.ts';
 import type { ProblemCode } from '../../problems/problem.ts';
 
-/** The reasons why an item of a list was skipped or changed on import. */
+/** The reasons why an item of a node list (an inventory, a spreadsheet, ...) was skipped or changed on import. */
 export const reasons = {
   unused: { en: 'not read', zh: '未读取' },
   unsupported: { en: 'Barque does not support this value: its default is used', zh: 'Barque 不支持该取值：使用默认值' },

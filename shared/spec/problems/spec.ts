@@ -8,7 +8,10 @@ import { formatsEn, formatsZh } from '../../problems/formats.ts';
 const inPath = (path: string) => (path === '' ? 'the spec' : path);
 const inPathZh = (path: string) => (path === '' ? '配置' : path);
 
-/** Problems with the spec, found before any host is contacted. `path` is such as `nodes[2].address`; `found` is shortened. */
+/**
+ * Problems with the spec, found before any host is contacted. `path` is a field path such as `nodes[2].address`, and `found` is
+ * the truncated value. `cli` and `window` are the texts for the command line and for the UI.
+ */
 export const specProblems = {
   'spec.unreadable': kind<{ path: string; reason: string }>({
     retry: false,

@@ -48,7 +48,7 @@ async function send(
   return await new Promise((resolve, reject) => {
     const request = (isSecure ? requestHttps : requestHttp)(url, {
       method: json === undefined ? 'GET' : 'POST',
-      // for a connection that it did not open, Node would add port 80 to the host
+      // on a socket that Node did not open itself, it would append port 80 to the Host header
       headers: { host: url.host, 'user-agent': 'barque', ...headers, ...(isForwarded && proxyLogin(proxy)) },
       signal,
       timeout: idleTimeoutMs,
@@ -56,11 +56,11 @@ async function send(
       ...(proxySocket && { createConnection: () => proxySocket }),
       ...(isForwarded && { path: `${url.origin}${url.pathname}${url.search}` }),
     });
-    // the option does not reach a connection that was made here
+    // the `timeout` option does not apply to a socket from `createConnection`
     if (proxySocket) request.setTimeout(idleTimeoutMs);
-    // the request is only written once the connection and its TLS are there
-    const connecting = setTimeout(() => request.destroy(timedOut()), connectTimeoutMs);
-    for (const event of ['finish', 'response', 'close']) request.once(event, () => clearTimeout(connecting));
+    // `finish` fires only after the connection and the TLS handshake are complete
+    const connectTimer = setTimeout(() => request.destroy(timedOut()), connectTimeoutMs);
+    for (const event of ['finish', 'response', 'close']) request.once(event, () => clearTimeout(connectTimer));
     request.once('timeout', () => request.destroy(timedOut()));
     request.on('error', reject);
     // without a listener Node would close the connection and report no error
@@ -75,7 +75,7 @@ async function send(
 }
 
 /** The two CA functions exist since Node 22.19 (https://nodejs.org/api/tls.html). */
-interface Stores {
+interface TlsWithCaStores {
   readonly connect: unknown;
   readonly getCACertificates?: (store: 'default' | 'system') => string[];
   readonly setDefaultCACertificates?: (all: readonly string[]) => void;
@@ -90,6 +90,6 @@ let hasLoadedSystemCAs = false;
 function trustSystemCAs(): void {
   if (hasLoadedSystemCAs) return;
   hasLoadedSystemCAs = true;
-  const { getCACertificates, setDefaultCACertificates }: Stores = tls;
+  const { getCACertificates, setDefaultCACertificates }: TlsWithCaStores = tls;
   if (getCACertificates) setDefaultCACertificates?.([...getCACertificates('default'), ...getCACertificates('system')]);
 }

@@ -72,7 +72,7 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
   };
 }
 
-/** The documents come first, in their order; the bill of materials may be missing. */
+/** Finds the documents (metadata files such as the manifest). They start the archive, in a fixed order; the SBOM is optional. */
 async function locateDocuments(path: string, volumes: Volumes, signal: AbortSignal) {
   const ranges = new Map<DocumentName, ByteRange>();
   let at = 0;

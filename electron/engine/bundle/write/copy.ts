@@ -7,8 +7,8 @@ import { type DocumentName, documents as documentNames } from '../store/store.ts
 import { type WriteOptions, writeBundle } from './write-bundle.ts';
 
 /**
- * Copies a bundle (a directory, a file or several parts) into one file or several parts and verifies it. Documents are copied
- * unchanged, so that signatures stay valid.
+ * Copies a bundle (a directory, a file or several parts) into one file or several parts and verifies it. Its documents
+ * (metadata files such as the manifest) are copied unchanged, so that signatures stay valid.
  * @returns the paths of the files
  * @throws {ProblemError} `bundle.*`
  */

@@ -5,17 +5,17 @@ import { digestOf } from '../documents.ts';
 import { noSignatures } from '../signature/signature.ts';
 import type { DocumentName } from '../store/store.ts';
 
-/** The documents of a bundle by name. */
+/** The documents (metadata files: manifest, OCI index, SBOM, signatures) of a bundle, by file name. */
 export type WrittenDocuments = ReadonlyMap<DocumentName, Buffer>;
 
 /**
  * The documents of a bundle with these parts, without signatures. The order of the parts does not matter.
- * @param created ISO 8601, for the bill of materials
+ * @param created the creation time in the SBOM, as ISO 8601
  */
 export function buildDocuments(kubernetes: string, unordered: readonly BundlePart[], created: string): WrittenDocuments {
   const parts = unordered.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   const namespace = `urn:barque:bundle:${digestOf(serialize({ kubernetes, parts }))}`;
-  const described = [
+  const indexAndSbom = [
     ['index.json', serialize(ociIndex(parts))],
     ['sbom.spdx.json', serialize(buildSbom({ kubernetes, parts }, namespace, created))],
   ] as const;
@@ -23,11 +23,11 @@ export function buildDocuments(kubernetes: string, unordered: readonly BundlePar
     schema: 'barque-bundle/v1',
     kubernetes,
     parts,
-    documents: described.map(([name, bytes]) => ({ name, digest: digestOf(bytes), size: bytes.length })),
+    documents: indexAndSbom.map(([name, bytes]) => ({ name, digest: digestOf(bytes), size: bytes.length })),
   });
   return new Map<DocumentName, Buffer>([
     ['oci-layout', Buffer.from('{"imageLayoutVersion":"1.0.0"}')],
-    ...described,
+    ...indexAndSbom,
     ['barque.json', serialize(manifest)],
     ['barque.json.sig', noSignatures()],
   ]);

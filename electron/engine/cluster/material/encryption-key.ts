@@ -4,7 +4,7 @@ import type { Site } from '../../../../shared/cluster/site.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { read } from '../../node/verbs.ts';
 
-/** The file has only a few hundred bytes. */
+/** The EncryptionConfiguration file has only a few hundred bytes. */
 const MAX_FILE_BYTES = 4096;
 
 /**

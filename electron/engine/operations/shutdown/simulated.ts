@@ -3,7 +3,7 @@ import type { Call, SimulatedCommand } from '../../simulator/program/program.ts'
 
 export const shutdownCommands: readonly SimulatedCommand[] = [{ program: 'systemd-run', run: schedulePowerOff }];
 
-/** In real time, whatever the simulation's speed, so that the run has ended by then. */
+/** The delay before the power cycle. It is real time, whatever the simulation's speed, so that the run has ended by then. */
 const delayMs = 60_000;
 
 /**

@@ -18,7 +18,7 @@ export const onePageWide = {
   features: [{ files: { transform: { 'xl/worksheets/sheet{id}.xml': { transform: withPageSetup } } } }],
 };
 
-/** A workbook with tables. Heading rows are bold and stay visible. Text stays text, even if it looks like a formula. */
+/** Builds an .xlsx file. Heading rows are bold and stay visible. Text stays text, even if it looks like a formula. */
 export const buildWorkbook = (sheets: readonly Sheet[]): Promise<Buffer> =>
   writeWorkbook(
     sheets.map(({ title, head, rows }) => ({

@@ -1,5 +1,5 @@
 import type forge from 'node-forge';
-// only this part: the whole library takes much longer to load
+// only the ASN.1 module: all of node-forge takes much longer to load
 import asn1 from 'node-forge/lib/asn1.js';
 
 /** Encodes and decodes ASN.1 (X.690 DER) for certificates, with node-forge. Bytes are latin1 strings, as in node-forge. */

@@ -20,7 +20,7 @@ export async function joinCredential(pki: ClusterPki, spec: ClusterSpec, identit
   if (!authorities) throw new ProblemError(problem('certificates.none', { path: spec.name }));
   const { kubernetes } = authorities;
   const { algorithm } = spec.certificates;
-  // every join waits for its key: P-256 is stronger than the default, and is generated in a millisecond instead of a quarter of a second
+  // every join waits for key generation: P-256 takes 1 ms instead of 250 ms, and is stronger than the default RSA-2048
   const issued = await issue(kubernetes, identity, now, algorithm === 'rsa-2048' ? 'ecdsa-p256' : algorithm);
   return kubeconfig({
     cluster: spec.name,

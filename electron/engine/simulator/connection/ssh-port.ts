@@ -11,7 +11,7 @@ import type { PracticeRegistry } from './registry.ts';
 import type { ConnectedHost } from '../helper/helper.ts';
 import type { Host } from '../program/program.ts';
 
-/** The users that may log in to a practice host. */
+/** The account that may log in to a practice (simulated) host. */
 export interface Account {
   readonly user: string;
   readonly password: string;
@@ -19,14 +19,14 @@ export interface Account {
   readonly publicKey: string;
 }
 
-/** The options of a practice host's SSH server: the host, its users, and its current host key. */
+/** The options of a practice host's SSH server: the host, its account, and its current host key. */
 export interface SshPortOptions {
   readonly host: Omit<Host, 'signal'>;
   readonly account: () => Account;
   readonly hostKey: () => KeyPair;
   /** Receives the TCP connections that are forwarded through the host. */
   readonly registry?: PracticeRegistry;
-  /** The port from an earlier start, if it is still free; 0 chooses any port. */
+  /** The preferred port, from an earlier start. If it is 0 or taken, any free port is used. */
   readonly port: number;
 }
 
@@ -67,7 +67,7 @@ export async function openSshPort(options: SshPortOptions): Promise<SshPort> {
   });
   await listen(listener, options.port).catch(() => listen(listener, 0));
   const address = listener.address();
-  if (address === null || typeof address === 'string') throw new Error('a TCP server has a port');
+  if (address === null || typeof address === 'string') throw new Error('the simulated SSH server is not listening on a TCP port');
   return {
     port: address.port,
     close: async () => {

@@ -43,7 +43,7 @@ function parseSettings(flags: ReadonlyMap<string, string>): EtcdSettings {
   };
 }
 
-/** The settings of an external member, from the file in its unit; undefined if there is none. */
+/** The settings of an external etcd member, from its unit's EnvironmentFile; undefined if there is no such file. */
 export function readUnitSettings(machine: Machine): EtcdSettings | undefined {
   const file = /^EnvironmentFile=-?(.+)$/m.exec(machine.unitText(layout.etcdUnit) ?? '')?.[1];
   const text = file === undefined ? undefined : machine.files.text(file.trim());

@@ -21,7 +21,7 @@ import { patch } from './kubectl-patch.ts';
 /** A kubectl command after it has reached an API server. */
 type ApiCommand = (call: Call, view: KubeView, args: KubectlArgs) => number | Promise<number>;
 
-/** kubectl with the commands that several operations use. */
+/** The simulated kubectl, with the subcommands that several operations use. */
 export const kubectl: Program = async (call) => {
   const args = parseKubectlArgs(call.argv);
   await simulateDelay(call, durations.kubectl);
@@ -93,7 +93,7 @@ function runVerb(call: Call, view: KubeView, args: KubectlArgs): number | Promis
     case 'taint':
       return taint(call, view, words);
     case 'label':
-      // practice pods need no privileges
+      // the Pod Security dry run on namespaces reports nothing: simulated pods need no privileges
       return words[0] === 'namespaces' ? 0 : label(call, view, words);
     case 'annotate':
       return words[0] === 'node' ? annotateNode(view, words) : annotate(call, view, args, words);
@@ -261,8 +261,8 @@ function taint({ print, printError }: Call, view: KubeView, [, name = '', ...cha
       printError(`error: taint "${key}:${effect}" not found\n`);
       return 1;
     }
-    const without = ({ taints }: KubeNode) => ({ taints: taints.filter((existing) => !isSameTaint(existing, target)) });
-    if (removed === '' ? setTaint(view, name, target) : changeNode(view, name, without)) continue;
+    const withoutTaint = ({ taints }: KubeNode) => ({ taints: taints.filter((existing) => !isSameTaint(existing, target)) });
+    if (removed === '' ? setTaint(view, name, target) : changeNode(view, name, withoutTaint)) continue;
     printError(`Error from server (NotFound): nodes "${name}" not found\n`);
     return 1;
   }
@@ -372,7 +372,7 @@ function readVxlanPort(view: KubeView): number {
 function logs({ print }: Call, view: KubeView, args: KubectlArgs): number {
   const namespace = args.option('--namespace') ?? 'default';
   const [key, value] = (args.option('--selector') ?? '').split('=');
-  // Barque only asks for the output of pods that fail, and practice pods print nothing then
+  // Barque only asks for the output of pods that fail, and simulated pods print nothing then
   if (key === undefined || key === '') return 0;
   for (const pod of listPods(view)) {
     if (pod.namespace !== namespace || pod.labels[key] !== value) continue;

@@ -4,7 +4,7 @@ import { kubeletVersion } from '../machine/versions.ts';
 import { parseServerUrl } from './kube-view.ts';
 import { connectToApi } from './connect.ts';
 
-/** A kubelet that starts registers its Node if there is none, without the labels and taints that kubeadm once gave it. */
+/** Simulates a starting kubelet: it recreates its Node object if that is missing, without kubeadm's labels and taints. */
 export function registerKubelet(cluster: PracticeCluster, machine: Machine): void {
   const server = parseServerUrl(machine.files.text('/etc/kubernetes/kubelet.conf')) ?? '';
   const [, address, port] = /^https:\/\/([^:/]+):(\d+)/.exec(server) ?? [];

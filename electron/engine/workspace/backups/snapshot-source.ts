@@ -15,7 +15,7 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import type { Node } from '../../node/node.ts';
 import { statPaths, run } from '../../node/verbs.ts';
 
-/** The versions that ran when a snapshot was taken. They are queried then, because an upgrade changes them after planning. */
+/** The Kubernetes and etcd versions at the time of an etcd snapshot. They are not taken from the plan: upgrades change them. */
 export interface SnapshotSource {
   /** In ms since the epoch, by the operator's clock. */
   readonly takenAt: number;
@@ -26,7 +26,10 @@ export interface SnapshotSource {
 
 const TIMEOUT_SECONDS = 15;
 
-/** @param node the master that has the snapshot. @param others the other masters; one that is lost meanwhile is left out */
+/**
+ * @param node the master that has the snapshot
+ * @param others the other masters; any that has become unreachable is ignored
+ */
 export async function querySnapshotSource(
   { name, path }: BackupResource,
   spec: ClusterSpec,

@@ -18,7 +18,7 @@ export const keepalivedPaths = {
    * gives the VIP to another.
    */
   vipRelease: `${run}/aside`,
-  /** The file that the health check of an earlier Barque reads instead. The master releases the VIP while it exists. */
+  /** The VIP release file of earlier Barque versions. The master releases the VIP while this file exists. */
   legacyVipRelease: `${directory}/aside`,
   /** Contains 1 for a moment when the API server has exited, and otherwise 0. */
   apiExited: `${run}/api-ended`,
@@ -33,7 +33,7 @@ export const keepalivedDirectory = directory;
 /** The name of Keepalived's container. */
 export const keepalivedContainer = 'keepalived';
 
-/** The directory's path in the container. */
+/** The configuration directory's path in the container. */
 const containerDirectory = '/etc/keepalived';
 
 /** The settings of the endpoint. */
@@ -41,7 +41,7 @@ export interface Settings {
   readonly address: string;
   readonly port: number;
   readonly virtualRouterId: number;
-  /** Whether adverts of other hosts than the peers are ignored. */
+  /** Whether VRRP adverts are accepted only from the unicast peers. */
   readonly peersOnly?: boolean;
 }
 
@@ -57,9 +57,9 @@ export interface Settings {
  * - A refused connection needs no second request. Keepalived sees the file `api-ended` change at once, enters the FAULT state, and its
  *   advert with priority 0 lets a backup take over after the skew alone. It is only a pulse, so that some master has the VIP even
  *   if no API server runs.
- * - Two backups may take the VIP at the same moment, until one of them yields. If that one was the last to announce its MAC
- *   address, clients would send to it for 5 s, until the other repeats its announcement (seen in one of twenty moves). So the
- *   announcement is repeated every 100 ms for a second, and then every 5 s: a holder that did not hear its rival has no other reason to repeat it.
+ * - Two backups may take the VIP at the same moment, until one of them yields. If the loser sent the last gratuitous ARP,
+ *   clients would send to it for 5 s, until the winner's next one (seen in one of twenty failovers). So gratuitous ARP is
+ *   repeated every 100 ms for a second, and then every 5 s: a winner that never heard the loser would not repeat it otherwise.
  * - Each unicast peer needs its own line: keepalived ignores all but the first on a line.
  * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the VIP. A removed master that comes back
  *   may then hear nobody, because it does not know its successor. So a master without an API server does not take part at all (weight 0).
@@ -81,7 +81,10 @@ export const garpSettings = `    vrrp_garp_master_repeat 10
     vrrp_garp_master_refresh 5
 `;
 
-/** The lines of `vrrp_instance` that name the peers. A lone host has none: an empty block is an error, and a source without peers will become one. */
+/**
+ * The lines of `vrrp_instance` that name the peers. Empty for a single host: Keepalived rejects an empty `unicast_peer` block,
+ * and is going to reject `unicast_src_ip` without peers.
+ */
 export function unicastLines(peerList: readonly string[], { nodeAddress }: Peer, peersOnly: boolean): string {
   // a removed master's address may have been reused by another host
   const peers = [...new Set(peerList)].filter((address) => address !== nodeAddress);
@@ -94,7 +97,7 @@ function renderConfig(settings: Settings, peerList: readonly Peer[], node: Compo
   if (!node.nic) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
   const addresses = peerList.map(({ nodeAddress }) => nodeAddress);
   const unicast = unicastLines(addresses, node, settings.peersOnly === true);
-  // a healthy master has 150 either way, so the VIP stays where it is while `peersOnly` is being switched
+  // a healthy master has priority 150 either way, so the VIP stays where it is while `peersOnly` is being switched
   const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
   const exitTracking = unicast && {
     file: `track_file ended {\n    file "${keepalivedPaths.apiExited}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
@@ -133,7 +136,7 @@ ${exitTracking && exitTracking.tracked}}
 `;
 }
 
-/** The time limit for releasing the VIP, in seconds. It is longer than the renewal of one master takes. */
+/** The time limit for releasing the VIP, in seconds. It is longer than renewing one master's certificates takes. */
 export const vipReleaseSeconds = 600;
 
 /** Keepalived as a static pod, so the host needs no package for it. Its container image has keepalived, sh, date, sleep and curl. */

@@ -28,7 +28,7 @@ const commonVariables: readonly (readonly [ClusterField, string])[] = [
   ['timeServers', 'ntp_server'],
 ];
 
-/** The variables that custom playbooks and smaller installers commonly use. */
+/** The variables that custom playbooks and smaller installers commonly use. Its patterns never match, so it is the fallback. */
 const playbooks: AnsibleTool = {
   kind: 'ansible',
   groups: /(?!)/,
@@ -50,10 +50,10 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     );
     const all = [...inherited, ...(inventory.hosts.get(host)?.variables ?? [])];
     // in an inventory of several systems, a host may have different names in each
-    const isForeign = ({ group, name }: { group: string; name: string }) =>
+    const isForeignNodeName = ({ group, name }: { group: string; name: string }) =>
       nodeNameVariables.has(name) && !inventory.belongsToCluster(group);
-    skipped.push(...all.filter(isForeign).map(({ name }) => skippedItem('variable', `${name} (${host})`, 'other-group')));
-    const applicable = all.filter((one) => !isForeign(one)).map(({ name, value }) => [name, value] as const);
+    skipped.push(...all.filter(isForeignNodeName).map(({ name }) => skippedItem('variable', `${name} (${host})`, 'other-group')));
+    const applicable = all.filter((one) => !isForeignNodeName(one)).map(({ name, value }) => [name, value] as const);
     return new Variables(new Map(applicable), host, skipped);
   };
   const usedVariables = new Set<string>();
