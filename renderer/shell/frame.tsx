@@ -9,7 +9,7 @@ import { useRoute } from '../router/use-route.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { Header, type HeaderProps } from './header.tsx';
 
-/** The header, the sidebar of a cluster, and the main part, which gets the focus whenever the screen changes. */
+/** The page layout: the header, a cluster's sidebar, and the main area, which gets the focus whenever the screen changes. */
 export function Frame({
   cluster,
   sidebar,

@@ -113,9 +113,9 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   const saving = useCluster((state) => state.saving);
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
   const isPending = useCluster(hasPending);
-  const flow = useCluster((state) => state.flow);
-  const visit = useCluster((state) => state.visit);
-  useEffect(() => step && visit(step), [step, visit]);
+  const flow = useCluster((state) => state.flow); // the open operation dialog
+  const markVisited = useCluster((state) => state.visit);
+  useEffect(() => step && markVisited(step), [step, markVisited]);
   const isLive = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
   const live = useStatusPolling(dir, isLive && hasDeploymentStarted(summary));
   const Page = step === undefined ? OverviewPage : screens[step];

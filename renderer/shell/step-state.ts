@@ -39,7 +39,7 @@ function deriveState(step: StepName, cluster: WizardState): StepState {
     case bundleStep:
       return bundleState(cluster);
     case 'nodes':
-    case 'survey':
+    case 'survey': // probing the hosts before there is a bundle
       return nodesState(cluster);
     case 'network':
       return networkState(cluster);
@@ -85,10 +85,10 @@ function bundleState(cluster: WizardState): StepState {
 const wasChecked = ({ stands: isDeployed, stage }: WizardState['summary']): boolean =>
   isDeployed || stage === 'running' || stage === 'interrupted';
 
-function nodesState({ draft, hosts, surveying, summary }: WizardState): StepState {
+function nodesState({ draft, hosts, surveying: isProbingHosts, summary }: WizardState): StepState {
   if (draft.nodes.length === 0) return 'todo';
   if (hosts.size === 0 && wasChecked(summary)) return 'done';
-  if (surveying) return 'busy';
+  if (isProbingHosts) return 'busy';
   const states = [...hosts.values()].map(({ state }) => state);
   if (states.includes('failed')) return 'attention';
   return states.length >= draft.nodes.length ? 'done' : 'todo';
@@ -119,7 +119,7 @@ export function runState({ summary, isDisconnected }: Pick<WizardState, 'summary
     case 'draft':
       return 'todo';
     case 'running':
-      // without the engine its state is unknown
+      // without a connection to the engine, the run's state is unknown
       if (isDisconnected) return 'unknown';
       return summary.run?.paused === true ? 'paused' : 'busy';
     case 'interrupted':

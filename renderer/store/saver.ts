@@ -24,7 +24,7 @@ export class Saver<T> {
     this.#onState = onState;
   }
 
-  /** Sets the new value. */
+  /** Schedules a save of `value`, replacing any value that is not saved yet. */
   put(value: T): void {
     this.#pending = { value };
     this.#onState({ state: 'saving' });
@@ -48,7 +48,7 @@ export class Saver<T> {
       try {
         await this.#save(value);
       } catch (error) {
-        // Kept, so that the next change or flush tries again.
+        // Keep the value pending, so that the next change or flush tries again.
         this.#pending ??= { value };
         this.#onState({ state: 'failed', problems: toProblems(error) });
         return;

@@ -94,7 +94,7 @@ export const LiveStatusContext = createContext<LiveStatus | undefined>(undefined
 /** Returns the status shared by all pages of the open cluster, so that navigating does not poll the hosts again. */
 export function useLiveStatus(): LiveStatus {
   const live = useContext(LiveStatusContext);
-  if (live === undefined) throw new Error('no cluster is open here');
+  if (live === undefined) throw new Error('useLiveStatus was called outside of a LiveStatusContext provider');
   return live;
 }
 

@@ -32,11 +32,11 @@ export const theme = createTheme({
   }),
   components: {
     Button: { defaultProps: { size: 'sm' } },
-    // names, paths and addresses
+    // text inputs hold names, paths and addresses, so no spell checking
     TextInput: { defaultProps: { size: 'sm', spellCheck: false, autoComplete: 'off' } },
     PasswordInput: { defaultProps: { size: 'sm' } },
     Select: { defaultProps: { size: 'sm', allowDeselect: false, checkIconPosition: 'right' } },
-    // a closed dropdown would be laid out and positioned with the page
+    // unmount closed dropdowns, which would otherwise be laid out and positioned with the page
     Combobox: { defaultProps: { keepMounted: false } },
     SegmentedControl: { defaultProps: { size: 'sm' }, classNames: { root: 'segments' } },
     InputWrapper: { classNames: { description: 'field-note', error: 'field-note' } },

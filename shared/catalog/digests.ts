@@ -17,7 +17,7 @@ const digests = new Map(Object.values(digestsData.parse(data)).flatMap((group) =
 
 /**
  * The digest of a published file by its URL, if the catalogue has it. A compromised server can change a binary together with the
- * checksum beside it, but not this one.
+ * checksum beside it, but not the digest pinned here.
  */
 export function pinnedDigest(url: string): string | undefined {
   const hex = digests.get(url);

@@ -45,7 +45,7 @@ export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): Pend
     ...changedSettings(spec, record).flatMap((difference): PendingChange[] => {
       const { path, node, was, wanted: value } = difference;
       const mutability = findChangePolicy(difference);
-      // no existing node depends on the setting
+      // `operators-own`: no existing node depends on the setting
       if (mutability === 'operators-own') return [];
       const relativePath = node === undefined ? path : path.slice(`nodes.${node}.`.length);
       return [{ kind: 'setting', path: relativePath, node, was, wanted: value, applicable: isMutableSetting(mutability) }];
@@ -53,7 +53,10 @@ export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): Pend
   ];
 }
 
-/** The scope of an apply as derived from the record alone, for preflight checks before the cluster is queried. */
+/**
+ * The scope of an apply (the joining nodes and the changed settings), derived from the workspace's cluster record alone. For
+ * preflight checks that run before the cluster is queried.
+ */
 export function expectedScope(spec: ClusterSpec, record: ClusterRecord): Scope {
   const changed = new Set(changedSettings(spec, record).map(findChangePolicy));
   const none = new Set<never>();

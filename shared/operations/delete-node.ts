@@ -2,8 +2,8 @@ import type { CommandResource } from '../plan/resources/command.ts';
 import { type HostLayout, adminKubectl, kubectl } from '../model/host-layout.ts';
 
 /**
- * Deletes a Node object.
- * @param unit the unit name of the command
+ * Deletes a Node object. The command is skipped if the check `done` prints `donePrints`, here nothing.
+ * @param unit the name under which the command is supervised; only one command per unit runs on a host at a time
  */
 export const deleteNodeCommand = (layout: HostLayout, hostname: string, unit: string): CommandResource => ({
   kind: 'command',

@@ -4,13 +4,13 @@ export type { LocalizedText };
 
 /** A kind of step: its labels and typical duration, independent of host and resources. */
 export interface StepKind {
-  /** Its name in plans and journals. Later versions of Barque read it too, so it must not change. */
+  /** The kind's id, as stored in plans and journals. Later versions of Barque read it too, so it must not change. */
   readonly title: string;
   readonly label: LocalizedText;
   /**
    * The typical duration in ms: the median of six lab deployments of three masters and a worker (all nodes on one machine with
-   * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `estimateTimeLeft` estimates
-   * during a run.
+   * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `estimateTimeLeft`
+   * estimates during a run.
    */
   readonly typicalMs?: number;
   /**
@@ -20,7 +20,7 @@ export interface StepKind {
   readonly skipWarning?: LocalizedText;
 }
 
-/** The consequences of skipping a test. */
+/** Builds the `skipWarning` of a verification step. */
 export const notVerified = (en: string, zh: string): LocalizedText => ({
   en: `It was not verified that ${en}. The report says so.`,
   zh: `未验证${zh}，报告中会注明。`,

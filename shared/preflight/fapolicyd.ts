@@ -26,7 +26,7 @@ export const fapolicyd: HostCheck = {
         return blocker(problem('check.fapolicyd', { directories, rules }, { host }));
       }),
   remedy: ({ params: { directories } }) => {
-    const allowed = typeof directories === 'object' ? directories.filter((one) => plainPath.test(one)) : [];
+    const allowed = typeof directories === 'object' ? directories.filter((path) => shellSafePath.test(path)) : [];
     return [
       `printf 'allow perm=any all : dir=%s/\\n' ${allowed.join(' ')} >${rules}`,
       `chgrp fapolicyd ${rules} && chmod 644 ${rules}`,
@@ -35,4 +35,4 @@ export const fapolicyd: HostCheck = {
   },
 };
 
-const plainPath = /^\/[A-Za-z0-9/._-]*$/;
+const shellSafePath = /^\/[A-Za-z0-9/._-]*$/;

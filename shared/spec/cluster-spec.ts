@@ -29,12 +29,13 @@ import {
 } from '../model/scalars.ts';
 import { setting } from '../model/setting.ts';
 
-// `setting` attaches metadata to a schema: `about` is its documentation, `form` its field in the wizard, and `mutability` how a change is
-// applied to an existing cluster (`operators-own`: nothing on the nodes depends on it; `not-yet`: a change is not supported).
+// The schema of cluster.yaml. `setting` attaches metadata to a field: `about` is its documentation, `form` its input in the
+// wizard, and `mutability` how a change is applied to an existing cluster (`operators-own`: nothing on the nodes depends on the
+// field; `not-yet`: a change is not supported).
 
 const loginSecret = setting(secretName, { about: { en: 'the password, or the private key', zh: '密码或私钥' } });
 
-/** How to log in. It has the *name* of a secret; the secret itself is in the vault or the secrets file. */
+/** The SSH login method. `secret` is the *name* of a secret; its value is in the vault or the secrets file. */
 export const authentication = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('password'), secret: loginSecret }),
   z.strictObject({
@@ -217,6 +218,7 @@ export type NodeSpec = z.infer<typeof nodeSpec>;
 
 export const endpoint = endpointSchema;
 
+/** A dedicated load balancer host for the API (an LVS director), which is not a node. */
 const endpointHost = z.strictObject({
   address: nodeSpec.shape.address,
   port: nodeSpec.shape.port,
@@ -469,7 +471,7 @@ const merge = z.strictObject({
           apiServer: 'reconfigure',
           controllerManager: 'reconfigure',
           scheduler: 'reconfigure',
-          // Barque issues this certificate, from both lists
+          // Barque issues the API server's certificate itself, with the SANs of both lists
           'apiServer.certSANs': { with: 'apiServer.extraSans' },
           'etcd.local.extraArgs.quota-backend-bytes': { with: 'etcd.quota' },
         },

@@ -6,7 +6,7 @@ import { certsRenew, operationDefinitions } from './operation-definitions.ts';
 import { options } from './options.ts';
 import { workspaceDefinitions } from './workspace-definitions.ts';
 
-/** Every command, in the order of the help. */
+/** Every command, in the order of the help. `hosts` and `workspace` are shared groups of options. */
 export const definitions: readonly CommandDefinition[] = [
   {
     commandName: 'web',

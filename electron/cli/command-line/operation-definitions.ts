@@ -15,7 +15,7 @@ import { drillRequest } from '../../../shared/operations/drill/request.ts';
 const operation = (buildRequest: RequestBuilder) => async (): Promise<Command> =>
   (await import('../commands/operation.ts')).operationCommand(buildRequest);
 
-/** @throws {UsageError} */
+/** Parses the drain and service monitoring options of a rolling update. @throws {UsageError} */
 function parseRollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
   if (!monitorFields.services.safeParse(services).success)
     throw invalidValueError('--service', {
@@ -42,7 +42,10 @@ const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: L
     }),
   );
 
-/** The commands that operate on an existing cluster. */
+/**
+ * The commands that operate on an existing cluster. `hosts` stands for the options that connect to hosts; `ordered` is the
+ * stored name of a request's timestamp.
+ */
 export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {

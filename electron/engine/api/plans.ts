@@ -37,32 +37,39 @@ export function enqueuePreview(
   return queued;
 }
 
+/** The engine's `plans.preview` call: a dry run of an apply, streamed as its steps and a runbook. */
 export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof plans> => {
-  const preview = async (input: Input<'plans.preview'>, put: (item: Preview) => void, signal: AbortSignal): Promise<void> => {
+  const preview = async (input: Input<'plans.preview'>, emit: (item: Preview) => void, signal: AbortSignal): Promise<void> => {
     const { spec: yaml, accepted, language = 'en' } = input;
     const workspace = await engine.clusters.get(input.dir);
     const spec = await admitSpec(parseSpecOrThrow(yaml), workspace);
     const request = { operation: 'deploy', bundle: await requireBundlePath(workspace), accepted } as const;
     const { plan, steps, warnings } = await planRun(
-      { ...(await prepareConnections(engine, workspace, put, signal)), workspace, spec, yaml, request },
+      { ...(await prepareConnections(engine, workspace, emit, signal)), workspace, spec, yaml, request },
       // `doing` reports the current planning stage
-      { stage: (what) => put({ type: 'doing', what }), blocked: (blockers) => put({ type: 'blocked', blockers: [...blockers] }) },
+      {
+        stage: (stage) => emit({ type: 'doing', what: stage }),
+        blocked: (blockers) => emit({ type: 'blocked', blockers: [...blockers] }),
+      },
       signal,
     );
     const practice = workspace.cluster.practice === true;
     const markdown = runbookMarkdown({ name: plan.cluster, practice }, steps, language);
     const shell = runbookShell(plan, language, steps, practice);
     for (let offset = 0; offset < steps.length; offset += chunkSize.steps)
-      put({ type: 'steps', steps: steps.slice(offset, offset + chunkSize.steps) });
-    for (const text of splitIntoChunks(markdown)) put({ type: 'runbook', format: 'markdown', text });
-    for (const text of splitIntoChunks(shell)) put({ type: 'runbook', format: 'shell', text });
+      emit({ type: 'steps', steps: steps.slice(offset, offset + chunkSize.steps) });
+    for (const text of splitIntoChunks(markdown)) emit({ type: 'runbook', format: 'markdown', text });
+    for (const text of splitIntoChunks(shell)) emit({ type: 'runbook', format: 'shell', text });
     // with `piecesOnly` the client assembles the plan from the chunks above
     const fullPlan = input.piecesOnly ? { steps: [], markdown: '', shell: '' } : { steps, markdown, shell };
-    put({ type: 'plan', warnings: [...warnings], ...fullPlan });
+    emit({ type: 'plan', warnings: [...warnings], ...fullPlan });
   };
 
   return {
     'plans.preview': (input, signal) =>
-      progressStream<Preview>((put, abort) => enqueuePreview(engine, input.dir, abort, () => preview(input, put, abort)), signal),
+      progressStream<Preview>(
+        (emit, abort) => enqueuePreview(engine, input.dir, abort, () => preview(input, emit, abort)),
+        signal,
+      ),
   };
 };

@@ -12,6 +12,7 @@ import { readNodeDetails, readServiceLog } from '../use-cases/node-details.ts';
 
 type StatusItem = Output<'status.look'>;
 
+/** The engine's `status.*` calls: live cluster status, node details, service logs and the CIS benchmark scan. */
 export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof status> => {
   const watches = new Map<string, Watch<StatusItem>>();
   const startWatch = (dir: string) =>
@@ -37,37 +38,38 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
   return {
     // streams the cluster's status; all subscribers of a workspace share one polling loop
     'status.look': ({ dir }, signal) =>
-      progressStream<StatusItem>(async (put, abort) => {
+      progressStream<StatusItem>(async (emit, abort) => {
         const existing = watches.get(dir);
         const watch = existing === undefined || existing.isStopped ? startWatch(dir) : existing;
         watches.set(dir, watch);
         try {
-          await watch.subscribe(put, abort);
+          await watch.subscribe(emit, abort);
         } finally {
           if (watch.isStopped && watches.get(dir) === watch) watches.delete(dir);
         }
       }, signal),
     // the details of one node; `via` is the master to query
     'status.node': ({ dir, node, via }, signal) =>
-      progressStream<Output<'status.node'>>(async (put, abort) => {
-        put({
+      progressStream<Output<'status.node'>>(async (emit, abort) => {
+        emit({
           type: 'details',
-          details: await readNodeDetails(await openClusterAccess(engine, dir, put, abort), node, via, abort),
+          details: await readNodeDetails(await openClusterAccess(engine, dir, emit, abort), node, via, abort),
         });
       }, signal),
     'status.log': ({ dir, node, service }, signal) =>
-      progressStream<Output<'status.log'>>(async (put, abort) => {
-        put({ type: 'log', lines: await readServiceLog(await openClusterAccess(engine, dir, put, abort), node, service, abort) });
+      progressStream<Output<'status.log'>>(async (emit, abort) => {
+        const access = await openClusterAccess(engine, dir, emit, abort);
+        emit({ type: 'log', lines: await readServiceLog(access, node, service, abort) });
       }, signal),
     'status.scan': ({ dir }, signal) =>
-      progressStream<Output<'status.scan'>>(async (put, abort) => {
-        const { scan, unreachable } = await scanNodes(await openClusterAccess(engine, dir, put, abort), abort);
+      progressStream<Output<'status.scan'>>(async (emit, abort) => {
+        const { scan, unreachable } = await scanNodes(await openClusterAccess(engine, dir, emit, abort), abort);
         const { items, listeners } = scan;
-        put({
+        emit({
           type: 'scan',
           all: items.length,
           recommended: items.filter(({ state }) => state === 'recommended').length,
-          differing: groupDeviations(items).map((one) => ({ ...one, hosts: [...one.hosts] })),
+          differing: groupDeviations(items).map((deviation) => ({ ...deviation, hosts: [...deviation.hosts] })),
           listeners,
           unreachable: [...unreachable],
         });

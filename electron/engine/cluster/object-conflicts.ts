@@ -9,8 +9,8 @@ import { queryExistingObjects } from '../resources/existing-objects.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 
 /**
- * Finds ownership conflicts in the manifests that a plan would apply, before anything is changed. If the cluster has no API yet,
- * or its only master is being repaired, it is checked when each manifest is applied instead.
+ * Finds ownership conflicts between existing Kubernetes objects and the manifests that a plan would apply, before anything is
+ * changed. If the cluster has no API yet, or its only master is being repaired, each manifest is checked when it is applied.
  */
 export async function findObjectConflicts(
   { scope, first }: Pick<Site, 'scope' | 'first'>,
@@ -18,15 +18,15 @@ export async function findObjectConflicts(
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<Finding[]> {
-  const wanted = diffs.flatMap(({ resource, state }) =>
+  const desired = diffs.flatMap(({ resource, state }) =>
     resource.kind === 'manifest' && state === 'unsatisfied' ? parseKubernetesObjects(resource.content) : [],
   );
   // the scope `reconcile` is a change to an existing cluster
   const master = scope.kind === 'reconcile' && !scope.brokenMasters.has(first.name) ? nodes.get(first.name) : undefined;
-  const existing = master ? await queryExistingObjects(master, wanted, signal) : { objects: [], classes: [] };
+  const existing = master ? await queryExistingObjects(master, desired, signal) : { objects: [], classes: [] };
   const problems =
     'failed' in existing
       ? [problem('manifest.unchecked', {}, { host: first.name, evidence: extractEvidence(existing.failed.errors, 10) })]
-      : findOwnershipConflicts(wanted, existing);
+      : findOwnershipConflicts(desired, existing);
   return problems.map((found) => ({ check: 'ownership', ...refusal(found) }));
 }

@@ -14,17 +14,20 @@ import type { Workspace } from '../workspace/workspace.ts';
 /** Large enough for the record of thousands of nodes. */
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
 
-/** A master's replica of the record. `record` returns undefined if it has a newer format. */
+/**
+ * A master's replica of the cluster record (node identities, last applied spec, deployment stage). `record` returns undefined if
+ * the replica has a newer format.
+ */
 export interface LoadedReplica extends Replica {
   readonly record: () => ClusterRecord | undefined;
 }
 
-/** Later record formats keep this field, so that this release can detect that it is behind. */
+/** Later record formats keep this field, so that this release can still detect that the workspace's record is stale. */
 const withGenerations = z.object({ generations: z.array(generation).min(1) });
 
 /**
  * Reads the record replicas on the reachable masters that have the cluster's marker, in one round trip each.
- * @param uid undefined for any cluster
+ * @param uid the cluster's uid, which the marker file must contain; undefined for any cluster
  */
 export async function readReplicas(
   uid: string | undefined,
@@ -120,7 +123,7 @@ export class RecordStore {
       recordedMasterNames(record).map(async (host): Promise<readonly Problem[] | undefined> => {
         try {
           const [replica] = await readReplicas(this.workspace.cluster.uid, [host], this.fleet, signal);
-          // `secret` syncs the file to disk and keeps no backup copy
+          // writing it as a `secret` syncs the file to disk and keeps no backup copy
           if (replica && isBehind(replica))
             await this.fleet.nodes.get(host)?.request([put(barqueFiles.record, 0o600, content, 'secret')], signal);
           return replica && [];

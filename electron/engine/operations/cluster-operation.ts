@@ -55,10 +55,11 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const { allowedIn, titles } = operation;
   const extraHosts = planner.targetNodes?.(request) ?? [];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
+  // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not
   const recordedSpecs =
     planner.needsEndpointHosts && listRecordedSpecs((await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)));
   const connected = await context.connect(recordedSpecs ? withEndpointHosts(spec, recordedSpecs) : spec, planner);
-  stage('survey');
+  stage('survey'); // gather the host facts and the cluster's state
   const storedRecord = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
   // a workspace from an older release has no record yet; every node in its spec counts as a member
   const mayBeGone = (host: string) =>
@@ -78,6 +79,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const accepted = acceptedFor(context.bundle.digest, context.accepted);
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
+  // the SSH keys with which root logs in between nodes (`mutualTrust`)
   const trust = await ensureNodeTrust(workspace, record.spec);
   const endpointHosts = recordedSpecs && (await probeEndpointHosts([spec, ...recordedSpecs], fleet.nodes, signal));
   const site = { ...found.site, endpointHosts, trust: trust?.publicKeys };
@@ -101,7 +103,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));
-  throwAll(planned.refused);
+  throwAll(planned.refused); // the problems that block the operation
   const intent = { ...planned, steps: ignoreDownNodesInChecks(health?.diagnoses ?? [], site.nodes, planned.steps) };
   const material = await loadClusterPki(workspace);
   const pki = () => {
@@ -149,6 +151,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const deployment: Deployment = {
     ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
     diffs: new Map([...(await diffSteps(backup.steps)), ...desired.diffs]),
+    // aborts the run if the cluster's state has changed since planning
     confirm: (latest) => {
       const currentKind = found.deriveState(latest).kind;
       if (

@@ -56,8 +56,8 @@ export interface ExecutionOptions {
 }
 
 /**
- * The node helper opens at most three channels per host. Only a few uploads run at a time, the first master's first: if all
- * shared the bandwidth, its kubeadm init, which everything depends on, would wait for the last worker's images.
+ * Concurrency limits. The node helper opens at most three SSH channels per host. Only a few uploads run at a time, those to the
+ * first master first: if all shared the bandwidth, kubeadm init, which everything depends on, would wait for the workers' images.
  */
 const limits = { perHost: 3, overall: 64, uploads: 4 };
 
@@ -74,6 +74,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   const blobs = neededBlobs(deployment);
   if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
 
+  // `recording` holds the cluster record as it was loaded (`found`), and as it is saved when the run begins and ends
   const nodes = [...fleet.nodes.values()];
   const needsLease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));
   const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recording.found);
@@ -104,7 +105,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     journal.append(event);
     options.observer(maskEvent(event, options.maskSecrets));
   };
-  // a lease ends with its connection, so it must be taken again
+  // a host's lease (its lock against concurrent runs) ends with the SSH connection, so it must be taken again
   const reconnect = async (host: string, abort: AbortSignal) => {
     await fleet.reconnect(host, abort);
     const node = fleet.nodes.get(host);
@@ -128,6 +129,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       ...(speed !== undefined && { speed }),
     });
     const runSignal = AbortSignal.any([signal, journal.broken]);
+    // baselines are the file digests for drift detection; `adoptsFiles` records missing ones even if nothing changes
     if (needsLease || deployment.adoptsFiles)
       await baselines
         .begin(recording.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
@@ -136,18 +138,19 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
     const concurrency = supply ? { ...limits, uploads: limits.overall } : limits;
     const perform = createStepRunner(deployment, options, emit, reconnector, { supply, handlers: extension?.handlers }, store);
-    const pastWindow: StepId[] = [];
+    const stepsPastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
       monitor?.onStepStart(step);
       // a gated step may only start within the maintenance window
       const isGated = step.gated === true || step.risk === 'irreversible';
       if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
-      pastWindow.push(step.id);
+      stepsPastWindow.push(step.id);
       return Promise.resolve('cancelled');
     };
     let result = await runSteps(plan.steps, performInWindow, concurrency, emit, runSignal, options.pausing);
-    if (pastWindow.length > 0)
-      result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: pastWindow })] };
+    if (stepsPastWindow.length > 0)
+      result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: stepsPastWindow })] };
+    // an extension, such as the failover drill, has the last word on the result
     if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
       const ended = await reconnector
@@ -156,10 +159,10 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
             await deployment.finish(runSignal);
             // the record's `seen` is the cluster's uid and etcd revision; `left` lists the steps that are still to do
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-            const uidAndRevision = needsLease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
+            const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recording.atBegin.seen;
             const record = recording.atEnd({ seen: uidAndRevision, left: omittedSteps });
             await (record === undefined ? retireRecord(workspace, options.run) : store.save(record));
-            // the work is done, so this cannot be cancelled; the next run updates masters that miss it
+            // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
             return { problems: needsLease && record ? await store.replicate(new AbortController().signal) : [] };
           },
           () => undefined,
@@ -182,6 +185,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       };
       const problems = [...result.problems];
       try {
+        // `salvage` saves an etcd backup that was taken but not yet tested
         problems.push(...((await deployment.salvage?.(result, signal)) ?? []));
       } finally {
         // without a lease the run has changed nothing
@@ -217,7 +221,7 @@ const unlessCancelled =
   };
 
 /** Reads the cluster's uid and etcd revision; later observations must not be older. */
-async function observeIdentity({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
+async function readUidAndRevision({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
   const masters = site.spec.nodes.filter(({ roles }) => roles.includes('master'));
   return observedUidAndRevision((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
 }

@@ -51,8 +51,9 @@ export interface RunListener extends PlanListener {
 export type RunEnd = Pick<RunResult, 'outcome' | 'problems' | 'skipped'>;
 
 /**
- * The runner: stores the request, connects, plans, asks for confirmation and runs the steps. The caller holds the workspace's
- * lease. An interrupted run is planned again from the same request, and does what is still missing. All problems are masked.
+ * Runs an operation: stores the request, connects, plans, asks for confirmation and runs the steps. The caller holds the
+ * workspace's lease. An interrupted run is planned again from the same request, and does what is still missing. Secrets are
+ * masked in all problems.
  * @throws {ProblemError} if it fails before the first step, with no host changed; later problems are part of the result
  */
 export function executeOperation(
@@ -62,10 +63,10 @@ export function executeOperation(
   prepare: Prepare<AnyRequest> = prepareRequest,
 ): Promise<RunEnd | 'declined'> {
   const { workspace, run, who, yaml, skipped = [], reconnectPolicy: limits = bootWaitPolicy } = options;
-  const store = (request: AnyRequest) =>
+  const saveRequest = (request: AnyRequest) =>
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
   const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
-  return withContext(options, { ...listener, store, awaiting: bootWait }, signal, async (context) => {
+  return withContext(options, { ...listener, saveRequest, bootWait }, signal, async (context) => {
     const prepared = await prepare(options.request, context, signal);
     listener.planned?.(prepared);
     if (prepared.start === 'never' || (prepared.start === 'if-confirmed' && !(await listener.confirm()))) return 'declined';
@@ -89,14 +90,14 @@ export const planOperation = <T>(
   withContext(options, listener, signal, async (context) => read(await prepareRequest(options.request, context, signal)));
 
 interface Hooks extends PlanListener {
-  readonly store?: (request: AnyRequest) => Promise<void>;
-  readonly awaiting?: BootWaitOptions;
+  readonly saveRequest?: (request: AnyRequest) => Promise<void>;
+  readonly bootWait?: BootWaitOptions;
 }
 
 /** Keeps the vault, the bundle and the connections open while `work` runs. */
 function withContext<T>(
   options: PlanOptions,
-  { stage = () => undefined, blocked = () => undefined, store, awaiting: bootWait }: Hooks,
+  { stage = () => undefined, blocked = () => undefined, saveRequest, bootWait }: Hooks,
   signal: AbortSignal,
   work: (context: PrepareContext) => Promise<T>,
 ): Promise<T> {
@@ -104,7 +105,7 @@ function withContext<T>(
   return withVault(workspace, options, async () => {
     const bundleRequest = needsBundle(request) ? { ...request, bundle: resolve(request.bundle), manifest: undefined } : undefined;
     // store the request first, so that a run with an unusable bundle is recorded too
-    await store?.(bundleRequest ?? request);
+    await saveRequest?.(bundleRequest ?? request);
     const bundle = needsBundle(request) ? await openBundle(request.bundle, signal) : noBundle;
     const fleets: Fleet[] = [];
     const connect: PrepareContext['connect'] = async (spec, { awaitsHosts } = {}) => {
@@ -119,7 +120,7 @@ function withContext<T>(
         ? [...bundleRequest.accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])]
         : [];
       if (bundleRequest)
-        await store?.({ ...bundleRequest, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });
+        await saveRequest?.({ ...bundleRequest, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });
       return await work({ ...options, bundle, accepted, connect, stage, blocked });
     } finally {
       for (const fleet of fleets) await fleet.close();
@@ -128,7 +129,7 @@ function withContext<T>(
   });
 }
 
-/** A problem after the first step has started, such as a full disk under the journal or the report, fails the run. */
+/** Executes the plan. A problem thrown after the first step has started, such as a full disk, becomes a failed result. */
 async function execute(
   { deployment, forcePodNetworkTest, afterSuccess }: PreparedRun,
   options: RunOptions,

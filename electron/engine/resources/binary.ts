@@ -13,6 +13,7 @@ const modeOf = ({ mode = 0o755 }: BinaryResource): number => mode;
 const storeOf = ({ path, store }: BinaryResource): string | undefined =>
   store ?? (path.startsWith('/opt/') ? layout.programStore : undefined);
 
+/** Installs an executable from the host's content-addressed blob store. `installed` is the digest of the uncompressed file. */
 export const binary: QuickKind<BinaryResource> = {
   probes: (resource) => ({
     paths: [resource.path, storePath(resource.installed, storeOf(resource))].concat(resource.unlessInstalledAt ?? []),

@@ -3,7 +3,10 @@ import { removeLeftovers, queryLeftovers } from '../node/cleanup-verbs.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { leftoverKey } from './probes.ts';
 
-/** Removes a cluster's leftovers from a host, in plan order, because something that is still in use cannot be removed. */
+/**
+ * Removes a cluster's leftovers from a host. As a `SlowKind`, these resources are applied one by one in plan order, because
+ * something that is still in use cannot be removed.
+ */
 export const cleared: SlowKind<ClearedResource> = {
   // a directory can be removed only after its contents
   dependsOnEarlier: ({ what: leftoverKind }) => leftoverKind === 'tree',
@@ -11,7 +14,8 @@ export const cleared: SlowKind<ClearedResource> = {
   differences: (resource, { observed }) => {
     const found = observed.leftovers.get(leftoverKey(resource)) ?? [];
     const [first = 'nothing'] = found;
-    return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing'); // what is left over
+    // `left` is the stored name of the aspect "leftovers"
+    return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing');
   },
   reconcile: async ({ what: leftoverKind, of: targets }, { node, signal, emit }) => {
     await node.request([removeLeftovers(leftoverKind, targets)], signal);

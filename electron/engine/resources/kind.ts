@@ -5,7 +5,7 @@ import type { Progress } from './progress.ts';
 import type { ObservedState, Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
-/** The input of a comparison: what was observed on the host, and the documents with their deferred values. */
+/** The input for diffing resources: the host's observed state, and each file's desired content with run-time values filled in. */
 export interface DiffInput {
   readonly layout: HostLayout;
   readonly observed: ObservedState;
@@ -14,6 +14,7 @@ export interface DiffInput {
 
 /** How a kind of resource is observed and compared. */
 interface Diffable<R> {
+  /** What to read from the host in order to diff the resource. */
   readonly probes: (resource: R, layout: HostLayout) => Probes;
   /** The differences between the resource and the host; empty if it is satisfied. */
   readonly differences: (resource: R, current: DiffInput) => Difference[];
@@ -21,11 +22,11 @@ interface Diffable<R> {
   readonly watches?: (resource: R) => readonly string[];
   /** The digests of the resource's blobs; if differences are given, only of those missing on the host. */
   readonly blobs?: (resource: R, detail?: readonly Difference[]) => readonly string[];
-  /** The changes in its document, for `barque plan`; secrets are never shown. */
+  /** A text diff of the resource's file, for `barque plan`; secrets are never shown. */
   readonly diff?: (resource: R, context: ResourceContext) => Promise<string | undefined>;
 }
 
-/** A kind that needs only a few requests, so several resources share a round trip. */
+/** A resource kind that is applied in batches: each resource needs only a few requests, so several share a round trip. */
 export interface QuickKind<R> extends Diffable<R> {
   readonly changes: (resource: R, current: DiffInput) => NodeRequest<void>[];
   /** The content that must be uploaded to the host's store first. */
@@ -38,7 +39,7 @@ export interface Upload {
   readonly buildRequest: (context: ResourceContext, progress: Progress) => Promise<NodeRequest<void>>;
 }
 
-/** A kind that takes time: its resources are applied one after the other. */
+/** A resource kind that takes time to apply, so its resources are reconciled one after the other. */
 export interface SlowKind<R> extends Diffable<R> {
   /** Whether earlier resources of its step can invalidate it, so that it is observed again even if it was satisfied. */
   readonly dependsOnEarlier?: (resource: R) => boolean;
@@ -48,7 +49,7 @@ export interface SlowKind<R> extends Diffable<R> {
 
 /** What `reconcile` gets besides the context. */
 export interface ReconcileState {
-  /** What was observed before. */
+  /** The host's state before the resource is applied. */
   readonly current: DiffInput;
   readonly progress: Progress;
 }

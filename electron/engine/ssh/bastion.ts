@@ -99,7 +99,7 @@ export class Bastions {
 const cacheKey = ({ user, address, port, via }: Bastion): string => JSON.stringify([user, address, port, via && cacheKey(via)]);
 
 /**
- * Opens a forwarded connection from a host (direct-tcpip).
+ * Opens a TCP connection to `to`, forwarded over an SSH connection (direct-tcpip).
  * @throws {ProblemError} `ssh.forwarding-refused`, `ssh.unreachable`, `ssh.connection-lost`
  */
 export function openForward(bastion: Connection, to: Endpoint, timeoutMs: number, signal: AbortSignal): Promise<ClientChannel> {
@@ -109,14 +109,14 @@ export function openForward(bastion: Connection, to: Endpoint, timeoutMs: number
       const first = !settled;
       settled = true;
       clearTimeout(timer);
-      stop();
+      removeAbortListener();
       return first;
     };
     const fail = (error: Error) => {
       if (finish()) reject(error);
     };
     const timer = setTimeout(() => fail(unreachable(to, 'timeout', [`through ${bastion.to.name}`])), timeoutMs);
-    const stop = onAbort(signal, fail);
+    const removeAbortListener = onAbort(signal, fail);
     try {
       bastion.client.forwardOut('127.0.0.1', 0, to.address, to.port, (error, channel) => {
         if (error !== undefined) {
@@ -135,7 +135,8 @@ export function openForward(bastion: Connection, to: Endpoint, timeoutMs: number
 }
 
 /**
- * The reason of a refused direct-tcpip request: in RFC 4254 5.1, 1 means prohibited, 2 a failed connection, 3 an unknown type.
+ * Converts a refused direct-tcpip request to a problem. Reason codes (RFC 4254 5.1): 1 prohibited, 2 connect failed, 3 unknown
+ * channel type.
  */
 function forwardProblem(bastion: Connection, to: Endpoint, error: Error): ProblemError {
   const reason = 'reason' in error ? error.reason : undefined;

@@ -6,7 +6,7 @@ export interface Exit {
   readonly signal: string | null;
 }
 
-/** A process on a host that is not root yet: over SSH, or a child process on the operator's machine. */
+/** A process that runs as the login user, before sudo or su: over SSH, or as a child process on the operator's machine. */
 export interface HostProcess {
   readonly stdin: Writable;
   readonly stdout: Readable;
@@ -17,7 +17,7 @@ export interface HostProcess {
   readonly closed: Promise<Exit>;
   /** Why the connection broke, if it did. */
   readonly lostBecause: () => Problem | undefined;
-  /** Closes its input and output. */
+  /** Closes the process's stdin, stdout and stderr. */
   readonly hangUp: () => void;
 }
 

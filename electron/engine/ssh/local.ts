@@ -22,7 +22,7 @@ const currentUser = (): LocalUser => {
 };
 
 /**
- * The machine that Barque itself runs on, reached without SSH. For sites whose bastion does not allow forwarding.
+ * Opens a transport to the machine that Barque itself runs on, without SSH. For sites whose bastion does not allow forwarding.
  * @throws {ProblemError} `root.local`
  */
 export function openLocal(
@@ -50,7 +50,8 @@ export function openLocal(
 }
 
 /**
- * Chooses how to become root locally. A process that is root already needs nothing; su is not supported, because it has no terminal.
+ * Chooses how to become root locally. A process that is root already needs nothing; su is not supported, because a local shell
+ * has no terminal.
  */
 function localBecome(host: string, become: Become, user: LocalUser): Become {
   if (user.root) return { kind: 'none' };
@@ -85,7 +86,7 @@ function childProcess(child: ChildProcessWithoutNullStreams): HostProcess {
   const waitFor = (event: 'exit' | 'close') =>
     new Promise<Exit>((resolve) => {
       child.once(event, (code: number | null, signal: string | null) => resolve({ code, signal }));
-      // The shell does not exist, so there is no exit event.
+      // If the shell cannot be spawned, there is no exit event.
       child.once('error', () => resolve({ code: 127, signal: null }));
     });
   return {

@@ -14,7 +14,10 @@ import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { currentDraft } from './drafts.ts';
 
-/** `permanent` lists the settings that cannot be changed after the first deployment. */
+/**
+ * How the saved draft (the wizard's form data) differs from the deployed cluster. `isInvalid`: the draft is not a valid spec;
+ * `permanent`: the settings that cannot be changed after the first deployment.
+ */
 export interface Pending {
   readonly changes: PendingChange[];
   readonly isInvalid: boolean;
@@ -35,7 +38,7 @@ async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
   if (record) return record;
   const spec = parseSpecOrThrow(await workspace.readSpec());
   const nodes = spec.nodes.map((row) => buildNodeIdentity(spec, row, row.hostname ?? row.name, true, { at: 0, hosts: [] }));
-  // the stage `standing` means that the cluster is fully deployed
+  // the stage `standing` means that the cluster is fully deployed; `founder` is the master that ran `kubeadm init`
   return { schema: recordSchema, stage: 'standing', founder: '', nodes, spec };
 }
 
@@ -47,7 +50,7 @@ async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
 export async function discardPending(workspace: Workspace): Promise<Draft> {
   const [edited, record] = [await currentDraft(workspace), await readAppliedRecord(workspace)];
   const stored = parseSpecOrThrow(await workspace.readSpec());
-  // the stored spec is that of the latest apply, which may have failed; the record's has defaults that nobody typed
+  // prefer the stored spec unless its apply has failed: the record's spec also contains defaults that nobody typed
   const isApplied = pendingChanges(stored, record).every(({ kind }) => kind === 'add-node');
   const nodes = stored.nodes.map((row) => record.spec.nodes.find(({ name }) => name === row.name) ?? row);
   const spec: ClusterSpec = isApplied ? stored : { ...record.spec, nodes };
@@ -55,7 +58,7 @@ export async function discardPending(workspace: Workspace): Promise<Draft> {
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   const applied = specToDraft(spec);
   const deployed = edited.kubernetes === applied.kubernetes ? undefined : await latestDeployRequest(workspace);
-  // the names of a node's secrets are derived from its key
+  // keep the row keys: the names of a node's secrets are derived from them
   const keys = new Set(edited.nodes.map(({ key }) => key));
   const rows = applied.nodes.map((row) => {
     const editedRow = edited.nodes.find(({ name }) => name === row.name);

@@ -25,16 +25,16 @@ export async function readBundleVersion(path: string, signal: AbortSignal): Prom
   return bundle.manifest.kubernetes;
 }
 
-/** Builds an apply request with the findings that the latest apply accepted; they only count if the bundle is the same. */
+/** Builds an apply request. It keeps the preflight blockers that the latest apply accepted, valid only for the same bundle. */
 export async function applyRequest(workspace: Workspace, bundle: string, discardEdits = false): Promise<RequestOf<'deploy'>> {
   const accepted = (await latestDeployRequest(workspace))?.accepted ?? [];
   return { operation: 'deploy', bundle, accepted, ...(discardEdits && { discardEdits }) };
 }
 
-/** A verification with the given bundle, or with the one that was deployed. Undefined if no bundle is known. */
+/** Builds a verify request with the given bundle, or with the one that was deployed. Undefined if no bundle is known. */
 export async function verifyRequest(workspace: Workspace, bundleOverride?: string): Promise<RequestOf<'verify'> | undefined> {
   const deployed = await latestDeployRequest(workspace);
-  // a handover copy has no runs, and the bundle may have been moved and selected again
+  // fall back to the draft's bundle: a workspace copied for a new owner has no runs, and the file may have been moved
   const bundle =
     bundleOverride ?? (deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await findBundle(workspace));
   // a damaged draft must not prevent the tests

@@ -11,13 +11,13 @@ import { z } from 'zod';
  */
 export const processIdentity = z.strictObject({
   pid: z.int().min(1),
-  /** When the process started, as the operating system reports it (ticks since boot, or a date); on Windows the executable name. */
+  /** The start time as the operating system reports it (ticks since boot, or a date); on Windows the executable name. */
   started: z.string().optional(),
   /** The machine's host name. */
   machine: z.string(),
   /** The machine's own id, which survives restarts; on Linux and macOS. */
   machineId: z.string().optional(),
-  /** Changes with every restart of the machine; only on Linux. */
+  /** The kernel's boot id; only on Linux. */
   boot: z.string().optional(),
   /** The PID namespace; only on Linux. */
   pidSpace: z.string().optional(),
@@ -45,7 +45,7 @@ export async function currentProcessIdentity(): Promise<ProcessIdentity> {
 
 /** Whether a process certainly does not run any more; false if that cannot be known here, for example on another machine. */
 export async function hasProcessExited(other: ProcessIdentity, self: ProcessIdentity): Promise<boolean> {
-  // macOS takes its host name from the network that it is in
+  // on macOS the host name changes with the network, so compare the machine ids instead
   const isMac = process.platform === 'darwin';
   const haveIds = self.machineId !== undefined && other.machineId !== undefined;
   if (isMac && haveIds ? other.machineId !== self.machineId : other.machine !== self.machine) return false;

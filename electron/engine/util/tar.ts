@@ -8,7 +8,7 @@ export interface TarEntry {
 }
 
 export const BLOCK = 512;
-/** The number of bytes that fill the last block of a file. */
+/** The number of zero bytes that pad a file to a whole block. */
 export const padding = (size: number): number => (BLOCK - (size % BLOCK)) % BLOCK;
 
 /** The size of the archive of these files, in bytes. */

@@ -25,6 +25,7 @@ export function buildNodeRows(status: ClusterStatus): NodeRow[] {
   return hosts.map((host) => {
     const nodeObject = nodeObjects.get(host.hostname ?? host.name);
     const hostFindings = findingsByHost.get(host.name) ?? [];
+    // the host is up and registered, but refuses the SSH login
     const isOnlyLoginRefused =
       nodeObject !== undefined && hostFindings.some(({ problem }) => problem.code === 'health.login-refused');
     const isInOtherCluster = host.belongs === 'elsewhere';

@@ -4,7 +4,7 @@ import { parseSearchTerms } from './synonyms.ts';
 /** A section that matches the query. */
 export interface SearchHit {
   readonly chapter: Chapter;
-  /** Its position in the chapter. */
+  /** The section's index in the chapter. */
   readonly section: number;
   readonly title: string;
   /** The text around the first search word, or else the start of the section. */
@@ -35,7 +35,7 @@ export function findSections(chapters: readonly Chapter[], query: string): reado
   return hits.sort((a, b) => b.score - a.score).map(({ hit }) => hit);
 }
 
-/** Cuts at spaces where there are any nearby. */
+/** Cuts out the text around the first of `words` that occurs, at word boundaries where possible. */
 function buildExcerpt(text: string, words: readonly string[]): string {
   const position = words.map((word) => text.toLowerCase().indexOf(word)).find((index) => index >= 0) ?? 0;
   const from = Math.max(0, position - contextBefore);

@@ -3,7 +3,7 @@ import { useLanguage } from '../../locales/language.tsx';
 import type { FieldProblems } from '../nodes/field-problems.ts';
 import { fieldError } from './field-error.ts';
 
-/** A certificate in PEM format, pasted or from a file, with its error below. */
+/** A text area for a PEM certificate, with its validation error below. */
 export function CertificateText({
   label,
   value,

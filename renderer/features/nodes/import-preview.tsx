@@ -19,7 +19,7 @@ import { gridColumns } from './grid-model.ts';
 const maxProblems = 20;
 const maxRows = 100;
 
-/** A preview of an import: the kind of list, what will be imported, and what will not. */
+/** A preview of a host list import: the file's format, what will be imported, and what will not. */
 export function ImportPreview({
   imported,
   withSettings,
@@ -53,7 +53,7 @@ export function ImportPreview({
 }
 
 /**
- * The problems of a list. Problems of the same kind are shown once, with all their positions; a single problem is shown in full.
+ * The problems in the imported file. Those of the same kind are shown once, with all their positions; a single one in full.
  */
 function ImportProblems({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
@@ -122,7 +122,7 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
   );
 }
 
-/** The cluster's settings in the list. They are imported unless the user deselects them. */
+/** The cluster settings found in the file. They are imported unless the user deselects them. */
 function Settings({
   settings,
   isIncluded,
@@ -149,7 +149,7 @@ function Settings({
   );
 }
 
-/** The roles and names that the list does not state. */
+/** The roles and names that were assumed because the file does not state them. */
 function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
   const messages = useMessages(nodesMessages);
   const language = useLanguage();

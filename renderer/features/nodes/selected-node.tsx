@@ -43,13 +43,14 @@ export function SelectedNodePanel({
   storedSecrets,
   errors,
   edits,
-  survey,
+  survey: probeHosts,
 }: {
   readonly node: NodeDraft | undefined;
   readonly storedSecrets: StoredSecrets;
   readonly errors: FieldProblems;
   readonly edits: NodeEdits;
-  readonly survey: (only: readonly string[]) => void;
+  /** Probes the named hosts again. */
+  readonly survey: (names: readonly string[]) => void;
 }) {
   const messages = useMessages(nodesMessages);
   const commonAccess = useDraft((draft) => draft.access);
@@ -92,7 +93,7 @@ export function SelectedNodePanel({
           pathPrefix={`${node.key}/access`}
         />
       )}
-      <HostDetails host={host} retry={() => survey([node.name])} />
+      <HostDetails host={host} retry={() => probeHosts([node.name])} />
     </Panel>
   );
 }

@@ -6,7 +6,7 @@ import type { Cursor } from './grid-keys.ts';
 import { gridColumns } from './grid-model.ts';
 
 /** Selects the node named in the URL, and focuses its field: a cell of the table, or the login that the node uses. */
-export function useSelectLinkedNode(nodes: readonly NodeDraft[], move: (cursor: Cursor) => void): void {
+export function useSelectLinkedNode(nodes: readonly NodeDraft[], setCursor: (cursor: Cursor) => void): void {
   const route = useRoute();
   const { field, node } = route.page === 'cluster' ? route : {};
   const columnIndex = (name: string | undefined) => gridColumns.findIndex((column) => column === name);
@@ -15,7 +15,7 @@ export function useSelectLinkedNode(nodes: readonly NodeDraft[], move: (cursor: 
     const row = nodes.findIndex(({ name }) => name === node);
     if (row < 0) return;
     const cell = { row, column: Math.max(0, columnIndex(field)) };
-    move({ at: cell, anchor: cell });
+    setCursor({ at: cell, anchor: cell });
   }, [field, node]);
   useFocusLinkedField((name, nodeName) => {
     if (columnIndex(name) >= 0) return 'nodes';

@@ -1,7 +1,7 @@
 import { tags } from '../../catalog/releases.ts';
 import { yaml } from '../../model/text/yaml.ts';
 
-/** The first line of every practice manifest, which identifies it. */
+/** The first line of every manifest for practice mode (simulated hosts), which tells it from a real one. */
 export const practiceMarker = '# a manifest for practice hosts\n';
 
 const kubeSystem = { namespace: 'kube-system' };

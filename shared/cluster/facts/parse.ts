@@ -13,18 +13,18 @@ export interface ClockReading {
 }
 
 /**
- * The output of `date +%s%N`: nanoseconds, or seconds (perhaps with a letter) if date does not support %N; then the middle of
- * that second is used.
+ * Parses the output of `date +%s%N` to ms. If date does not support %N, it prints only seconds (perhaps followed by a letter),
+ * and the middle of that second is used.
  */
 export function parseClockMs(output: string): number {
   const [, seconds = '0', nanoseconds] = /^(\d{10,11}?)(\d{9})?\D*$/.exec(output.trim()) ?? [];
   return Number(seconds) * 1000 + (nanoseconds === undefined ? 500 : Math.floor(Number(nanoseconds) / 1e6));
 }
 
-/** Parses the raw output of a probe. Whatever the host printed, the result is valid and bounded in size. */
+/** Parses the output of the fact-gathering script. Whatever the host printed, the result is valid and bounded in size. */
 export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockReading): HostFacts {
   const os = parseAssignments(sections, 'os-release');
-  const memory = new Map(sectionLines(sections, 'memory').map((line) => [line.replace(/:.*/, ''), kibibytes(line)]));
+  const memory = new Map(sectionLines(sections, 'memory').map((line) => [line.replace(/:.*/, ''), parseMeminfoBytes(line)]));
   const uuid = oneLine(sections.get('product-uuid'));
   const cluster = oneLine(sections.get('cluster'));
   const present = sectionLines(sections, 'present');
@@ -90,7 +90,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
 function parseResolver([path = '', ...lines]: readonly string[]): NonNullable<HostFacts['resolver']> {
   const nameservers = lines.flatMap((line) => /^nameserver\s+(\S{1,64})/.exec(line)?.[1] ?? []);
   const servers = nameservers.filter((server) => !/^(127\.|::1$|0\.)/.test(server));
-  // the last one counts: resolv.conf(5)
+  // the last `search` or `domain` line wins: resolv.conf(5)
   const search = lines.flatMap((line) => /^(?:search|domain)\s+([\w.\s-]{1,1000})$/.exec(line)?.[1] ?? []).at(-1);
   return {
     path: path.startsWith('/run/') ? '/run/systemd/resolve/resolv.conf' : '/etc/resolv.conf',
@@ -108,7 +108,7 @@ const parseSshKey = (line: string): string[] => {
   return type === undefined || key === undefined ? [] : [`${type} ${key}`];
 };
 
-/** A limit may be a 64-bit number; larger values become the largest exact number of JavaScript. */
+/** Parses the inotify and open file limits. They are 64-bit numbers, so they are capped at Number.MAX_SAFE_INTEGER. */
 function parseLimits(sections: Sections): Pick<HostFacts, 'limits'> {
   const read = (name: string): number | undefined => {
     const text = oneLine(sections.get(name));
@@ -124,7 +124,7 @@ const architectures = new Map([
   ['aarch64', 'arm64'],
 ]);
 
-const kibibytes = (line: string): number =>
+const parseMeminfoBytes = (line: string): number =>
   Math.min(wholeNumber(/(\d{1,20}) kB$/.exec(line)?.[1]) * 1024, Number.MAX_SAFE_INTEGER);
 
 /** `NAME=value`, the value with or without quotes. */
@@ -226,7 +226,7 @@ function parseMounts(sections: Sections): HostFacts['mounts'] {
     }),
   );
   // the devices with an XFS that was formatted with ftype=0
-  const withoutTypes = sectionLines(sections, 'no-file-types');
+  const ftype0Devices = sectionLines(sections, 'no-file-types');
   return sectionLines(sections, 'space')
     .slice(1)
     .flatMap((line) => {
@@ -237,10 +237,10 @@ function parseMounts(sections: Sections): HostFacts['mounts'] {
       return [
         {
           ...{ path: oneLine(path), type: oneLine(type), sizeBytes: bytes(size), freeBytes: bytes(free) },
-          ...(withoutTypes.includes(device) && { fileTypes: false as const }),
+          ...(ftype0Devices.includes(device) && { fileTypes: false as const }),
           ...(options && { options }),
         },
       ];
     })
-    .filter((one, at, all) => all.findIndex(({ path }) => path === one.path) === at);
+    .filter((mount, index, all) => all.findIndex(({ path }) => path === mount.path) === index);
 }

@@ -10,11 +10,11 @@ import { parseEtcdctlJson, formatMemberId, uint64Text } from './etcd-json.ts';
 /** Queries the member on this host for the list of members, which requires a quorum. */
 export const etcdMembersQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'member', 'list', '-w', 'json'];
 
-/** Text from a host, with a length limit and without control characters. */
+/** A schema for untrusted text from a host: keeps only printable ASCII, and truncates to `maxLength`. */
 export const printable = (maxLength: number) =>
   z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, maxLength));
 
-const members = z.object({
+const memberListSchema = z.object({
   header: z.object({ member_id: uint64Text.default('0') }).default({ member_id: '0' }),
   members: z
     .array(
@@ -30,7 +30,7 @@ const members = z.object({
 
 /** Parses the output of `etcdMembersQuery`, sorted by id; undefined if etcd did not answer. */
 export function parseEtcdMembers(output: string): EtcdMember[] | undefined {
-  return members
+  return memberListSchema
     .safeParse(parseEtcdctlJson(output))
     .data?.members.map(({ ID, name, peerURLs, isLearner }) => ({
       id: formatMemberId(ID),
@@ -43,7 +43,7 @@ export function parseEtcdMembers(output: string): EtcdMember[] | undefined {
 
 /** The id of the member that answered `etcdMembersQuery`. */
 export function parseRespondingMemberId(output: string): string | undefined {
-  const id = members.safeParse(parseEtcdctlJson(output)).data?.header.member_id;
+  const id = memberListSchema.safeParse(parseEtcdctlJson(output)).data?.header.member_id;
   return id === undefined ? undefined : formatMemberId(id);
 }
 

@@ -1,4 +1,4 @@
-/** Prints one line for each node: its name, and the kubelet's reason why it is Ready or not. */
+/** kubectl arguments that print one line for each node: its name, and the kubelet's reason why it is Ready or not. */
 export const nodeReasonsQuery = [
   'get',
   'nodes',
@@ -6,7 +6,7 @@ export const nodeReasonsQuery = [
   'jsonpath={range .items[*]}{.metadata.name}{": "}{range .status.conditions[?(@.type=="Ready")]}{.reason}{": "}{.message}{end}{"\\n"}{end}',
 ];
 
-/** Prints one line for each pod: its name, why it is not scheduled, and what its containers wait for. */
+/** kubectl arguments that print one line for each pod: its name, why it is not scheduled, and what its containers wait for. */
 export const podReasonsQuery = (namespace: string) => [
   '-n',
   namespace,
@@ -20,7 +20,7 @@ export const podReasonsQuery = (namespace: string) => [
     '{"\\n"}{end}',
 ];
 
-/** Prints one line for each warning: its object, its reason and its message. */
+/** kubectl arguments that print one line for each Warning event: its object, its reason and its message. */
 export const warningsQuery = (namespace: string) => [
   '-n',
   namespace,

@@ -5,7 +5,10 @@ import { kind, list } from '../../problems/define.ts';
 type Evidence = { said: readonly string[] };
 const formatEvidence = ({ said: lines }: Evidence, separator: string): string => list(lines, separator);
 
-/** Why an existing cluster cannot be changed: its state, or the change itself. */
+/**
+ * The problems that block a change to an existing cluster. Their codes and parameter names are stored, so they cannot change. A
+ * remedy may have one text for the CLI and another for the UI (`window`).
+ */
 export const clusterProblems = {
   // The cluster is unresponsive.
   'cluster.silent': kind<Evidence>({

@@ -3,12 +3,13 @@ import { limits } from '../../model/limits.ts';
 
 export const maintenanceActions = ['cordon', 'drain', 'uncordon'] as const;
 
+/** A request to cordon, drain or uncordon nodes. */
 export const maintenanceRequest = z.object({
   operation: z.literal('node-maintenance'),
   action: z.enum(maintenanceActions),
-  /** By their names in the spec. */
+  /** The nodes' names in the spec. */
   nodes: z.array(z.string()).min(1).max(limits.nodes),
-  /** Pods without a controller may be lost. */
+  /** Also evict pods without a controller, like `kubectl drain --force`. */
   losePods: z.boolean().optional(),
 });
 export type MaintenanceRequest = z.infer<typeof maintenanceRequest>;

@@ -26,10 +26,12 @@ import { kubeletSeconds } from './reconfigure/kubeadm-manifests.ts';
 import { staticPods } from './restart.ts';
 import type { StepDraft } from './step.ts';
 
-/** Probes for the file that shows whether a master's endpoint can reload its peers without a restart. */
+// Plans the steps of the selectable components: the HA API endpoint (a VIP or a load balancer), the CNI and the add-ons.
+
+/** The host facts to gather: whether the revision file exists, without which the endpoint cannot reload its list of masters. */
 export const endpointNeeds: FactsNeeds = { paths: endpointChoices.flatMap(({ revisionFile }) => revisionFile ?? []) };
 
-/** Phase 9: the endpoint. Its steps on the first master come before init. */
+/** Phase 9: the API endpoint. Its steps on the first master come before `kubeadm init`. */
 export function endpoint(site: Site): StepDraft[] {
   const { spec } = site;
   const context = componentContext(site);
@@ -52,8 +54,8 @@ export function endpoint(site: Site): StepDraft[] {
 }
 
 /**
- * The endpoint's resources for a running master. If they replace its pod, the new pod must run before the next master is updated;
- * otherwise no master would hold the VIP.
+ * The endpoint's resources for a running master. If they replace the endpoint's static pod, the new pod must run before the next
+ * master is updated; otherwise no master would hold the VIP.
  */
 function runningEndpointResources({ spec, bundle }: Site, node: SiteNode, resources: readonly Resource[]): Resource[] {
   const { images, pod } = findChoice(endpointChoices, spec.endpoint.kind);
@@ -96,13 +98,14 @@ export const addOnSteps = (site: Site): StepDraft[] => [
 
 /**
  * In a new cluster, add-ons wait for the system pods, so that they do not compete for CPU and bandwidth. The exception is a spec
- * with applications: they wait for an add-on, and the system pods may need one of them.
+ * with applications: those wait for the Helm add-on, and the system pods may need one of the applications.
  */
 const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
   site.scope.kind === 'create' && applications(site).length === 0
     ? { ...draft, needs: [...(draft.needs ?? []), stepId(systemPodsReady, site.first)] }
     : draft;
 
+/** Applies the RBAC roles of the hardening level. */
 function roles({ spec, first }: Site): StepDraft[] {
   const content = resolveHardening(spec.hardening)?.roles?.();
   if (content === undefined) return [];

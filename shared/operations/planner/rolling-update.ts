@@ -15,13 +15,14 @@ import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 
+/** The options of a rolling update. */
 export interface RollingUpdate {
   readonly phase: Phase;
   /** The step that changes a node. */
   readonly kind: StepKind;
-  /** The step that returns it to service. */
+  /** The step that returns the node to service. */
   readonly returnStep: StepKind;
-  /** What the first node waits for. */
+  /** The steps that must finish before the first node is updated. */
   readonly needs: readonly StepId[];
   /** Evicts a node's pods before it is changed. A plan can have only one update that drains. */
   readonly drain?: Drain;
@@ -29,7 +30,7 @@ export interface RollingUpdate {
   readonly batch?: number;
   /** The risk of the step that changes a node. */
   readonly risk?: Risk;
-  /** No node's update begins after the maintenance window has ended. */
+  /** If set, a node's update may only begin within the maintenance window. */
   readonly gated?: true;
   /** Lets the update proceed under etcd's NOSPACE alarm, when no API server may be ready and no master takes the VIP. */
   readonly despiteNospace?: true;
@@ -55,9 +56,9 @@ export interface NodeUpdate {
 }
 
 /**
- * Updates one node at a time: optionally drain, release the VIP, move the etcd leader, apply the changes, check health, return to
- * service, and wait for the evicted workloads. The drain is first because a disruption budget can block it for longer than the
- * VIP stays released.
+ * Plans a rolling update. For each node: optionally drain, release the VIP, move the etcd leader, apply the changes, check
+ * health, return to service, and wait for the evicted workloads. The drain is first because a disruption budget can block it
+ * for longer than the VIP stays released.
  */
 export function rollingUpdate(
   site: RestartSite,
@@ -209,7 +210,7 @@ export function leaderLast({ observed }: Pick<FoundCluster, 'observed'>, nodes: 
 export const apiOutageWarnings = ({ masters: { length: masters } }: Pick<RestartSite, 'masters'>): Problem[] =>
   masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
 
-/** The system pods on one node are Ready. */
+/** A health check that waits until the system pods on one node are Ready; pods on other nodes are ignored. */
 export const nodePodsReady = ({ spec, nodes, unreachable }: RestartSite, node: SiteNode): Resource =>
   healthCheck(
     systemPodsReady({ spec, nodes: [node], unreachable: [...unreachable, ...nodes.filter((other) => other !== node)] }),

@@ -4,12 +4,12 @@ import type { EndpointId } from '../../components/chosen.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { ProblemCode } from '../../problems/problem.ts';
 
-/** A step draft on a node of a site. */
+/** A step before the plan is assembled, on a node of a `Site` (the planner's input: spec, host facts and bundle). */
 export type StepDraft = Draft<SiteNode>;
 
 /**
- * Plans the work on an endpoint's dedicated hosts, which are not nodes. It receives a site with only that endpoint's hosts, often
- * none.
+ * Plans the work on endpoint hosts: dedicated load balancers for the API, which are not nodes. The site that it receives lists
+ * only the endpoint hosts of its `kind`, often none.
  */
 export interface EndpointHostPlanner {
   readonly kind: EndpointId;

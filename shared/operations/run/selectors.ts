@@ -12,7 +12,7 @@ export function stepOf(state: RunState, id: string): StepState | undefined {
   return index === undefined ? undefined : state.steps.get(index);
 }
 
-/** The cell for a phase and a host, by their indexes, in constant time. */
+/** The cell of the run's phase-by-host progress matrix at these indexes, in constant time. */
 export const cellAt = ({ cells, hosts }: Pick<RunState, 'cells' | 'hosts'>, phase: number, host: number): Cell | undefined =>
   cells.get(phase * hosts.length + host);
 
@@ -59,7 +59,7 @@ export function findStepWithProblem({ steps }: Pick<RunState, 'steps'>, problem:
 export const failedStepsOfSameKind = ({ steps }: Pick<RunState, 'steps'>, { title }: Pick<StepState, 'title'>): StepState[] =>
   [...steps].filter((step) => step.status === 'failed' && step.title === title);
 
-/** The steps that were skipped by somebody's decision. */
+/** The steps that an operator chose to skip. */
 export const skippedSteps = ({ steps, counts }: Pick<RunState, 'steps' | 'counts'>): StepState[] =>
   counts.skipped === 0 ? [] : [...steps].filter((step) => step.status === 'skipped');
 

@@ -4,10 +4,9 @@ import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A cluster health check; `proof` is its stored name.
- * It has to pass while its step runs, and is not a persistent state. It is read-only, except for
- * `pod-network`, which runs temporary pods, and `stands-aside`, `follows`, `dns-spread`, `etcd-compacted` and `etcd-disarmed`,
- * which bring about the state that they check.
+ * A cluster health check; `proof` is its stored name. It has to pass while its step runs, and is not a persistent state. It is
+ * read-only, except for `pod-network`, which runs temporary pods, and `stands-aside` (releases the VIP), `follows` (moves the
+ * etcd leadership away), `dns-spread`, `etcd-compacted` and `etcd-disarmed`, which bring about the state that they check.
  */
 export interface HealthCheckResource {
   readonly kind: 'proof';
@@ -19,6 +18,7 @@ export interface HealthCheckResource {
 
 export const isHealthCheck = (resource: { readonly kind: string }): resource is HealthCheckResource => resource.kind === 'proof';
 
+/** The condition that a health check waits for. Each `name` is stored in journals, so it cannot change. */
 export type HealthCheck =
   | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki; readonly despiteNospace?: true }
   /** Every member is compacted to the current revision. */
@@ -86,8 +86,8 @@ export type HealthCheck =
   /** The kubelet at this URL reports these static pods as Ready. */
   | { readonly name: 'static-pods-ready'; readonly kubelet: string; readonly pods: readonly string[] }
   /**
-   * This master has released the VIP. Keepalived's check fails until the time in the file `until`, which is set `seconds` ahead.
-   * In a cluster created by an earlier Barque version, it fails while the file `marker` exists.
+   * This master has released the VIP. Keepalived's check script fails until the time in the file `until`, which is set `seconds`
+   * ahead. In a cluster created by an earlier Barque version, the script fails while the file `marker` exists.
    */
   | {
       readonly name: 'stands-aside';

@@ -1,4 +1,5 @@
-// The kinds of resources: one line each, with the name that resources have in `kind`. `noted` saves the original sysctls.
+// All resource kinds, each exported under the stored name in a resource's `kind` field. `proof` is a health check, `noted` saves
+// the original sysctls, and `cleared` removes a cluster's leftovers from a host.
 export { absent } from './absent.ts';
 export { backup } from './backup.ts';
 export { binary } from './binary.ts';

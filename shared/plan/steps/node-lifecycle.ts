@@ -1,5 +1,7 @@
 import type { StepKind } from '../step-kind.ts';
 
+// The kinds of steps that take a node out of service, return it, or remove it. Each `title` is a stored id and cannot change.
+
 export const cordon: StepKind = { title: 'cordon', label: { en: 'cordon the node', zh: '停止调度' }, typicalMs: 500 };
 export const uncordon: StepKind = { title: 'uncordon', label: { en: 'uncordon the node', zh: '恢复调度' }, typicalMs: 500 };
 

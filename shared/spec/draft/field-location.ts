@@ -5,20 +5,20 @@ import { isObject } from '../../model/merge.ts';
 import { formFields } from '../form-fields.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
 
-/** A field of a draft: its path (`network.podSubnet`), or, with `node`, a column of the row with that key. */
+/** A field of a draft (the wizard's form data): a path such as `network.podSubnet`, or a column in the table row `node`. */
 export interface FieldLocation {
   readonly field: string;
   readonly node?: string;
 }
 
-type Table = readonly (readonly [prefix: string, field: string])[];
-const identity = (...paths: readonly string[]): Table => paths.map((path) => [path, path]);
+type PrefixTable = readonly (readonly [prefix: string, field: string])[];
+const mapToSelf = (...paths: readonly string[]): PrefixTable => paths.map((path) => [path, path]);
 
 /** Maps spec paths to draft fields; the first match wins. A path without a match belongs to the extra YAML (`more`). */
-const fields: Table = [
+const fields: PrefixTable = [
   ...formFields.map(({ path, draftField }) => [path, draftField] as const),
-  ...identity('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
-  ...endpointChoices.flatMap((choice) => identity(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
+  ...mapToSelf('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
+  ...endpointChoices.flatMap((choice) => mapToSelf(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
   ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
   [endpointHostsKey, `endpoint.${endpointHostsKey}`],
   ['network.plugin', 'podNetwork'],
@@ -34,10 +34,10 @@ const fields: Table = [
   ['access', 'access.auth'],
   ['time', 'time.source'],
   ['certificates.parent', 'parent'],
-  ...identity('backup.retention'),
+  ...mapToSelf('backup.retention'),
   ['backup', 'backup.interval'],
-  ...identity('registry.address', 'registry.port', 'registry.project', 'registry.ca'),
-  ...registryChoices.flatMap((choice) => identity(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
+  ...mapToSelf('registry.address', 'registry.port', 'registry.project', 'registry.ca'),
+  ...registryChoices.flatMap((choice) => mapToSelf(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
   ['registry.login', 'registry.user'],
   ['registry', 'registry.kind'],
   ['applications.path', 'volumes'],
@@ -46,9 +46,9 @@ const fields: Table = [
 ];
 
 /** Maps paths within a node to columns of the node table. */
-const columns: Table = [
-  ...identity('name', 'address', 'port', 'nodeAddress', 'interface', 'hostname', 'roles', 'labels', 'taints'),
-  ...identity('access.user', 'access.become'),
+const columns: PrefixTable = [
+  ...mapToSelf('name', 'address', 'port', 'nodeAddress', 'interface', 'hostname', 'roles', 'labels', 'taints'),
+  ...mapToSelf('access.user', 'access.become'),
   ['access.bastion', 'bastion.auth'],
   ['access', 'access.auth'],
   ['storage.root', 'storageRoot'],
@@ -56,7 +56,7 @@ const columns: Table = [
 
 const isWithin = (path: string, prefix: string): boolean =>
   path === prefix || path.startsWith(`${prefix}.`) || path.startsWith(`${prefix}[`);
-const lookUp = (table: Table, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? 'more';
+const lookUp = (table: PrefixTable, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? 'more';
 
 /** Whether the extra YAML sets the value at a path (`a.b[0]`). */
 function isSetBy(patch: Json | undefined, path: string): boolean {

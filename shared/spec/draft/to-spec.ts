@@ -19,14 +19,17 @@ export interface FieldProblem {
 export type DraftSpec =
   { readonly spec: ClusterSpec; readonly text: string } | { readonly problems: readonly [FieldProblem, ...FieldProblem[]] };
 
-/** Converts a draft to a spec. Fast enough to run on every keystroke with hundreds of nodes: the text is rendered lazily. */
+/**
+ * Converts a draft (the wizard's form data) to a spec. Fast enough to run on every keystroke with hundreds of nodes: the text is
+ * rendered lazily.
+ */
 export function draftToSpec(draft: Draft): DraftSpec {
   const { document, extraYaml, problems: conversionProblems } = draftToDocument(draft);
   const parsed = clusterSpec.safeParse(document);
   const specProblems = parsed.success ? validateSpec(parsed.data) : checkInvalidDocument(document, parsed.error.issues);
   const [first, ...more] = [...conversionProblems, ...specProblems].map((p) => locateProblem(p, extraYaml));
   if (first) return { problems: [first, ...more] };
-  if (!parsed.success) throw new Error('a refused document has an issue');
+  if (!parsed.success) throw new Error('the spec failed schema validation, but no problem was reported');
   let text: string | undefined;
   return {
     spec: parsed.data,
@@ -95,7 +98,7 @@ export interface Quorum {
   readonly warning?: Problem;
 }
 
-/** The quorum for the masters in the table, while it is edited. */
+/** Computes etcd's failure tolerance for the masters in the draft's node table. */
 export function draftQuorum(draft: Draft): Quorum {
   const masters = draft.nodes.filter(({ roles }) => roles !== 'worker').length;
   const survives = Math.max(0, Math.floor((masters - 1) / 2));

@@ -14,7 +14,7 @@ import { sshConfig } from './ssh-config.ts';
 import { table } from './table/text.ts';
 import { barque, kubeconfig, kubernetes, otherDocument, playbook, privateKey, template, vault } from './rejected-formats.ts';
 
-/** The kinds of YAML and JSON documents. The first that recognises a document reads it. */
+/** The YAML and JSON formats that a host import recognises. The first format that recognises a document parses it. */
 export const documentFormats: readonly DocumentFormat[] = [
   barque,
   kubekey,
@@ -36,5 +36,5 @@ export const documentFormats: readonly DocumentFormat[] = [
   otherDocument,
 ];
 
-/** The kinds of other texts. A text of none of these kinds is read as a table. */
+/** The formats of other text files. Text that no other format recognises is parsed as a table. */
 export const textFormats: readonly TextFormat[] = [vault, privateKey, template, ansibleIni, sshConfig, hostsFile, table];

@@ -27,7 +27,7 @@ export const sshConfig: TextFormat = {
     const blocksFor = indexBlocks(blocks);
     const hostsByName = new Map(names.map((name) => [name, resolveHost(name, blocksFor(name))] as const));
     const patternBlocks = blocks.filter(({ patterns }) => patterns.some(isPattern)).slice(0, limits.nodes);
-    // hosts that are not listed may be behind a jump host that is
+    // a wildcard block may route unlisted hosts through a jump host that has a Host block of its own
     const patternJumpHosts = patternBlocks.flatMap(({ options }) => parseJumpHost((key) => options.get(key)) ?? []);
     const jumps = [
       ...[...hostsByName.values()].flatMap(({ jump }) => jump ?? []),
@@ -44,7 +44,7 @@ export const sshConfig: TextFormat = {
         : { ...jump, address: listed.address ?? '', port: jump.port ?? listed.port, login: jump.login ?? listed.login };
     });
     const direct = jumps.some(isForNodes) ? nodes.filter(([, { jump }]) => jump === undefined) : [];
-    // a pattern that matches a node was used for its options
+    // report wildcard patterns as skipped, except those that supplied options to a node
     const unlisted = patternBlocks
       .flatMap(({ patterns }) => patterns.filter((name) => isPattern(name) && !/^(!|\*$)/.test(name)))
       .filter((pattern) => !nodes.some(([name]) => matches(name, [pattern])));
@@ -79,7 +79,7 @@ function parseBlocks(text: string, skipped: SkippedItem[]): Block[] {
   for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
     const [, keyword = '', rawValue = ''] = /^\s*([A-Za-z]+)(?:\s*=|\s)(.*)$/.exec(raw) ?? [];
     const name = keyword.toLowerCase();
-    // a command goes to the shell as it is
+    // ProxyCommand goes to the shell verbatim, including any `#`
     const value = (name === 'proxycommand' ? rawValue : withoutComment(rawValue)).trim();
     const block = blocks.at(-1);
     if (raw.trim() === '' || raw.trim().startsWith('#')) continue;
@@ -129,7 +129,7 @@ function parseJumpHost(option: (key: string) => string | undefined): FoundBastio
   return jump === undefined ? parseProxyCommand(option('proxycommand') ?? '') : parseProxyJump(jump);
 }
 
-/** The block of a host with that name. */
+/** Resolves a host that a Host line lists literally; undefined if only wildcards match the name. */
 const findHost = (name: string, blocks: readonly Block[]) =>
   blocks.some(({ patterns }) => patterns.includes(name)) ? resolveHost(name, blocks) : undefined;
 

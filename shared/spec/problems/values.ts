@@ -10,7 +10,10 @@ const unfitReasons = {
   shared: { en: 'overlaps another data directory of the cluster', zh: '与集群的其他数据目录相同或互相嵌套' },
 } as const;
 
-/** Values of the spec with the right format that still cannot be used. `path` is such as `storage.etcd`. */
+/**
+ * Problems with spec values that are well-formed but unusable. `path` is the setting's path, such as `storage.etcd`. A text may
+ * have one variant for the CLI and another for the UI (`window`).
+ */
 export const specValueProblems = {
   'spec.address-reserved': kind<{ path: string; address: string }>({
     retry: false,

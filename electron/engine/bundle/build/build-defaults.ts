@@ -4,7 +4,7 @@ import { join } from 'node:path';
 /** The default number of parallel downloads. */
 export const defaultParallelDownloads = 6;
 
-/** The user's cache directory on each operating system. */
+/** The default download cache of bundle builds, below the user's cache directory. */
 export function downloadsFolder(env: NodeJS.ProcessEnv): string {
   const base =
     process.platform === 'win32' ? (env['LOCALAPPDATA'] ?? homedir()) : (env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'));
@@ -12,8 +12,8 @@ export function downloadsFolder(env: NodeJS.ProcessEnv): string {
 }
 
 /**
- * The time of creation for the bill of materials. It is fixed unless it is given, so that the same inputs give the same bytes
- * (reproducible-builds.org).
+ * The creation time in the bill of materials: SOURCE_DATE_EPOCH, or else the Unix epoch, so that the same inputs give the same
+ * bytes (reproducible-builds.org).
  */
 export function createdAt({ SOURCE_DATE_EPOCH: seconds }: NodeJS.ProcessEnv): string {
   const date = new Date(Number(seconds ?? '0') * 1000);

@@ -60,7 +60,7 @@ export interface BuildOptions {
   /** The number of parallel downloads. */
   readonly parallel: number;
   readonly out: string;
-  /** The size of a part in bytes. */
+  /** Splits the bundle into files of this many bytes. */
   readonly split: number | undefined;
   /** The key to sign with. */
   readonly key: KeyObject | undefined;
@@ -75,8 +75,9 @@ export interface BuildListener {
 }
 
 export interface BuildResult extends BuildSummary {
-  /** The file, or its parts. */
+  /** The bundle's file; several if it was split. */
   readonly files: readonly string[];
+  /** The number of binaries, images, charts and other items in the bundle. */
   readonly parts: number;
   /** The bytes that were downloaded in this build, and those that were in the cache. */
   readonly fetched: number;
@@ -138,7 +139,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   listener.stage('fetch');
   /**
    * Tracks the progress of one download.
-   * @param isInTotal whether the total already includes it; otherwise the announced size is added, and any bytes beyond that
+   * @param isInTotal whether the total already includes its size; if not, the announced size and any excess bytes are added
    */
   const trackProgress = (isInTotal: boolean): OnBytes => {
     let announced = 0;

@@ -29,17 +29,17 @@ import { gunzipped } from './gzip.ts';
 import { isLoopbackUrl } from './binaries.ts';
 import { untar } from './untar.ts';
 
-/** A file or a chart for the bundle, and what was found in it. */
+/** A local file, manifest or Helm chart to add to the bundle, and the container images that it references. */
 export interface Source {
   readonly part: FilePart | z.infer<typeof chartPart>;
-  /** The images of its pods. */
+  /** The images in pod specs. */
   readonly images: readonly string[];
-  /** The images that it mentions outside of pod specs. */
+  /** Image references outside of pod specs. */
   readonly mentions: readonly ImageMention[];
   /** The kinds of its CRDs and custom resources that have an image field. */
   readonly kinds?: readonly string[];
   readonly warnings: readonly Problem[];
-  /** Why the images of a chart are not known. */
+  /** The reason why a chart could not be rendered to list its images. */
   readonly unread?: string;
 }
 
@@ -61,14 +61,14 @@ export async function loadLocalFile(path: string, cache: Cache): Promise<Source>
     ...(await cacheLocalFile(path, cache)),
   });
   if (!part) throw unreadable(path, 'the file name has invalid characters');
-  if (isManifestName(part.name)) return await withText(part, path, cache);
+  if (isManifestName(part.name)) return await parseManifestPart(part, path, cache);
   const head = part.size > maxManifestLength ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
   const isMisnamed = !head.includes('\0') && /^apiVersion: /m.test(head) && /^metadata:/m.test(head);
-  // warn if it looks like a manifest but its name makes it a plain file; `why` is the reason
-  return plain(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
+  // warn if the content looks like a manifest, but the file name's extension is not that of one
+  return plainFileSource(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
 }
 
-const plain = (part: FilePart, warnings: readonly Problem[]): Source => ({ part, images: [], mentions: [], warnings });
+const plainFileSource = (part: FilePart, warnings: readonly Problem[]): Source => ({ part, images: [], mentions: [], warnings });
 
 /**
  * Adds a component's upstream manifest. It must match the catalogue's digest, unless it comes from a loopback mirror.
@@ -88,14 +88,14 @@ export async function loadPublishedManifest(
     ? await cache.store(download())
     : await cache.provide({ url: downloadUrl, digest }, client);
   const name = url.slice(url.lastIndexOf('/') + 1);
-  const source = await withText(
+  const source = await parseManifestPart(
     { kind: 'file', name, arch: 'any', ...blob, licence, source: url },
     redactUrl(downloadUrl),
     cache,
   );
   if (!('text' in source.part))
     throw new ProblemError(problem('build.malformed', { url: redactUrl(downloadUrl), reason: 'it has no Kubernetes objects' }));
-  // the component declares its other images itself
+  // ignore image references outside of pod specs: the component's definition lists those that it needs
   return { ...source, mentions: [], kinds: [], warnings: source.warnings.filter(({ code }) => code !== 'build.resource-pulls') };
 }
 
@@ -103,7 +103,7 @@ export async function loadPublishedManifest(
  * Adds a manifest's text to its part. YAML or JSON without Kubernetes objects stays a plain file.
  * @throws {ProblemError} `build.*`
  */
-async function withText(part: FilePart, path: string, cache: Cache): Promise<Source> {
+async function parseManifestPart(part: FilePart, path: string, cache: Cache): Promise<Source> {
   // `most` is the size limit
   if (part.size > maxManifestLength)
     throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: maxManifestLength }));
@@ -112,7 +112,7 @@ async function withText(part: FilePart, path: string, cache: Cache): Promise<Sou
     throw new ProblemError(problem('build.manifest-invalid', { path, line: 1, reason: 'it is not text' }));
   const { text, encoding } = decoded;
   const objects = parseObjects(text, path);
-  if (objects.length === 0) return plain(part, [problem('build.plain-file', { file: part.name, why: 'content' })]);
+  if (objects.length === 0) return plainFileSource(part, [problem('build.plain-file', { file: part.name, why: 'content' })]);
   const { images, unknown } = findPodRequirements(objects);
   const findLine = (image: string) => text.split('\n').findIndex((line) => /image/.test(line) && line.includes(image)) + 1;
   throwAll(unknown.map((image) => problem('build.image-name', { image }, { evidence: [`${path}:${findLine(image) || 1}`] })));

@@ -8,7 +8,7 @@ export interface Volumes {
   readonly size: number;
   /** Fills `into` completely or partly; returns the number of bytes, 0 at the end. */
   readonly read: (into: Buffer, from: number) => Promise<number>;
-  /** The positions of this many bytes, starting at a position of the whole. */
+  /** Maps a byte range of the whole file to ranges within its parts. */
   readonly extents: (from: number, size: number) => Extent[];
   /** Overwrites existing bytes. */
   readonly write: (bytes: Buffer, at: number) => Promise<void>;
@@ -40,12 +40,12 @@ export async function openVolumes(path: string): Promise<Volumes | undefined> {
       const opened = await openPlainFile(name);
       if (opened === undefined) {
         // there is no file with that name, but perhaps parts of it
-        if (name === path && !isFirst(path)) continue;
+        if (name === path && !isFirstPart(path)) continue;
         break;
       }
       volumes.push({ path: name, from: size, ...opened });
       size += opened.size;
-      if (name === path && !isFirst(path)) break;
+      if (name === path && !isFirstPart(path)) break;
     }
   } catch (error) {
     await close();
@@ -74,7 +74,7 @@ export async function openVolumes(path: string): Promise<Volumes | undefined> {
     write: async (bytes, at) => {
       for (let done = 0; done < bytes.length;) {
         const volume = volumeAt(at + done);
-        if (!volume) throw new RangeError('written beyond the end');
+        if (!volume) throw new RangeError('cannot write beyond the end of the file');
         const from = at + done - volume.from;
         const part = bytes.subarray(done, done + volume.size - from);
         // the files are open for reading only
@@ -92,11 +92,11 @@ export async function openVolumes(path: string): Promise<Volumes | undefined> {
   };
 }
 
-const isFirst = (path: string): boolean => path.endsWith('.001');
+const isFirstPart = (path: string): boolean => path.endsWith('.001');
 
 /** The file names to try: the file itself, then its parts; for the name of a first part, all parts. */
 function* candidateNames(path: string): Generator<string> {
-  if (!isFirst(path)) yield path;
-  const baseName = isFirst(path) ? path.slice(0, -'.001'.length) : path;
+  if (!isFirstPart(path)) yield path;
+  const baseName = isFirstPart(path) ? path.slice(0, -'.001'.length) : path;
   for (let number = 1; number < 1000; number++) yield volumeName(baseName, number);
 }

@@ -31,7 +31,7 @@ interface HealthCheckRunner {
   readonly cleanUp?: (signal: AbortSignal) => Promise<void>;
 }
 
-/** Creates the implementation of a health check that runs on `node`. */
+/** Creates the implementation of a health check that runs on `node`. The checks' names are stored in journals. */
 export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, nodes: Nodes): HealthCheckRunner {
   switch (healthCheck.name) {
     case 'etcd-quorum':
@@ -54,7 +54,7 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
     case 'dns-spread':
       return { probe: dnsSpread(node) };
     case 'cluster-healthy':
-      throw new Error('the health of a whole cluster needs its workspace: operations/health.ts');
+      throw new Error('the cluster-healthy check cannot run here: it needs the workspace and runs in operations/health.ts');
     case 'dns-rolled-out':
       return { probe: dnsRolledOut(node), diagnose: diagnosePods(node, ['kube-system']) };
     case 'dns-settled':
@@ -129,7 +129,7 @@ export async function runHealthCheck(resource: HealthCheckResource, context: Res
       await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
     }
   } finally {
-    // also after a failure; a cancelled run does not wait for it
+    // clean up after a failure too, but do not delay a cancellation
     if (!signal.aborted) await cleanUp?.(signal);
   }
 }

@@ -5,6 +5,7 @@ import { prepareClusterOperation } from '../cluster-operation.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { Drill } from './drill.ts';
 
+/** Plans a failover drill, and attaches the run extension that injects the faults and measures the downtime. */
 export const prepareDrill: Prepare<DrillRequest> = async (request, context, signal) => {
   const { intent, deployment, ...prepared } = await prepareClusterOperation(drillOperation, drill, request, context, signal);
   return { ...prepared, deployment: { ...deployment, extension: new Drill(intent.setup, deployment.fleet.nodes) } };

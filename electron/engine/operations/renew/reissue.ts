@@ -28,7 +28,7 @@ export async function reissueLeafCertificates(
   const result: ClusterPki = { certificates: { ...storedPki.certificates }, secrets: { ...storedPki.secrets } };
   const distinct = new Map(leaves.map((leaf) => [leaf.names.certificate, leaf]));
   await Promise.all(
-    [...distinct.values()].map(async ({ names, signer, identity, on }) => {
+    [...distinct.values()].map(async ({ names, signer, identity, on: location }) => {
       signal.throwIfAborted();
       const { algorithm, validity } = spec.certificates;
       const issued = await issue(
@@ -41,7 +41,7 @@ export async function reissueLeafCertificates(
       result.secrets[names.key] = issued.key;
       if (names.kubeconfig === undefined) return;
       const server = externalApiUrl(spec);
-      const target = { cluster: spec.name, server, ...kubeconfigTrust({ on }, storedPki.certificates) };
+      const target = { cluster: spec.name, server, ...kubeconfigTrust({ on: location }, storedPki.certificates) };
       result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...issued });
     }),
   );

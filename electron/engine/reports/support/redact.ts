@@ -5,14 +5,14 @@ import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { specYaml } from '../../../../shared/spec/parse.ts';
 import { masked } from '../../workspace/journal/mask.ts';
 
-/** The placeholder for a file that cannot be parsed, so that its secrets cannot be located. */
+/** Replaces a file that cannot be parsed in a support archive, since the secrets in it cannot be located. */
 export const unparsablePlaceholder = `${masked} (left out: it could not be parsed)`;
 
 /** The spec keys whose content is free-form. */
 const freeFormKeys: readonly string[] = ['values', 'merge'];
 
 const secretKey = /pass|pwd|secret|token|key|auth|credential/i;
-/** Masking every `systemd` or `/var/lib` would ruin the logs. */
+/** Plain words, paths and short values, which are not masked in logs: hiding every `systemd` or `/var/lib` would ruin them. */
 const harmlessValue = /^([A-Za-z]+|\/[\w./-]*|.{0,5})$/;
 
 /**
@@ -32,6 +32,7 @@ export class Redactor {
 
   draft(text: string): string {
     const { data } = draft.safeParse(tryParseJson(text));
+    // `more` is the stored key of the draft's additional YAML
     return data === undefined ? unparsablePlaceholder : this.#redactJson(data, 'more', (more) => this.#redactExtraYaml(more));
   }
 

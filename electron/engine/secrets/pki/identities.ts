@@ -1,7 +1,7 @@
 import { DAY, MINUTE } from './certificate.ts';
 import type { Identity } from './leaf.ts';
 
-/** Valid for this many days, and renewed in the last 30 of them, or in the last third of a short validity. */
+/** A certificate's lifetime and renewal window (`margin`): the last 30 days, or the last third of a shorter lifetime. */
 export const lifetimeInDays = (days: number): Pick<Identity, 'lifetime' | 'margin'> => ({
   lifetime: days * DAY,
   margin: Math.min(30, days / 3) * DAY,

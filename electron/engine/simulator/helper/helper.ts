@@ -1,18 +1,20 @@
 import type { Link } from '../machine/machine.ts';
 import type { Host } from '../program/program.ts';
 
-/** A host, and an operator's connection to it. */
+/** A simulated host, and an operator's SSH connection (`link`) to it. */
 export interface ConnectedHost extends Host {
   readonly link: Link;
 }
 
-/** A node helper on a host, with the directories that it was given. */
+/** The simulated node helper: the program that executes Barque's requests on a host. */
 export interface Helper extends ConnectedHost {
+  /** The persistent state directory, such as /var/lib/barque. */
   readonly state: string;
+  /** The runtime directory, such as /run/barque. */
   readonly run: string;
 }
 
-/** The reply to a request; by default empty and successful. */
+/** The exit status, stdout and stderr of a request; by default 0 and empty. */
 export interface Reply {
   readonly status?: number;
   readonly output?: string | Buffer;

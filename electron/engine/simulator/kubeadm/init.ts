@@ -18,7 +18,7 @@ import {
 } from './node.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
 
-/** `kubeadm init`. Existing data in its etcd stay, except for the objects that kubeadm itself uploads. @throws {KubeadmError} */
+/** Simulates `kubeadm init`. Existing etcd data is kept, except for the objects that kubeadm uploads. @throws {KubeadmError} */
 export async function init(
   call: Call,
   documents: InitDocuments,

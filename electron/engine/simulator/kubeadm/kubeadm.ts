@@ -5,7 +5,7 @@ import { joinNode } from './join.ts';
 import { controlPlanePhase, etcdPhase, kubeletConfigPhase } from './phases.ts';
 import type { Program } from '../program/program.ts';
 
-/** kubeadm init, join and the phases that change settings, as Barque uses them, with the same phases, the same output, and the usual duration. */
+/** Simulates kubeadm init, join and the phases that Barque uses to change settings, with realistic output and duration. */
 export const kubeadm: Program = async (call) => {
   const [, verb = '', ...rest] = call.argv;
   const option = (name: string): string[] =>

@@ -3,7 +3,7 @@ import { findContainer } from '../machine/containers.ts';
 import type { Machine } from '../machine/machine.ts';
 
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
-/** The ports of components that kubeadm starts, with their static pods; without one it is the kubelet's. */
+/** The ports that kubeadm requires to be free, each with the static pod that listens on it; undefined for the kubelet. */
 const ports: readonly (readonly [number, string | undefined])[] = [
   [10250, undefined],
   [6443, 'kube-apiserver'],

@@ -17,7 +17,8 @@ import {
 import { buildEtcdManifest } from '../kubeadm/stacked-etcd.ts';
 import { savedPractice, savedHost, machineState } from './format.ts';
 
-// Format v1: hosts had no etcd data on their disks, and all shared one set of objects.
+// Migrates a simulated (practice) cluster that was saved in format v1. In that format hosts had no etcd data on their disks,
+// and all shared one set of Kubernetes objects.
 
 /** The shared state in format v1. */
 export const practiceV1 = savedPractice.omit({ etcds: true }).extend({
@@ -96,10 +97,11 @@ function findStackedMembers(cluster: PracticeCluster, hostnames: readonly string
   });
 }
 
+/** kubeadm's `etcd` section for an external etcd. */
 const external = { external: { endpoints: [] } };
 const readInitDocuments = ({ files }: Machine) => parseInitDocuments(files.text(layout.kubeadmConfig) ?? '');
 
-/** In v1, kubeadm-config had only the version. */
+/** Adds the etcd section to the kubeadm-config ConfigMap, which in v1 had only the Kubernetes version. */
 function addEtcdConfig(object: z.infer<typeof kubeObjectSchema>, { settings }: MemberHost, { stacked }: PracticeV1) {
   if (object.metadata.name !== 'kubeadm-config') return object;
   const { version = 'v1.34.4' } = z.object({ version: z.string().optional() }).safeParse(object['spec']).data ?? {};
@@ -110,7 +112,7 @@ function addEtcdConfig(object: z.infer<typeof kubeObjectSchema>, { settings }: M
   return { ...object, spec };
 }
 
-/** Labels and taints are those in the host's kubeadm configuration. */
+/** Stores a v1 node as a Node object, with the labels and taints from its host's kubeadm configuration. */
 function migrateNode(cluster: PracticeCluster, store: KubeStore, node: PracticeV1['nodes'][number]): void {
   const text = cluster.machines.get(node.machine)?.files.text(layout.kubeadmConfig) ?? '';
   const registration: Registration | undefined = (parseInitDocuments(text) ?? parseJoinDocument(text))?.nodeRegistration;

@@ -1,7 +1,7 @@
 /** Whether a run may start further steps. */
 export interface PauseGate {
   readonly paused: boolean;
-  /** Called when steps may start again. */
+  /** Registers a listener that is called when steps may start again. */
   readonly onContinue: (listener: () => void) => void;
 }
 

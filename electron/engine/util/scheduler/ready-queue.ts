@@ -63,8 +63,8 @@ class Lane {
 const uploadsBlobs = (step: Step): boolean => step.resources.some(({ kind }) => ['binary', 'images', 'packages'].includes(kind));
 
 /**
- * Ready steps by priority, within the limits. A step that finds a full lane waits there, and each step that leaves the lane
- * returns one to the queue. So the cost does not depend on the number of ready steps.
+ * A priority queue of runnable steps that enforces the concurrency limits. A step whose lane is full waits in that lane, and
+ * each step that finishes there requeues one waiting step, so the ready steps are never rescanned.
  */
 export class ReadyQueue {
   readonly #ready = new Heap<StepNode>(runsBefore);
@@ -91,7 +91,7 @@ export class ReadyQueue {
       const full = lanes.find((lane) => lane.running >= lane.capacity);
       if (full) {
         full.waiting.push(node);
-        // its place on the other lane can be used by a waiting step
+        // the slot that this step does not take in its other lane can go to a waiting step
         this.#requeueWaiting(lanes.filter((lane) => lane.running < lane.capacity));
         continue;
       }

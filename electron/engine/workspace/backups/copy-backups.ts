@@ -11,8 +11,8 @@ import { snapshotBlobs } from './snapshot-blobs.ts';
 type Target = Pick<Workspace, 'dir'>;
 
 /**
- * Copies the backups of a workspace into another one. Their keys are in the vault, which must stay unlocked, and the caller copies them. A
- * backup that cannot be decrypted is left out.
+ * Copies the etcd backups of a workspace into another workspace. Their encryption keys are in the vault, which must stay
+ * unlocked; the caller copies the keys. A backup that cannot be decrypted is left out.
  * @returns the names of the backups that were left out
  * @throws {ProblemError} `backup.no-room-here` (too little disk space), `workspace.unusable`, `workspace.link`
  */

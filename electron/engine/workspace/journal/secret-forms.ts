@@ -8,12 +8,12 @@ export interface Form {
 const maxEscapedLength = 1000;
 
 /**
- * The patterns for a secret in a command's output: verbatim, or with characters escaped as in JSON, Go's %q, C, URLs and shells, also twice; and all of it in
- * hexadecimal, also in groups.
+ * The patterns that match a secret in a command's output: verbatim, escaped once or twice as in JSON, Go's %q, C, URLs and
+ * shells, or hex-encoded, optionally with spaces or colons between the bytes.
  */
 export function escapedForms(secret: string): Form[] {
   if (secret.length > maxEscapedLength) return [{ source: escapeRegExp(secret), length: secret.length }];
-  // consecutive backslashes are one token: as several, one text would match them in many ways
+  // consecutive backslashes are one token: separate tokens would match ambiguously and backtrack
   const tokens = secret.match(/\\+|[^\\]/gsu) ?? [];
   const bytes = [...Buffer.from(secret, 'utf8')].map((byte) => hexPattern(byte, 2));
   return [
@@ -37,7 +37,7 @@ function escapePattern(token: string): string {
     each((byte) => `\\\\{1,2}x${hexPattern(byte, 2)}`),
     each((byte) => `\\\\{1,2}0?${byte.toString(8).padStart(3, '0')}`),
     ...(specialEscapes[token] ?? []),
-    // last, because some characters are also the beginning of their form: a percent sign in URLs, a single quote in a shell
+    // the literal comes last, because it can be a prefix of its own escape: a percent sign in URLs, a single quote in a shell
     `\\\\{0,3}${escapeRegExp(token)}`,
   ].join('|')})`;
 }

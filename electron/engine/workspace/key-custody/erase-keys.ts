@@ -22,7 +22,7 @@ export async function eraseClusterKeys(
 ): Promise<ErasureRecord> {
   const { dir, cluster, vault } = workspace;
   if (confirmed !== cluster.name) throw new ProblemError(problem('vault.not-confirmed', { name: cluster.name }));
-  const lease = await takeLease(dir, 'forget');
+  const lease = await takeLease(dir, 'forget'); // `forget` is the stored name of key erasure
   try {
     // a directory that has been replaced by a link would lead to somebody else's files
     await checkWorkspacePermissions(dir);

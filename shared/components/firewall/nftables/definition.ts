@@ -1,9 +1,9 @@
 import type { Firewall } from '../firewall.ts';
 
 /**
- * Tables that nftables.service loads. A packet that one table accepts can still be dropped by the next, so the rules are inserted
- * at the top of every filter chain on its path. The tables of Kubernetes are skipped, and so are those of iptables, which cannot
- * read a table with rules that it did not create.
+ * Opens the cluster's ports in the tables that nftables.service loads. A packet that one table accepts can still be dropped by
+ * the next, so the rules are inserted at the top of every filter chain on its path. The tables of Kubernetes are skipped, and so
+ * are those of iptables, which cannot read a table with rules that it did not create.
  *
  * In the script, `nft_chains` lists the filter chains, `nft_there` Barque's existing rules, and `nft_lacking` the missing ones.
  * `at` is the hook that a rule belongs to.

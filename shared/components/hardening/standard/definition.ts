@@ -1,8 +1,8 @@
 import { hardening } from '../hardening.ts';
 
 /**
- * Cipher suites with forward secrecy and authenticated encryption. TLS 1.3 has no others and is always possible. The names are those of Go's crypto/tls, which
- * Kubernetes and etcd use.
+ * TLS 1.2 cipher suites with forward secrecy and authenticated encryption; those of TLS 1.3 all qualify and are always enabled.
+ * The names are those of Go's crypto/tls, which Kubernetes and etcd use.
  */
 const ciphers = ['ECDSA', 'RSA'].flatMap((key) =>
   ['AES_128_GCM_SHA256', 'AES_256_GCM_SHA384', 'CHACHA20_POLY1305_SHA256'].map((cipher) => `TLS_ECDHE_${key}_WITH_${cipher}`),
@@ -13,7 +13,7 @@ const servingFlags = {
   'tls-cipher-suites': ciphers.join(','),
 };
 
-/** The default for new clusters: it disables nothing that clients need. */
+/** The default hardening level for new clusters: it disables nothing that clients need. */
 export const standard = hardening('standard', {
   name: { en: 'Standard', zh: '标准' },
   about: {

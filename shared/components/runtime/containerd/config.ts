@@ -54,9 +54,9 @@ export function containerdConfig({
         ...(hosts === undefined ? {} : { registry: { config_path: hosts } }),
       },
       'io.containerd.cri.v1.runtime': {
-        // containerd 2.4 would poll every container once a second. Only crictl needs it: the kubelet reads the cgroups itself.
+        // By default containerd 2.4 collects container stats every second. Only crictl uses them: the kubelet reads the cgroups.
         stats_collect_period: '10s',
-        // Both are on by default, and then the CRI plugin does not load there (docs/decisions/old-kernels.md).
+        // With these defaults on, the CRI plugin does not load on kernels before 4.11 (docs/decisions/old-kernels.md).
         ...(oldKernel && { enable_unprivileged_ports: false, enable_unprivileged_icmp: false }),
         cni: { bin_dirs: [layout.cniBin], conf_dir: '/etc/cni/net.d' },
         containerd: {
@@ -65,24 +65,27 @@ export function containerdConfig({
         },
       },
       'io.containerd.nri.v1.nri': { socket_path: `${layout.run}/nri/nri.sock` },
-      // containerd creates `bin` and `lib` there.
+      // containerd creates `bin` and `lib` below this path.
       'io.containerd.internal.v1.opt': { path: layout.bin.replace(/\/bin$/, '') },
     },
   };
   return `${stringify(merge(rendered, overrides))}\n`;
 }
 
-/** Agents and GPU toolkits look for containerd there. */
+/** Monitoring agents and GPU toolkits expect containerd's socket at this path. */
 const standardSocket = '/run/containerd/containerd.sock';
 /** Relative, so that it also works in a container that has the host's /run at another path. */
 const socketLink = layout.containerdSocket.replace(/^\/run\//, '../');
-/** Links the standard socket, but never on a host that has a containerd or a Docker of its own: one that starts later would take Barque's containerd for its own. */
+/**
+ * Symlinks the standard socket to Barque's, unless the host has its own containerd or Docker: if those started later, they would
+ * mistake Barque's containerd for theirs.
+ */
 const createSocketLink = `PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin; command -v containerd || command -v dockerd || test -e ${standardSocket} || { mkdir -p -m 711 /run/containerd && ln -s ${socketLink} ${standardSocket}; }`;
 const removeSocketLink = `if readlink ${standardSocket} | grep -qxF ${socketLink}; then rm ${standardSocket}; fi`;
 
 /**
- * The systemd unit, as in containerd's own containerd.service. The OOM score is in the configuration, where an error does not
- * prevent the start.
+ * The systemd unit, as in containerd's own containerd.service. The OOM score is set in config.toml instead, where a failure to
+ * set it does not prevent the start.
  */
 export const containerdUnit = (root: string): string => `[Unit]
 Description=containerd for Kubernetes (Barque)

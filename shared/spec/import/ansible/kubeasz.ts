@@ -1,6 +1,9 @@
 import type { AnsibleTool } from './tools.ts';
 
-/** kubeasz (clusters/NAME/hosts and config.yml). */
+/**
+ * Imports from the kubeasz installer (clusters/NAME/hosts and config.yml). `groups` and `variables` recognise its files; each
+ * setting is [Barque's field, the Ansible variable, optionally the variable that enables it].
+ */
 export const kubeasz: AnsibleTool = {
   kind: 'kubeasz',
   groups: /^(ex_lb|chrony)$/,

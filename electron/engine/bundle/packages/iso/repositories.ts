@@ -8,7 +8,7 @@ import { type IsoImage, openIso } from './image.ts';
 /** The checksums that an operator accepts for an ISO image. Without any, its repositories have to be signed. */
 export type Checksums = ReadonlySet<string>;
 
-/** The ISO images of a build; each is opened and hashed once. */
+/** The OS installation images (ISOs) from which a bundle build takes packages; each is opened and hashed once. */
 export interface IsoCache {
   /**
    * The repositories in an image: every suite below `dists` with a Release file, and every top-level directory (or the root) with
@@ -96,14 +96,14 @@ function isoOrigin(image: IsoImage, directory: string, isVerified: boolean, sign
   };
 }
 
-/** The first segment of the path is the scheme. */
-const encodeSegment = (segment: string, at: number): string => (at === 0 ? segment : encodeURIComponent(segment));
+/** Percent-encodes a URL segment, except the first, which is the scheme. */
+const encodeSegment = (segment: string, index: number): string => (index === 0 ? segment : encodeURIComponent(segment));
 
 /** Answers requests like a web server with the files of the image. */
 function isoClient(image: IsoImage, signal: AbortSignal): Client {
   return clientFromFetch(async (url, headers) => {
     signal.throwIfAborted();
-    // the first segment is the image
+    // the first path segment is the ISO's file name
     const path = url.pathname.split('/').slice(2).map(decodeURIComponent).join('/');
     const entry = await image.find(path);
     // `iso-lacks`: the file is missing from the image
