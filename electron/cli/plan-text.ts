@@ -20,13 +20,13 @@ export function formatPlan({ steps, diffs: resourceDiffs, changes }: PlanResult,
     for (const step of phaseSteps) {
       const risk = step.risk === 'irreversible' ? `  [${msg.irreversible}]` : '';
       lines.push(`  ${step.host}: ${stepLabel(step.title, language)}${risk}`);
-      // one for each resource that differs, in the same order
-      const diffs = step.changes.values();
+      // `step.changes` has one entry for each unsatisfied resource, in the order of the resources
+      const stepChanges = step.changes.values();
       for (const { state, resource } of resourceDiffs.get(step.id) ?? []) {
         lines.push(
           state === 'satisfied' ? `    = ${formatResource(resource)}  (${msg.satisfied})` : `    ~ ${formatResource(resource)}`,
         );
-        if (state === 'unsatisfied') lines.push(...(diffs.next().value?.differences ?? []).map((line) => `        ${line}`));
+        if (state === 'unsatisfied') lines.push(...(stepChanges.next().value?.differences ?? []).map((line) => `        ${line}`));
       }
     }
   }

@@ -12,13 +12,13 @@ import type { Language } from '../../shared/model/language.ts';
 import { findingText } from '../../shared/health/problems/labels.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 
-const health = {
+const legacyMemberFields = {
   endpoint: z.string().describe("the member's client URL"),
   healthy: z.boolean().describe('whether `state` is `healthy`'),
 };
 const [responsive, unresponsive] = memberStatus.options;
 
-/** The line of `barque status --json`: the status, with the fields that programs written for version 0.1.0 read. */
+/** The JSON line that `barque status --json` prints: the status, plus the fields that programs written for 0.1.0 read. */
 export const statusLine = clusterStatus.extend({
   type: z.literal('status'),
   health: healthReport
@@ -31,7 +31,7 @@ export const statusLine = clusterStatus.extend({
     .describe('absent until a deployment has finished'),
   hosts: z.array(hostStatus.extend({ ofThisCluster: z.boolean().describe('whether `belongs` is `here`') })),
   nodes: z.array(nodeStatus).describe('empty if no API server answers'),
-  etcd: z.array(z.discriminatedUnion('state', [responsive.extend(health), unresponsive.extend(health)])),
+  etcd: z.array(z.discriminatedUnion('state', [responsive.extend(legacyMemberFields), unresponsive.extend(legacyMemberFields)])),
   vipHolders: z.array(z.string()).describe('as `vip.holders`; empty without a VIP'),
   warnings: z.array(problem).describe('alarms of etcd, and members that are close to their quota'),
 });

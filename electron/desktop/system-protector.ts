@@ -1,9 +1,10 @@
 import type { KeyProtector } from '../engine/secrets/vault.ts';
 import type { FromEngineProcess, ToEngine } from './engine-messages.ts';
 
+/** The main process's reply to a `keep` message: the encrypted or decrypted key. */
 type KeyringReply = Extract<ToEngine, { type: 'kept' }>;
 
-/** The operating system's keyring, used through the main process because the engine's process has no access to it. */
+/** Encrypts the vault's key with the OS keyring. It goes through Electron's main process, since the engine has no access. */
 export class SystemProtector implements KeyProtector {
   readonly name: string;
   readonly #send: (message: FromEngineProcess) => void;

@@ -1,6 +1,7 @@
 import { type Advice, adviceThresholdDays } from '../../shared/cluster/advice.ts';
 import { dictionary } from './dictionary.ts';
 
+/** The suggested next actions for a cluster. */
 const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
   start: () => 'Switch the hosts on, and start the cluster.',
   'finish-replacement': (nodes) => `Join the new host of ${nodes}.`,
@@ -67,6 +68,7 @@ const en = {
     permanent: 'Cannot be changed after the deployment',
   },
   add: {
+    // `offer` is the label of the button that opens the dialog
     offer: 'Add nodes…',
     title: 'Add nodes',
     lead: 'The new hosts are reached with the common login. You see their preflight checks and the plan before anything changes.',
@@ -158,6 +160,7 @@ const en = {
       confirm: 'Roll back',
     },
   },
+  // the scenarios of practice mode, on simulated hosts
   exercises: {
     title: 'Exercises…',
     failedJoin: 'A join fails',
@@ -174,7 +177,7 @@ const en = {
   },
 };
 
-/** The pages of a deployed cluster. */
+/** The texts of the console: the pages that manage a deployed cluster. */
 export const consoleMessages = dictionary({
   en,
   zh: {

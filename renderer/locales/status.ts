@@ -83,6 +83,7 @@ const en = {
   reached: 'reachable',
   notReached: 'unreachable',
   cluster: 'Cluster',
+  // which cluster a host belongs to
   belongs: {
     here: 'this cluster',
     elsewhere: 'another cluster',
@@ -143,6 +144,7 @@ const en = {
   consequence: 'Consequence',
   resolve: 'Resolve the findings below.',
   masterLoss,
+  // by the answer to "would every host come back after a reboot?"
   reboots: {
     no: (hosts: string) => `Would not come back: ${hosts}.`,
     unknown: (hosts: string) => `Not checked: ${hosts}.`,
@@ -159,7 +161,7 @@ const en = {
   cost: 'Consequences',
 };
 
-/** The cluster's status. */
+/** The texts of the cluster status page. */
 export const statusPageMessages = dictionary({
   en,
   zh: {

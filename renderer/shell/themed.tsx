@@ -4,7 +4,7 @@ import { LanguageContext } from '../locales/language.tsx';
 import { usePreferences } from '../store/preferences.tsx';
 import { theme } from '../theme/theme.ts';
 
-/** The operator's language and theme, for everything below. */
+/** Provides the user's language and theme to its children. */
 export function Themed({ children }: { readonly children: ReactNode }) {
   const { language, theme: colorScheme } = usePreferences();
   useEffect(() => {

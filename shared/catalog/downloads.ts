@@ -114,5 +114,5 @@ export const binaryDownloads: readonly BinaryDownload[] = [
   },
 ];
 
-/** The components that are only in bundles with a registry. */
+/** The names of the downloads that only a bundle with an image registry includes. */
 export const registryDownloadNames = binaryDownloads.filter(({ onDemand }) => onDemand).map(({ name }) => name);

@@ -5,17 +5,17 @@ import { findCauses, hasKnownCause } from './recognise.ts';
 const MAX_CAUSE_LINES = 10;
 
 /**
- * The lines of a log that are stored: the last ones, and before them one line of each known cause, or else the line that
- * most likely explains the failure. Each line once, in the original order.
+ * Selects the lines of a failure's log to store: the tail, preceded by one earlier line for each known cause. If no cause is
+ * recognised, the tail is preceded by the line that most likely explains the failure. The original order is kept.
  */
 export function diagnosticLines(lines: readonly string[], tailLength: number): string[] {
   const tail = lines.slice(-tailLength);
-  const before = [...new Set(lines.slice(0, -tailLength))].filter((line) => !tail.includes(line));
+  const earlierLines = [...new Set(lines.slice(0, -tailLength))].filter((line) => !tail.includes(line));
   // only one line per cause: symptoms are logged every second
-  const latestPerCause = findCauses(before)
+  const latestPerCause = findCauses(earlierLines)
     .slice(0, MAX_CAUSE_LINES)
     .map(({ line }) => line);
-  const causeLines = before.filter((line) => latestPerCause.includes(line));
-  const likely = causeLines.length > 0 || tail.some(hasKnownCause) ? undefined : likelyLine([...before, ...tail]);
+  const causeLines = earlierLines.filter((line) => latestPerCause.includes(line));
+  const likely = causeLines.length > 0 || tail.some(hasKnownCause) ? undefined : likelyLine([...earlierLines, ...tail]);
   return [...causeLines, ...(likely === undefined || tail.includes(likely) ? [] : [likely]), ...tail];
 }

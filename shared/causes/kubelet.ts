@@ -1,8 +1,10 @@
 import type { FrontEndMessage } from '../model/front-end-message.ts';
 import type { KnownCause } from './known-cause.ts';
 
-/** The advice for files of a node that were deleted, or emptied by a full disk or a power cut. */
-const repair = {
+// Known causes of failures: patterns in the kubelet's log and in node conditions, each with an explanation and remedies.
+
+/** The remedy "run a repair", for node files that were deleted, or emptied by a full disk or a power cut. */
+const repairAdvice = {
   en: (effect: string): FrontEndMessage => ({ cli: `Run \`barque repair\`: ${effect}`, window: `Press “Repair”: ${effect}` }),
   zh: (effect: string): FrontEndMessage => ({ cli: `运行 \`barque repair\`：${effect}`, window: `点击“修复”：${effect}` }),
 };
@@ -15,11 +17,14 @@ export const configMissing: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is missing',
-      remedies: [repair.en('it restores the file on a joined node'), 'If the host was still joining, resume the run instead'],
+      remedies: [
+        repairAdvice.en('it restores the file on a joined node'),
+        'If the host was still joining, resume the run instead',
+      ],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件不存在',
-      remedies: [repair.zh('为集群中的节点重新写入该文件'), '如果主机尚在加入集群，请改为继续运行'],
+      remedies: [repairAdvice.zh('为集群中的节点重新写入该文件'), '如果主机尚在加入集群，请改为继续运行'],
     }),
   },
 };
@@ -32,11 +37,11 @@ export const configDamaged: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
-      remedies: [repair.en('it restores the file if empty, and reports manual edits'), 'Check that the disk is not full'],
+      remedies: [repairAdvice.en('it restores the file if empty, and reports manual edits'), 'Check that the disk is not full'],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件为空或已损坏',
-      remedies: [repair.zh('重新写入空文件，并显示手工修改之处'), '检查磁盘是否已满'],
+      remedies: [repairAdvice.zh('重新写入空文件，并显示手工修改之处'), '检查磁盘是否已满'],
     }),
   },
   commands: () => ['ls -l /var/lib/kubelet/config.yaml', 'df -h /var/lib/kubelet'],
@@ -50,14 +55,14 @@ export const clientCertificateGone: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s client certificate is missing or damaged',
-      remedies: [repair.en('the kubelet gets a new certificate')],
+      remedies: [repairAdvice.en('the kubelet gets a new certificate')],
     }),
-    zh: () => ({ what: 'kubelet 的客户端证书缺失或已损坏', remedies: [repair.zh('为 kubelet 签发新证书')] }),
+    zh: () => ({ what: 'kubelet 的客户端证书缺失或已损坏', remedies: [repairAdvice.zh('为 kubelet 签发新证书')] }),
   },
   commands: () => ['ls -l /var/lib/kubelet/pki'],
 };
 
-/** A kubelet rotates its certificate only while that is valid, so a node that was off for long cannot. */
+/** A kubelet can rotate its certificate only before it expires, which a node that was off for a long time has missed. */
 export const clientCertificateExpired: KnownCause = {
   id: 'client-certificate-expired',
   source: 'kubelet',
@@ -67,7 +72,7 @@ export const clientCertificateExpired: KnownCause = {
       what: `The kubelet’s client certificate expired on ${day}`,
       remedies: [
         'Check first that the clock of the host is right',
-        repair.en('the kubelet gets a new certificate'),
+        repairAdvice.en('the kubelet gets a new certificate'),
         {
           cli: 'If control plane certificates have also expired, run `barque certs renew`',
           window: 'If control plane certificates have also expired, renew them on the page “Certificates”',
@@ -78,7 +83,7 @@ export const clientCertificateExpired: KnownCause = {
       what: `kubelet 的客户端证书已于 ${day} 过期`,
       remedies: [
         '先检查主机时钟是否正确',
-        repair.zh('为 kubelet 签发新证书'),
+        repairAdvice.zh('为 kubelet 签发新证书'),
         {
           cli: '如果控制平面的证书也已过期，请运行 `barque certs renew`',
           window: '如果控制平面的证书也已过期，请在“证书”页面续期',
@@ -89,7 +94,10 @@ export const clientCertificateExpired: KnownCause = {
   commands: () => ['date --utc'],
 };
 
-/** Without usable credentials a kubelet looks for the bootstrap kubeconfig, which kubeadm deleted after the join, and names only that. */
+/**
+ * Without usable credentials a kubelet falls back to the bootstrap kubeconfig, which kubeadm deleted after the join. Its error
+ * mentions only the bootstrap kubeconfig.
+ */
 export const kubeconfigUnusable: KnownCause = {
   id: 'kubeconfig-unusable',
   source: 'kubelet',
@@ -98,11 +106,11 @@ export const kubeconfigUnusable: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet has no credentials: `kubelet.conf` or its client certificate is missing, empty or expired',
-      remedies: [repair.en('it restores both')],
+      remedies: [repairAdvice.en('it restores both')],
     }),
     zh: () => ({
       what: 'kubelet 没有可用的凭据：`kubelet.conf` 或其客户端证书缺失、为空或已过期',
-      remedies: [repair.zh('重新写入两者')],
+      remedies: [repairAdvice.zh('重新写入两者')],
     }),
   },
   commands: () => ['ls -l /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki'],
@@ -115,9 +123,9 @@ export const clientCaGone: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The CA certificate ${path} is missing or empty`,
-      remedies: [repair.en('it restores the file')],
+      remedies: [repairAdvice.en('it restores the file')],
     }),
-    zh: (path = '') => ({ what: `CA 证书 ${path} 缺失或为空`, remedies: [repair.zh('重新写入该文件')] }),
+    zh: (path = '') => ({ what: `CA 证书 ${path} 缺失或为空`, remedies: [repairAdvice.zh('重新写入该文件')] }),
   },
   commands: (path = '') => [`ls -l ${path}`],
 };
@@ -130,19 +138,19 @@ export const manifestDamaged: KnownCause = {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
       remedies: [
-        repair.en('it restores a cluster manifest if empty, and reports manual edits'),
+        repairAdvice.en('it restores a cluster manifest if empty, and reports manual edits'),
         'Move any other file out of that directory',
       ],
     }),
     zh: (path = '') => ({
       what: `静态 Pod 清单 ${path} 为空或已损坏`,
-      remedies: [repair.zh('重新写入集群的空清单，并显示手工修改之处'), '如果是其他文件，请将其移出该目录'],
+      remedies: [repairAdvice.zh('重新写入集群的空清单，并显示手工修改之处'), '如果是其他文件，请将其移出该目录'],
     }),
   },
   commands: () => ['ls -l /etc/kubernetes/manifests'],
 };
 
-/** The file that `resolvConf` names. Not a sandbox's own copy, which the container runtime writes. */
+/** The kubelet's `resolvConf` file is missing. The pattern excludes a sandbox's copy, which the container runtime writes. */
 export const resolverFileGone: KnownCause = {
   id: 'resolver-file-gone',
   source: 'kubelet',
@@ -153,7 +161,7 @@ export const resolverFileGone: KnownCause = {
       what: `Pods cannot start: the kubelet’s resolvConf, ${path}, is missing`,
       remedies: [
         path.startsWith('/etc/barque/')
-          ? repair.en('it restores the file')
+          ? repairAdvice.en('it restores the file')
           : 'Start the service that writes it, usually systemd-resolved, or create it with the nameservers of the site',
         'Or name another file in `merge.kubeadm.kubelet.resolvConf`',
       ],
@@ -162,7 +170,7 @@ export const resolverFileGone: KnownCause = {
       what: `Pod 无法启动：kubelet 的 resolvConf 文件 ${path} 不存在`,
       remedies: [
         path.startsWith('/etc/barque/')
-          ? repair.zh('重新写入该文件')
+          ? repairAdvice.zh('重新写入该文件')
           : '启动生成该文件的服务（通常是 systemd-resolved），或创建该文件并写入现场的 DNS 服务器',
         '或在 `merge.kubeadm.kubelet.resolvConf` 中指定其他文件',
       ],
@@ -240,7 +248,7 @@ export const cgroupV1: KnownCause = {
   commands: () => ['stat --file-system --format %T /sys/fs/cgroup'],
 };
 
-/** A mount has a space in its options, so its line has more than six fields. Shares of Windows hosts are the usual ones. */
+/** A mount has a space in its options, so its line has more than six fields. It is usually a Windows share. */
 export const mountTableUnreadable: KnownCause = {
   id: 'mount-table-unreadable',
   source: 'kubelet',
@@ -371,7 +379,7 @@ export const memoryPressure: KnownCause = {
 export const runtimeHangs: KnownCause = {
   id: 'runtime-hangs',
   source: 'kubelet',
-  // after each start it logs that the PLEG "has yet to be successful"
+  // does not match the harmless message after each kubelet start, that the PLEG "has yet to be successful"
   pattern: /PLEG is not healthy: pleg was last seen active/,
   messages: {
     en: () => ({

@@ -96,6 +96,7 @@ export const nodeStatus = z.strictObject({
 export const clusterStatus = z.strictObject({
   at: z.number().int().describe('milliseconds since the epoch'),
   state: clusterState,
+  /** A state that an operation left behind, such as a shutdown or a paused upgrade. */
   condition: clusterCondition.optional(),
   health: healthReport.optional().describe('absent until a deployment has finished'),
   hosts: z.array(hostStatus).max(limits.nodes),
@@ -106,7 +107,7 @@ export const clusterStatus = z.strictObject({
   apiServers: z.array(apiStatus).max(limits.nodes),
   /** The VIP and the masters or endpoint hosts that hold it (exactly one if all is well); absent without a VIP. */
   vip: z.strictObject({ address: hostText(), holders: z.array(hostText()).max(limits.nodes) }).optional(),
-  /** The endpoint hosts; the key is part of the released format. Read them with `endpointHostStatuses`. */
+  /** The endpoint hosts (dedicated load balancers). The key is a released name; read it with `endpointHostStatuses`. */
   directors: z.array(endpointHostStatus).max(limits.nodes).optional().describe('with LVS'),
   /** Why hosts are unreachable. */
   problems: z.array(problem),
@@ -118,7 +119,7 @@ export const clusterStatus = z.strictObject({
       z.strictObject({
         name: hostText(),
         at: z.number().int().describe('milliseconds since the epoch'),
-        /** Whether it predates the recreation of the cluster. */
+        /** Whether the backup is of an earlier cluster, from before this one was recreated. */
         former: z.boolean(),
       }),
     )
@@ -147,7 +148,7 @@ type Schedule = NonNullable<ClusterStatus['scheduled']>;
 /** The scheduled backups observed on the masters. */
 export interface ObservedSchedule extends Pick<Schedule, 'latest'> {
   readonly unknown: readonly string[];
-  /** How long ago the first timer was installed, in ms; undefined if none was found on any master. */
+  /** How long ago the first systemd backup timer was installed, in ms; undefined if none was found on any master. */
   readonly timerAge: number | undefined;
 }
 
@@ -160,7 +161,7 @@ export interface StatusInput extends Pick<ClusterStatus, 'problems' | 'skipped' 
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly { readonly name: string; readonly at: number; readonly kubeSystem?: string | undefined }[];
   readonly scheduled?: ObservedSchedule;
-  /** The quotas of etcd members that have them only in their metrics, in bytes. */
+  /** The quota in bytes, by host, of each etcd member that reports it only in its metrics. */
   readonly quotas?: ReadonlyMap<string, number | undefined>;
   /** The file systems of the hosts that were reached. */
   readonly mounts: ReadonlyMap<string, HostFacts['mounts']>;
@@ -173,9 +174,9 @@ export interface StatusInput extends Pick<ClusterStatus, 'problems' | 'skipped' 
  */
 export function buildClusterStatus(spec: ClusterSpec, uid: string, input: StatusInput): ClusterStatus {
   const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = input;
-  const viewOf = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
-  const resolved = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
-  const masters = resolved.map(({ name }) => name);
+  const findReachedHost = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
+  const resolvedMasters = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
+  const masters = resolvedMasters.map(({ name }) => name);
   const unstartedMembers = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
   const isUnstartedMember = (address: string) => unstartedMembers.some(({ peerAddresses }) => peerAddresses.includes(address));
   const { virtualService, vip = virtualService?.address } = resolveEndpoint(spec.endpoint);
@@ -183,14 +184,14 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
     const found = input.endpointHosts?.find(({ name }) => name === host);
     const output = found?.probeOutput;
     const servers = output === undefined ? undefined : declarationOfHost(host).backends(output, spec.endpoint);
-    const pool = resolved.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
+    const pool = resolvedMasters.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
     return { host, address, state: found === undefined ? 'unknown' : servers ? 'running' : 'stopped', pool };
   });
   return clusterStatus.parse({
     at: observed.at,
     state: deriveClusterState(uid, record, observed),
     hosts: spec.nodes.map(({ name, address, nodeAddress = address, roles }): HostStatus => {
-      const view = viewOf(name);
+      const view = findReachedHost(name);
       const [hostname, usage] = [identityOf(record, name)?.hostname, usages?.get(name)];
       return {
         name,
@@ -204,12 +205,12 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
       };
     }),
     nodes: observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0],
-    etcd: resolved.map(({ name, nodeAddress }): MemberStatus => {
-      const member = buildMemberStatus(name, viewOf(name), quotas?.get(name));
+    etcd: resolvedMasters.map(({ name, nodeAddress }): MemberStatus => {
+      const member = buildMemberStatus(name, findReachedHost(name), quotas?.get(name));
       return member.state === 'silent' && isUnstartedMember(nodeAddress) ? { host: name, state: 'unstarted' } : member;
     }),
     apiServers: masters.map((host): ApiStatus => {
-      const view = viewOf(host);
+      const view = findReachedHost(host);
       return { host, state: view === undefined ? 'unknown' : (view.api?.kind ?? 'silent') };
     }),
     ...(vip !== undefined && { vip: { address: vip, holders: vipHolders } }),
@@ -226,7 +227,7 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
       })),
     ...(record?.spec.backup &&
       scheduled && { scheduled: buildScheduleStatus(record.spec.backup, scheduled, isDeployed(record), observed.at) }),
-    etcdDisks: resolved.flatMap(({ name, storage }) => {
+    etcdDisks: resolvedMasters.flatMap(({ name, storage }) => {
       const disk = findMount(storage.etcd, mounts.get(name) ?? []);
       return disk === undefined ? [] : [{ host: name, free: disk.freeBytes, size: disk.sizeBytes }];
     }),
@@ -242,17 +243,18 @@ export const latestBackupTime = ({ backups }: Pick<ClusterStatus, 'backups'>): n
   backups.find(({ former }) => !former)?.at;
 
 /**
- * Without a snapshot, the age counts from when the timers were installed. A deployed cluster without a timer will never take one.
+ * Decides whether the scheduled backup is overdue. Before the first snapshot, the age counts from when the timers were installed.
+ * A deployed cluster without a timer is always overdue.
  */
 function buildScheduleStatus(
   backup: BackupSpec,
   { latest, unknown, timerAge }: ObservedSchedule,
-  isFinished: boolean,
+  isClusterDeployed: boolean,
   now: number,
 ): Schedule {
   const overdue = latest
     ? isBackupOverdue(backup, now - latest.at)
-    : isFinished && unknown.length === 0 && isBackupOverdue(backup, timerAge ?? Infinity);
+    : isClusterDeployed && unknown.length === 0 && isBackupOverdue(backup, timerAge ?? Infinity);
   return { ...(latest && { latest }), overdue, ...(unknown.length > 0 && { unknown: [...unknown] }) };
 }
 

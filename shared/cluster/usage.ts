@@ -5,7 +5,7 @@ import type { HostStatus } from './status.ts';
 export const usageQuery = ['cat', '/proc/loadavg', '/proc/meminfo'] as const;
 
 /**
- * Parses a host's load, memory and disk usage from the output of `usageQuery`.
+ * Parses a host's load and memory usage from the output of `usageQuery`, and adds the usage of its fullest data disk.
  * @param directories the cluster's data directories
  */
 export function parseHostUsage(

@@ -13,7 +13,7 @@ export const foundCertificate = z.strictObject({
   path: z.string(),
   name: z.string().optional().describe('what the workspace calls the certificate that belongs there'),
   group: z.enum([...leafGroups, 'authority']),
-  /** `other`: it differs unexpectedly. `not-kept`: it was issued on the node, so the workspace has no copy. */
+  /** `other`: an unexpected certificate. `not-kept`: it was issued on the node, so the workspace has no copy. */
   match: z
     .enum(['same', 'other', 'rotated', 'not-kept', 'missing', 'unreadable'])
     .describe('compared with the copy in the workspace'),

@@ -48,7 +48,7 @@ export const runFollowEvent = z.discriminatedUnion('type', [
 ]);
 export type RunFollowEvent = z.infer<typeof runFollowEvent>;
 
-/** Calls that start, control and follow runs. A run continues in the engine whether or not a UI is connected. */
+/** Calls that start, control and follow runs (executions of a plan). A run continues whether or not a UI is connected. */
 export const runs = {
   /** Starts a run and returns at once. A cluster has one run at a time. */
   'runs.start': call(
@@ -61,9 +61,10 @@ export const runs = {
    */
   'runs.verify': call(z.strictObject({ dir: path, ...timeouts }), z.strictObject({ run })),
   /**
-   * Starts a new run with the spec, bundle and accepted findings of the latest one. Finished work is recognised on the hosts. The steps
-   * in `skip` failed in the latest run and are skipped from now on, like those skipped before. A reset or a restore that was cancelled, or is
-   * older than an hour, needs the cluster's name in `confirm`. @throws `run.cannot-skip`, `reset.not-named`, `restore.not-named`
+   * Starts a new run with the spec, bundle and accepted findings of the latest one. Finished work is detected on the hosts and
+   * not repeated. `skip` names failed steps of the latest run to skip from now on; steps skipped earlier stay skipped. A reset or
+   * a restore that was cancelled, or is older than an hour, needs the cluster's name in `confirm`.
+   * @throws `run.cannot-skip`, `reset.not-named`, `restore.not-named`
    */
   'runs.resume': call(
     z.strictObject({

@@ -1,6 +1,6 @@
 import { allOf, type Answer, type ControlPlanePart, controlPlaneParts, type MasterLoss } from '../cluster/health-report.ts';
 
-/** The current state of one master's components. */
+/** Whether each component of one master works. An `Answer` is yes, no or unknown. */
 export interface MasterParts {
   readonly host: string;
   /** Its etcd member votes and has a leader. */
@@ -18,7 +18,7 @@ export interface ControlPlane {
   readonly masters: readonly MasterParts[];
   /** The number of voters in etcd's member list, whether they answer or not. */
   readonly voters: number;
-  /** The nodes with a Ready DNS pod, by their names in the spec; `any` if the cluster has its own DNS, or none. */
+  /** The nodes with a Ready CoreDNS pod, by their names in the spec; `any` (always passes) if the cluster has no CoreDNS. */
   readonly dns: readonly string[] | 'any' | 'unknown';
 }
 
@@ -31,18 +31,21 @@ export function componentsWithout(
   lost: readonly string[],
 ): Record<ControlPlanePart, Answer> {
   const remaining = masters.filter(({ host }) => !lost.includes(host));
-  const has = (select: (master: MasterParts) => readonly Answer[]): Answer =>
+  const anyMasterHas = (select: (master: MasterParts) => readonly Answer[]): Answer =>
     anyOf(remaining.map((master) => allOf(select(master))));
   const hasQuorum = (...answers: Answer[]): boolean =>
     remaining.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
-  const anyApiServer = has(({ apiServer }) => [apiServer]);
+  const anyApiServer = anyMasterHas(({ apiServer }) => [apiServer]);
   return {
     quorum: hasQuorum('yes') ? 'yes' : hasQuorum('yes', 'unknown') ? 'unknown' : 'no',
     'api-server': anyApiServer,
-    endpoint: has(({ takesTraffic, apiServer, forwards }) => [takesTraffic, anyOf([apiServer, allOf([forwards, anyApiServer])])]),
-    // both talk only to the API server on their own master
-    scheduler: has(({ scheduler, apiServer }) => [scheduler, apiServer]),
-    'controller-manager': has(({ controllerManager, apiServer }) => [controllerManager, apiServer]),
+    endpoint: anyMasterHas(({ takesTraffic, apiServer, forwards }) => [
+      takesTraffic,
+      anyOf([apiServer, allOf([forwards, anyApiServer])]),
+    ]),
+    // the scheduler and the controller manager talk only to the API server on their own master
+    scheduler: anyMasterHas(({ scheduler, apiServer }) => [scheduler, apiServer]),
+    'controller-manager': anyMasterHas(({ controllerManager, apiServer }) => [controllerManager, apiServer]),
     dns: dns === 'unknown' ? dns : dns === 'any' || dns.some((host) => !lost.includes(host)) ? 'yes' : 'no',
   };
 }
@@ -62,10 +65,10 @@ const maxLosses = 3;
 /** How many arbitrary masters can be lost. */
 export function countTolerableLosses(plane: ControlPlane): number {
   const hosts = plane.masters.map(({ host }) => host);
-  const survives = (lost: readonly string[], from: number, more: number): boolean =>
-    more === 0
+  const survives = (lost: readonly string[], from: number, remainingLosses: number): boolean =>
+    remainingLosses === 0
       ? allOf(Object.values(componentsWithout(plane, lost))) === 'yes'
-      : hosts.slice(from).every((host, at) => survives([...lost, host], from + at + 1, more - 1));
+      : hosts.slice(from).every((host, at) => survives([...lost, host], from + at + 1, remainingLosses - 1));
   let count = 0;
   while (count < Math.min(maxLosses, hosts.length - 1) && survives([], 0, count + 1)) count++;
   return count;

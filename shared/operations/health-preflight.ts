@@ -20,12 +20,12 @@ export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
   readonly protectsEdits: boolean;
 }
 
-/** Further findings are shown only by the status. */
+/** The maximum number of findings reported as warnings; the cluster status shows all of them. */
 const maxWarnings = 20;
 
 /**
- * Sorts health findings into blockers and warnings. An existing fault blocks an operation only if the operation would turn it
- * into an outage.
+ * Sorts health findings into blockers (`refused`) and warnings. An existing fault blocks an operation only if the operation would
+ * turn it into an outage.
  */
 export function healthPreflight(
   diagnoses: readonly Diagnosis[],
@@ -48,7 +48,7 @@ export function healthPreflight(
   const others = findings.filter((one) => !blockers.includes(one)).slice(0, maxWarnings);
   return {
     refused: [
-      ...blockers.map(({ problem: finding }) => withReleasedCode(finding)),
+      ...blockers.map(({ problem: finding }) => withLegacyCode(finding)),
       ...(operation.protectsEdits ? overwrittenEdits : []),
     ],
     warnings: [...others.map(({ problem: finding }) => finding), ...(operation.protectsEdits ? [] : overwrittenEdits)],
@@ -93,7 +93,7 @@ export function ignoreDownNodesInChecks(
 }
 
 function writesFile(layout: HostLayout, resource: Resource, path: string): boolean {
-  // an upgrade changes single flags in it, and keeps the others
+  // an upgrade changes single flags in the kubelet's flags file, and keeps the others
   if (path === layout.kubeletFlags) return false;
   if (resource.kind === 'file' || resource.kind === 'absent') return resource.path === path;
   const pod = path.replace(/^.*\/|\.yaml$/g, '');
@@ -122,7 +122,7 @@ function startsWithoutFile(
   return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved' && one.to === path));
 }
 
-/** Whether the changes stop a static pod before they start the kubelet, which is needed to restart it. */
+/** Whether the changes stop a static pod before they start the kubelet. A stopped kubelet would not restart that pod. */
 const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean =>
   changes.find((one) => one.kind === 'static-pods' || (one.kind === 'service' && one.unit === layout.kubeletUnit))?.kind ===
   'static-pods';
@@ -151,7 +151,7 @@ function blocksOperation(
   )
     return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
-  // findings in the category `reboot` say that the host would not survive one
+  // findings in the category `reboot` say that the host would not survive a reboot
   if (isUnusableFile && category === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
   const { lacks: withoutRedundancy } = params;
@@ -161,8 +161,8 @@ function blocksOperation(
   return blocksRestart === true || code === 'drift.manifest-copy';
 }
 
-/** Maps a renamed host to the problem code that apply has always reported for it. */
-function withReleasedCode(finding: Problem): Problem {
+/** Reports `health.host-renamed` as `cluster.host-renamed`, the code that released versions of apply use. */
+function withLegacyCode(finding: Problem): Problem {
   const { code, params, host } = finding;
   // `now`: the current host name differs, not only the one after a reboot
   return code === 'health.host-renamed' && params['where'] === 'now'

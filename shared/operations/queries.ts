@@ -11,7 +11,7 @@ export interface HostQueryResult {
   readonly errors?: string;
 }
 
-/** Returns the result of a query. Its status is 127 if the query did not run: the host is unreachable, or it was not declared. */
+/** Looks up a query's result. The status is 127 if it did not run: the host is unreachable, or the planner did not declare it. */
 export type AnswerTo = (query: HostQuery) => HostQueryResult;
 
 /** Indexes results by their queries, so that no planner depends on their order. */

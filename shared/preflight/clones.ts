@@ -26,8 +26,9 @@ export const clones: HostCheck = {
 };
 
 /**
- * New machine-ids for clones, by node name, if the spec requests them. Existing nodes keep theirs; in a group without an existing
- * node, the first host does. They are derived from the cluster's random uid, so the plan and the record agree.
+ * New machine-ids for clones, by node name, if the spec requests them. Existing nodes keep their id; in a group of clones
+ * without an existing node, the first host keeps it. The new ids are derived from the cluster's random uid, so the plan and the
+ * stored cluster state get the same ids.
  */
 export function newMachineIds({ spec, cluster, nodes }: SurveyedSite): ReadonlyMap<string, string> {
   if (spec.clones !== 'renew') return new Map();

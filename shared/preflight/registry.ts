@@ -4,8 +4,8 @@ import { registryHost } from '../components/registry/external/definition.ts';
 import { blocker, type Check, refusal, warning } from './check.ts';
 
 /**
- * The severity of each failed registry test; `served` is success. Nodes get their images from the bundle, so most failures can be
- * accepted. But a configured registry is expected to work.
+ * The severity of each failed registry test; `served` is success. A configured registry is expected to work, so most failures
+ * block. The operator can accept a `blocker`, since nodes get their images from the bundle, but not a `refusal`.
  */
 const severity: Readonly<Record<Exclude<RegistryAnswer['outcome'], 'served'>, typeof blocker | typeof refusal | typeof warning>> =
   {

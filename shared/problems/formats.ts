@@ -1,6 +1,6 @@
 import type { Format } from '../model/format.ts';
 
-/** The description of each format. */
+/** Describes each value format of the spec, for the "expected" part of validation errors. */
 export const formatsEn: Record<Format, string> = {
   address: 'an IPv4 address, such as 10.0.0.11',
   addressOrName: 'an IPv4 address or a DNS name, such as 10.0.0.5 or api.example.com',

@@ -1,8 +1,9 @@
 import { kind } from './define.ts';
 import { describeReason } from './failure-reasons.ts';
 
-/** Problems with running a plan and writing its journal. */
+/** Problems with running a plan and writing its journal. A remedy may differ between the CLI (`cli`) and the UI (`window`). */
 export const runProblems = {
+  // `unknown-need`: a step depends on a step that is not in the plan
   'run.plan-broken': kind<{ step: string; reason: 'cycle' | 'unknown-need' | 'duplicate'; others: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -76,6 +77,7 @@ export const runProblems = {
       remedies: [{ cli: '在下一个变更窗口继续：barque resume', window: '在下一个变更窗口继续此次运行' }],
     }),
   }),
+  // verify found steps that still have changes to apply
   'run.not-finished': kind<{ steps: readonly string[] }>({
     retry: false,
     en: (p) => ({

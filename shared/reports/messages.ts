@@ -20,6 +20,7 @@ interface ReportMessages {
   readonly part: string;
   readonly version: string;
   readonly certificates: string;
+  /** The note on the table of certificates. `window` is the wording for the UI. */
   readonly authoritiesNote: PerFrontEnd;
   readonly certificate: string;
   readonly subject: string;
@@ -51,6 +52,7 @@ interface ReportMessages {
   readonly skippedBy: string;
   readonly when: string;
   readonly reason: string;
+  /** The heading of the hardening scan's results. */
   readonly scan: string;
   readonly scanned: (at: string, benchmark: string, recommended: number, all: number) => string;
   readonly setting: string;
@@ -59,7 +61,7 @@ interface ReportMessages {
   readonly erased: (at: string, by: string) => string;
 }
 
-/** The texts of the report in both languages. */
+/** The texts of the cluster's deployment report in both languages. */
 export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
   en: {
     title: (cluster) => `Report on the cluster ${cluster}`,

@@ -1,6 +1,7 @@
 import { declaredHosts } from '../components/chosen.ts';
 import type { Method } from '../components/endpoint/extra-hosts.ts';
 
+/** The entries that endpoints with dedicated load balancer hosts, such as LVS, add to the tables below. */
 const collectEndpointMethods = (methods: 'checkMethods' | 'testMethods'): Record<string, Method> =>
   Object.fromEntries(declaredHosts.flatMap(({ labels }) => Object.entries(labels[methods])));
 

@@ -64,7 +64,7 @@ export function resolveStorage(spec: Pick<ClusterSpec, 'storage'>, node?: NodeSp
   return { etcd: pick('etcd'), containerd: pick('containerd'), kubelet: pick('kubelet'), logs: pick('logs') };
 }
 
-/** The node with its effective login, paths and node address. This is the one place that chooses a host's layout. */
+/** The node with its effective login, data paths and node address. Only here is `layout` (the installation paths) chosen. */
 export const resolveNode = (spec: Pick<ClusterSpec, 'access' | 'storage'>, node: NodeSpec): ResolvedNode => ({
   ...node,
   nodeAddress: node.nodeAddress ?? node.address,
@@ -75,7 +75,7 @@ export const resolveNode = (spec: Pick<ClusterSpec, 'access' | 'storage'>, node:
   worker: node.roles.includes('worker'),
 });
 
-/** The host name of a node after its preparation: that of the spec, or the host's own, in lower case as kubeadm does it. */
+/** Adds the host name that a node will have: the one in the spec, or else its current one, in lower case like kubeadm's. */
 export const withHostname = (node: ResolvedNode, probedHostname: string): NamedNode => ({
   ...node,
   hostname: node.hostname ?? probedHostname.trim().toLowerCase(),
@@ -89,7 +89,7 @@ export const masters = (spec: ClusterSpec): readonly ResolvedNode[] =>
 export const endpointUrl = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string =>
   `https://${endpoint.address}:${endpoint.port}`;
 
-/** The API server URL for clients outside the cluster: that of the first master if the endpoint only exists on the nodes. */
+/** The API server URL for clients outside the cluster: the endpoint's, or the first master's if the endpoint is node-local. */
 export function externalApiUrl(spec: ClusterSpec): string {
   const [first] = masters(spec);
   return first !== undefined && resolveEndpoint(spec.endpoint).onNodesOnly
@@ -97,5 +97,5 @@ export function externalApiUrl(spec: ClusterSpec): string {
     : endpointUrl(spec);
 }
 
-/** The port of every API server. An external load balancer may offer another one. */
+/** The port of every API server. An external load balancer may listen on a different port. */
 export const apiPort = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): number => resolveEndpoint(endpoint).apiPort;

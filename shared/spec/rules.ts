@@ -56,7 +56,7 @@ type PathValue = readonly [path: string, value: string];
 
 const nodePath = (i: number, key: keyof Node): string => `nodes[${i}].${key}`;
 
-/** The hosts by their paths: the nodes, and those of the endpoint. */
+/** The nodes and the endpoint hosts (dedicated load balancers), each with its path in the spec. */
 const hostsByPath = (spec: ClusterSpec) => [
   ...spec.nodes.map((host, i) => [`nodes[${i}]`, host] as const),
   ...listedEndpointHosts(spec)
@@ -117,7 +117,8 @@ function checkEndpointHostCount(spec: ClusterSpec): Problem[] {
 const reservedRanges = ['0.0.0.0/8', '127.0.0.0/8', '224.0.0.0/3'];
 
 /**
- * Node addresses and networks must not be special addresses. The SSH address may be: it can be a forwarded port on the operator's machine.
+ * Node addresses and networks must not be in a reserved range. SSH addresses are exempt, because they may point to a forwarded
+ * port on the operator's machine.
  */
 function checkReservedAddresses(spec: ClusterSpec): Problem[] {
   const { podSubnet, serviceSubnet } = spec.network;
@@ -151,7 +152,7 @@ function checkNetworkOverlap(spec: ClusterSpec): Problem[] {
 
 /**
  * Limits of Kubernetes: each node gets a /24 of the pod network, which may contain at most 2^16 of them; a service network has at
- * most 20 host bits and needs a tenth address (kubeadm's validation.go, kube-apiserver's --service-cluster-ip-range).
+ * most 20 host bits and needs a tenth address for DNS (kubeadm's validation.go, kube-apiserver's --service-cluster-ip-range).
  */
 function checkNetworkSizes({ network, nodes }: ClusterSpec): Problem[] {
   const sizes = [
@@ -310,7 +311,7 @@ function checkAutoRenewal({ kubernetes: { version }, certificates, hardening }: 
   );
 }
 
-/** With stacked etcd, every master must use the cluster-wide data directory (`others`). */
+/** With stacked etcd, every master must use the cluster-wide data directory (the problem's `others`). */
 function checkStackedEtcdPath(spec: ClusterSpec): Problem[] {
   if (spec.etcd.topology !== 'stacked') return [];
   const others = resolveStorage(spec).etcd;
@@ -321,7 +322,7 @@ function checkStackedEtcdPath(spec: ClusterSpec): Problem[] {
     .map((found) => problem('spec.stacked-etcd-path', found));
 }
 
-/** Passwords of registries and join tokens do not belong in `merge` either. */
+/** The configuration overrides in `merge` must not contain secrets, such as registry passwords or join tokens. */
 function checkInlineSecrets({ merge }: ClusterSpec): Problem[] {
   const found: Problem[] = [];
   const visit = (value: unknown, path: readonly PropertyKey[]): void => {

@@ -25,7 +25,7 @@ export const refusesCgroup = (spec: ClusterSpec, { cgroup }: Pick<HostFacts, 'cg
 
 /**
  * The preflight errors that kubeadm must ignore on a host whose cgroup v1 the spec allows: SystemVerification does not read
- * `failCgroupV1`. The checks `kernel` and `system` report what else it would find.
+ * `failCgroupV1`. Barque's own preflight checks `kernel` and `system` cover the rest of SystemVerification.
  */
 export const ignoredForCgroup = (spec: ClusterSpec, command: 'init' | 'join', { cgroup }: Pick<HostFacts, 'cgroup'>): string[] =>
   cgroup !== 'v2' && deprecatesCgroupV1(spec) && allowsCgroupV1(spec) && !ignoresVerification(spec, command)

@@ -23,8 +23,8 @@ const keys = {
 const limits = ['inotifyInstances', 'inotifyWatches', 'files'] as const;
 
 /**
- * The limits that are at or below the minimum, so that the file stays the same once they were raised. A higher limit was set by
- * an administrator or the system, and is left alone.
+ * The sysctls that raise a host's limits to the minimums. A limit that equals its minimum is included, so that the sysctl file
+ * stays the same on the next apply. A higher limit was set by an administrator or the system, and is left alone.
  */
 export const raisedLimits = ({ limits: current }: Pick<HostFacts, 'limits'>): readonly { key: string; value: string }[] =>
   current === undefined
@@ -33,25 +33,26 @@ export const raisedLimits = ({ limits: current }: Pick<HostFacts, 'limits'>): re
         .filter((name) => current[name] <= minimums[name])
         .map((name) => ({ key: keys[name], value: String(minimums[name]) }));
 
-/** Kernels before 4.x may have this setting, from CentOS 7.4 on. */
+/** A sysctl that only some kernels before 4.x have: those of CentOS 7.4 and later. */
 export const mayDetachMounts = '/proc/sys/fs/may_detach_mounts';
 
 /**
- * Without `fs.may_detach_mounts`, containerd cannot remove a container whose mounts another process still has, and pods stay in Terminating.
+ * Without `fs.may_detach_mounts`, containerd cannot remove a container whose mounts another process still has, and pods stay in
+ * Terminating. `present` lists the probed paths that exist on the host.
  */
 export const oldKernelSysctls = ({
   present = [],
 }: Partial<Pick<HostFacts, 'present'>>): readonly { key: string; value: string }[] =>
   present.includes(mayDetachMounts) ? [{ key: 'fs.may_detach_mounts', value: '1' }] : [];
 
-const ownFile = '99-zz-barque.conf';
+const barqueFileName = '99-zz-barque.conf';
 
 /**
  * The host's files that override Barque's: those with a later name, and /etc/sysctl.conf, which `sysctl -p`, `sysctl --system` and tuned apply
  * last. Kylin V10 turns forwarding off there.
  */
 export const laterSysctlFiles = ({ sysctlFiles = [] }: Pick<HostFacts, 'sysctlFiles'>): string[] => [
-  ...sysctlFiles.filter((name) => name > ownFile).map((name) => `/etc/sysctl.d/${name}`),
+  ...sysctlFiles.filter((name) => name > barqueFileName).map((name) => `/etc/sysctl.d/${name}`),
   '/etc/sysctl.conf',
 ];
 
@@ -61,7 +62,7 @@ export const sysctlFile = (
   extra: readonly { readonly key: string; readonly value: string }[] = [],
 ) =>
   ({
-    path: `/etc/sysctl.d/${ownFile}`,
+    path: `/etc/sysctl.d/${barqueFileName}`,
     content: [...sysctls, ...oldKernelSysctls(host), ...raisedLimits(host), ...extra]
       .map(({ key, value }) => `${key} = ${value}\n`)
       .join(''),

@@ -7,30 +7,30 @@ import type { OpenClusters } from './open-clusters.ts';
 import type { PracticeHostsRegistry } from './practice-hosts.ts';
 import type { Questions } from './questions.ts';
 
-/** Opens a workspace's cluster with the means to connect to its hosts. Their prompts are sent to `put` as stream items. */
+/** Opens a workspace's cluster with the means to connect to its hosts. SSH prompts are passed to `emit` as stream items. */
 export async function openClusterAccess(
   engine: { readonly clusters: OpenClusters } & Parameters<typeof prepareConnections>[0],
   dir: string,
-  put: (item: { type: 'question'; question: Question }) => void,
+  emit: (item: { type: 'question'; question: Question }) => void,
   signal: AbortSignal,
 ): Promise<ClusterAccess> {
   const cluster = await currentCluster(await engine.clusters.get(dir));
-  return { ...cluster, ...(await prepareConnections(engine, cluster.workspace, put, signal)) };
+  return { ...cluster, ...(await prepareConnections(engine, cluster.workspace, emit, signal)) };
 }
 
-/** Prepares connections to the hosts of a workspace. Their prompts are sent to `put` as stream items. */
+/** Prepares connections to the hosts of a workspace. SSH prompts are passed to `emit` as stream items. */
 export async function prepareConnections(
   { questions, practiceHosts }: { readonly questions: Questions; readonly practiceHosts: PracticeHostsRegistry },
   workspace: Workspace,
-  put: (item: { type: 'question'; question: Question }) => void,
+  emit: (item: { type: 'question'; question: Question }) => void,
   signal: AbortSignal,
 ): Promise<ConnectionContext> {
-  const show = (question: Question) => put({ type: 'question', question });
+  const show = (question: Question) => emit({ type: 'question', question });
   const operator = createUiOperator(questions, signal, { show }, await practiceHosts.ensureRunning(workspace));
   return openConnectionContext(workspace, operator, signal);
 }
 
-/** An `Operator` backed by the UI: each prompt of a host is shown there and waits for the answer. */
+/** An `Operator` (the user who answers host key and login prompts) that shows each prompt in the UI and waits for the answer. */
 export function createUiOperator(
   questions: Questions,
   signal: AbortSignal,

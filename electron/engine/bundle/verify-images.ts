@@ -17,9 +17,9 @@ const imageManifest = z.object({ config: descriptor, layers: z.array(descriptor)
 const maxManifestBytes = 4 * 1024 * 1024;
 
 /**
- * Compares the manifest of every image among these digests with the bundle's list of its blobs. An image without one of its
- * layers would otherwise only be noticed on a host, in the middle of a run.
- * @throws {ProblemError} `bundle.image-wrong`, and those of `open`
+ * Checks that the bundle lists the config and every layer of each image in `digests`. A missing layer would otherwise only be
+ * noticed on a host, in the middle of a run.
+ * @throws {ProblemError} `bundle.image-wrong`, and the errors of `bundle.open`
  */
 export async function verifyImages(bundle: Bundle, digests: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
   const problems: Problem[] = [];

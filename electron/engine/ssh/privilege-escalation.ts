@@ -5,7 +5,7 @@ import { extractEvidence, Tail } from './evidence.ts';
 import type { Exit, HostProcess } from './host-process.ts';
 import type { RootScript } from './transport.ts';
 
-/** Printed when the terminal neither echoes nor changes any byte. */
+/** The marker that the host prints once its terminal is in raw mode, without echo. */
 export const TERMINAL_IS_RAW = 'barque-terminal-is-raw';
 
 /** How long a failed process may take to end, in milliseconds. */
@@ -25,13 +25,15 @@ export interface Escalation {
   /** The name of the secret that holds the password. */
   readonly secret: string;
   readonly password: string | undefined;
+  /** The password prompt that sudo is told to print. */
   readonly prompt: string;
+  /** Whether the command runs on a pseudo-terminal. */
   readonly terminal: boolean;
   readonly script: RootScript;
 }
 
 export interface Escalated {
-  /** The output after `ready`. */
+  /** The output that was already received after the script's `ready` line. */
   readonly earlyOutput: Buffer;
   /** Whether sudo or su prompted for a password. */
   readonly prompted: boolean;
@@ -114,7 +116,7 @@ class PromptHandler {
     if (earlyOutput !== undefined) {
       this.#succeed(earlyOutput);
     } else if (this.escalation.terminal) {
-      // Until then the terminal would echo a password.
+      // Do not answer a prompt before the terminal is raw: it would echo the password.
       this.#isRaw ||= this.#output.after(TERMINAL_IS_RAW) !== undefined;
       if (this.#isRaw) this.#scanOutput(this.#output.toString());
     }
@@ -135,7 +137,7 @@ class PromptHandler {
     if (EXPIRED.test(text)) {
       this.#fail(new ProblemError(problem('ssh.password-expired', { user: how === 'su' ? 'root' : user }, this.#context(host))));
     } else if (this.#passwordSent && (REFUSED[how].test(text) || prompts > 1 || isPrompting)) {
-      this.#fail(this.#refused());
+      this.#fail(this.#passwordRefusedError());
     } else if (isPrompting && !this.#passwordSent) {
       this.#output = new Tail();
       this.#sendPassword();
@@ -185,7 +187,7 @@ class PromptHandler {
 
   #classifyExit(exit: string): Error {
     const { how, user, host, terminal } = this.escalation;
-    const text = truncateOutput(this.#messages());
+    const text = truncateOutput(this.#errorOutput());
     const toError = (p: Problem) => new ProblemError(p);
     const context = this.#context(host);
     if (how === 'none') {
@@ -193,7 +195,7 @@ class PromptHandler {
       return toError(problem('root.shell-failed', { how: '/bin/sh', exit }, context));
     }
     if (how === 'sudo' && !terminal && WANTS_TERMINAL.test(text)) return new NeedsTerminal();
-    // JumpServer grants a terminal and runs the command without one, so that stty fails.
+    // The JumpServer bastion grants a terminal but runs the command without one, so that stty fails.
     const lacksTerminal = terminal ? !this.#isRaw && exit === 'exit status 1' && !EXPIRED.test(text) : WANTS_TERMINAL.test(text);
     if (lacksTerminal) return toError(problem('ssh.request-refused', { request: 'terminal' }, context));
     if (NOT_ALLOWED[how].test(text)) return toError(problem('root.not-allowed', { user, how }, context));
@@ -201,25 +203,25 @@ class PromptHandler {
     if (EXPIRED.test(text)) return toError(problem('ssh.password-expired', { user }, context));
     if (how === 'sudo' && WANTS_PASSWORD.test(text)) return toError(problem('root.password-needed', { user }, context));
     // The password was sent and not accepted: trying it on another host could lock the account.
-    if (this.#prompted && this.#passwordSent) return this.#refused();
+    if (this.#prompted && this.#passwordSent) return this.#passwordRefusedError();
     return toError(problem('root.shell-failed', { how, exit }, context));
   }
 
-  #refused(): ProblemError {
+  #passwordRefusedError(): ProblemError {
     const { user, how, secret, host } = this.escalation;
     return new ProblemError(problem('root.refused', { user, how, secret }, this.#context(host)));
   }
 
-  #messages(): string {
+  #errorOutput(): string {
     return this.escalation.terminal ? this.#output.toString() : this.#errors.toString();
   }
 
   #context(host: string) {
     // A bastion may print its own errors as the command's output.
-    return { host, evidence: extractEvidence(this.#sanitize(this.#messages() || this.#output.toString())) };
+    return { host, evidence: extractEvidence(this.#sanitize(this.#errorOutput() || this.#output.toString())) };
   }
 
-  /** Without control characters, the prompt, and the password, in case the host printed it. */
+  /** Removes control characters and the prompt, and masks the password in case the host printed it. */
   #sanitize(text: string): string {
     const { password, prompt } = this.escalation;
     const cleaned = printable(text).replaceAll(prompt, '');

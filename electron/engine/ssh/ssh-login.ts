@@ -25,7 +25,9 @@ export const defaultSshTimeouts: SshTimeouts = { connect: 15_000, authenticate: 
 
 export interface LoginDeps {
   readonly hostKeys: HostKeys;
+  /** Makes other hosts wait for the first attempt with a credential, so that a wrong password cannot lock the account. */
   readonly gate: CredentialGate;
+  /** Answers keyboard-interactive prompts. */
   readonly ask: Ask;
   /** Asks whether a new host can be trusted, with its key's fingerprint, `SHA256:...`. */
   readonly onFirstContact: (host: string, fingerprint: string, address: string) => boolean | Promise<boolean>;
@@ -81,7 +83,7 @@ class LoginAttempt {
   /** The first bytes that the host sent. */
   #greeting = '';
   /** Whether the host announced that only root may log in for now. */
-  #closedToUsers = false;
+  #onlyRootAllowed = false;
   #acceptedKey: Buffer | undefined;
 
   constructor(
@@ -107,7 +109,7 @@ class LoginAttempt {
       })
       .on('banner', (text) => {
         // While booting or shutting down, a host accepts the credential, sends this banner and disconnects: pam_nologin(8)
-        this.#closedToUsers ||= text.includes('pam_nologin');
+        this.#onlyRootAllowed ||= text.includes('pam_nologin');
       })
       .on('change password', () => {
         this.#fail(new ProblemError(problem('ssh.password-expired', { user: this.login.user }, { host: this.login.host })));
@@ -174,7 +176,7 @@ class LoginAttempt {
     }
     this.#clearTimeout();
     this.#verifyingHostKey = true;
-    this.#trust(key).then(
+    this.#checkHostKeyLocked(key).then(
       () => {
         this.#verifyingHostKey = false;
         if (this.#disconnected) {
@@ -189,7 +191,7 @@ class LoginAttempt {
     );
   }
 
-  #trust(key: Buffer): Promise<void> {
+  #checkHostKeyLocked(key: Buffer): Promise<void> {
     return this.deps.hostKeys.withHostLock(this.#hostId, () => this.#checkHostKey(key));
   }
 
@@ -217,7 +219,7 @@ class LoginAttempt {
     return this.#authentication.waiting || this.#verifyingHostKey;
   }
 
-  /** OpenSSH sends one such line instead of its version, and closes: PerSourcePenalties and MaxStartups in sshd_config(5). */
+  /** A rate-limiting sshd sends one of these lines instead of its version: PerSourcePenalties, MaxStartups in sshd_config(5). */
   get #isRateLimited(): boolean {
     return /^(Not allowed at this time|Exceeded MaxStartups)\r?\n$/.test(this.#greeting);
   }
@@ -233,7 +235,7 @@ class LoginAttempt {
     const { host } = this.login;
     if (level === 'agent') return new ProblemError(problem('ssh.agent-unusable', { fault: 'unreachable' }, { host }));
     // The evidence contains the server's message, such as "Too many authentication failures".
-    if (this.#authentication.sent) return this.#cutOff();
+    if (this.#authentication.sent) return this.#cutOffError();
     if (/no matching/i.test(message)) return unreachable(this.to, 'no-common-algorithm');
     if (/identification string|greeting|header|expected newline/i.test(message)) return unreachable(this.to, 'not-ssh');
     if (/connection lost before handshake/i.test(message))
@@ -246,13 +248,13 @@ class LoginAttempt {
     if (this.#isWaiting) return;
     // `turned-away`: sshd's rate limit rejected the connection
     if (this.#isRateLimited) this.#fail(unreachable(this.to, 'turned-away', extractEvidence(this.#greeting, 1)));
-    else this.#fail(this.#authentication.sent ? this.#cutOff() : unreachable(this.to, 'closed'));
+    else this.#fail(this.#authentication.sent ? this.#cutOffError() : unreachable(this.to, 'closed'));
   }
 
-  /** The connection ended after the credential was sent. */
-  #cutOff(): ProblemError {
+  /** The error for a connection that ended or timed out after the credential was sent. */
+  #cutOffError(): ProblemError {
     // `only-root`: the host is booting or shutting down, and rejects other users (pam_nologin)
-    return this.#closedToUsers ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
+    return this.#onlyRootAllowed ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
   }
 
   #startTimeout(phase: 'connect' | 'authenticate'): void {
@@ -260,7 +262,7 @@ class LoginAttempt {
     if (this.#settled) return;
     this.#timer = setTimeout(() => {
       // `silent`: the TCP connection is open, but the SSH handshake got no response
-      if (this.#authentication.sent) this.#fail(this.#cutOff());
+      if (this.#authentication.sent) this.#fail(this.#cutOffError());
       else this.#fail(unreachable(this.to, this.#handshakeDone ? 'timeout' : 'silent'));
     }, this.#timeouts[phase]);
   }
@@ -284,7 +286,7 @@ class LoginAttempt {
     this.reject(first !== undefined && evidence !== undefined ? new ProblemError({ ...first, evidence }) : error);
   }
 
-  /** False if the attempt has already ended, so that late events have no effect. */
+  /** Marks the attempt as ended. Returns false if it had already ended, so that late events have no effect. */
   #finish(): boolean {
     if (this.#settled) return false;
     this.#settled = true;
@@ -301,8 +303,8 @@ function gateOutcome(failure: Problem | undefined) {
 }
 
 /**
- * The signature algorithms for each type of key in known_hosts. `ssh-rsa`, which signs with SHA-1, is never offered: every OpenSSH since
- * 7.2 signs with SHA-2 for the same key, and older ones have keys of other types.
+ * The signature algorithms for each type of key in known_hosts. `ssh-rsa`, which signs with SHA-1, is never offered: every
+ * OpenSSH since 7.2 signs with SHA-2 for the same key, and older ones have keys of other types.
  */
 function signatureAlgorithms(type: string): ServerHostKeyAlgorithm[] {
   switch (type) {

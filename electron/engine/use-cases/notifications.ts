@@ -21,7 +21,7 @@ export async function notifyOfExpiry(
   if (expiring.length > 0) await sendNotification(webhook, { cluster: spec.name, withinDays, expiring }, language, signal);
 }
 
-/** Sends the webhook the message of a successful deployment. @throws {ProblemError} `notify.*` */
+/** Tests the webhook by sending it a sample "deployment succeeded" message. @throws {ProblemError} `notify.*` */
 export async function testWebhook(
   { vault, cluster }: Workspace,
   language: Language | undefined,

@@ -6,7 +6,8 @@ import { runReports } from '../../../shared/reports/run-reports.ts';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
 
 /**
- * Writes the report of a run into the workspace, even if it was cancelled. Returns its directory; undefined if the run has no results.
+ * Writes the report of a run into the workspace, even if the run was cancelled. Returns the report's directory; undefined if the
+ * run has no results.
  * @throws {ProblemError} `workspace.unusable`
  */
 export async function saveRunReport(workspace: Workspace, operation: RunOperation, run: string): Promise<string | undefined> {

@@ -18,7 +18,7 @@ import { emptyForm, requestToForm, type RequestForm, formToRequest } from './req
 import { BuildResult, BuildInProgress } from './progress.tsx';
 import { TargetSection, DestinationSection } from './form-sections.tsx';
 
-/** Builds a bundle on a machine with internet: the form, the progress and the result. An interrupted build is shown again. */
+/** Builds a bundle on a machine with internet: the form, the progress and the result. An interrupted build can be resumed. */
 export function BuildBundlePage() {
   const messages = useMessages(buildBundleMessages);
   const [attempt, setAttempt] = useState(1);

@@ -102,7 +102,7 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
   );
 }
 
-/** Conditions, pods and events from the API server on the master `via`. Refetched when `state` changes. */
+/** A node's conditions, pods and events, from the API server on the master named `via`. Refetched when `state` changes. */
 function KubernetesDetails({ node, via, state }: { readonly node: string; readonly via: string; readonly state: string }) {
   const messages = useMessages(consoleMessages).nodes;
   const language = useLanguage();

@@ -18,7 +18,7 @@ export function SecretInput({
 }: {
   readonly secret: NeededSecret;
   readonly isStored: boolean;
-  /** The field's path in the draft, if links lead to it. */
+  /** The field's path in the draft, by which links to a setting find this input. */
   readonly fieldPath?: string;
   readonly onSaved: () => void;
 }) {
@@ -66,7 +66,7 @@ export function SecretInput({
   );
 }
 
-/** The secrets that the draft needs; computed again only if a login changes, not with every cell. */
+/** The secrets that the draft (the settings being edited) needs; recomputed when the draft changes. */
 export function useRequiredSecrets(): readonly NeededSecret[] {
   const draft = useDraft((draft) => draft);
   return useMemo(() => secretNames(draft), [draft]);

@@ -11,7 +11,7 @@ import { RollBackDialog } from './roll-back-dialog.tsx';
 
 const dialogs: Dialogs = {
   ...operationDialogs,
-  // these edit the draft, or start several operations in a row
+  // these dialogs edit the draft (the unapplied settings), or start several operations in a row
   'add-nodes': AddNodesDialog,
   discard: DiscardDialog,
   replace: ReplaceDialog,

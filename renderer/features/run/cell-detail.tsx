@@ -7,7 +7,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { stepTones, StepProgress } from './step-activity.tsx';
 import { useThrottledRun, type SelectedCell, type RunStore } from './use-run.ts';
 
-/** A line about the cell under the pointer or with the focus: its running step, or the last one that did something. */
+/** Describes the hovered or focused cell of a run's host-by-phase grid: its running or failed step, or else its latest step. */
 export function CellDetail({
   store,
   cell,

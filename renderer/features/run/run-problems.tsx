@@ -21,7 +21,7 @@ const initialCards = 3;
 
 /**
  * The problems of a run, with one card for the same problem on several hosts. If the run can be resumed, the first card has the
- * resume button, or links to *Confirm* if the settings have changed since. A skippable step gets a skip button.
+ * resume button, or links to "Review changes" if the settings have changed since. A skippable step gets a skip button.
  */
 export function RunProblems({
   store,
@@ -33,7 +33,7 @@ export function RunProblems({
 }: {
   readonly store: RunStore;
   readonly problems: readonly Problem[];
-  /** Continues the run without these steps. */
+  /** Resumes the run, skipping the steps in `skip`; undefined if the run cannot be resumed. */
   readonly resume: ((skip: readonly string[]) => void) | undefined;
   readonly resuming: boolean;
   /** The page where changed settings are confirmed; undefined if they are still those of the run. */

@@ -8,8 +8,8 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
 
 /**
- * A button to continue without a failed step, after explaining the consequences: on its host, or on all hosts where the same step
- * failed. Not shown for steps that must not be skipped.
+ * A button that skips a failed step, on its host or on all hosts where the same step failed. A dialog first explains the
+ * consequences. Not shown for steps that must not be skipped.
  */
 export function SkipStep({
   step,

@@ -8,12 +8,12 @@ import { surveyPageMessages } from '../../locales/survey.ts';
 /** The maximum number of reasons listed; the rest are only counted. */
 const maxReasons = 4;
 
-/** The newest version for all hosts, and what prevents a newer one. */
+/** Shows the newest Kubernetes version that all hosts support, and what prevents a newer one. */
 export function NewestKubernetes({ newest: { version, next } }: { readonly newest: NewestSupported }) {
   const messages = useMessages(surveyPageMessages);
-  const { limit } = surveyMessages[useLanguage()];
+  const { limit: describeBlocker } = surveyMessages[useLanguage()];
   // `next` is the next newer minor version, with the host requirements that rule it out
-  const limits = next?.blockers ?? [];
+  const blockers = next?.blockers ?? [];
   return (
     <Panel title={messages.kubernetes}>
       <div className="stack">
@@ -24,10 +24,10 @@ export function NewestKubernetes({ newest: { version, next } }: { readonly newes
           <div className="quiet">
             {version === undefined ? messages.noVersionLead(next.minor) : messages.notNewer(next.minor)}
             <ul className="reasons">
-              {limits.slice(0, maxReasons).map((one) => (
-                <li key={`${one.host} ${one.requirement}`}>{limit(one)}</li>
+              {blockers.slice(0, maxReasons).map((one) => (
+                <li key={`${one.host} ${one.requirement}`}>{describeBlocker(one)}</li>
               ))}
-              {limits.length > maxReasons && <li>{messages.more(limits.length - maxReasons)}</li>}
+              {blockers.length > maxReasons && <li>{messages.more(blockers.length - maxReasons)}</li>}
             </ul>
           </div>
         )}

@@ -1,3 +1,5 @@
+// Decides whether to distribute blobs through a chain: each blob is uploaded once, and the nodes forward it to each other.
+
 /** A chain must save at least this many seconds, because it costs every node CPU time and SSH logins. */
 const MIN_SAVED_SECONDS = 30;
 /** 100 Mbit/s in bytes per second. If a chain would not save enough even at this rate, the uplink is not measured. */

@@ -101,9 +101,9 @@ export function rpmPackageReader(): (chunk: string) => RepositoryPackage[] {
   /** The end of the last chunk, which may be the beginning of an end tag. */
   let tail = '';
   return (chunk) => {
-    const ended = `${tail}${chunk}`.split(endTag);
-    const rest = ended.pop() ?? '';
-    const packages = ended.flatMap((end) => {
+    const completeElements = `${tail}${chunk}`.split(endTag);
+    const rest = completeElements.pop() ?? '';
+    const packages = completeElements.flatMap((end) => {
       const text = `${buffered}${end}${endTag}`;
       buffered = '';
       const start = text.search(/<package[\s>]/);
@@ -122,7 +122,7 @@ function toRepositoryPackage(raw: z.infer<typeof rpmPackage>): RepositoryPackage
   const sha256 = digest.safeParse(`sha256:${raw.checksum['#text']}`).data;
   if (typeof arch !== 'string' || sha256 === undefined || !isSafeRelativePath(raw.location['@href'])) return undefined;
   const files = (raw.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
-  // the extra modules are requested for one kernel, by their full name
+  // kernel-modules-extra is requested for one specific kernel, by its full name with version, release and architecture
   const fullName = raw.name.endsWith('-modules-extra')
     ? [`${raw.name}-${raw.version['@ver']}-${raw.version['@rel']}.${raw.arch}`]
     : [];

@@ -3,7 +3,7 @@ import type { FactsQuery } from './query.ts';
 import { sectionLines, oneLine, type Sections, wholeNumber } from './sections.ts';
 
 /** Security agents that can block binaries, by their systemd service names. */
-const agents = {
+const knownAgents = {
   aegis: 'Alibaba Cloud Security Center',
   cbagentd: 'Carbon Black Cloud',
   ds_agent: 'Trend Micro Deep Security',
@@ -20,11 +20,14 @@ const agents = {
 
 type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
 
-/** Parses the facts that are collected only on a host without a cluster. @param now by the host's clock */
+/**
+ * Parses the facts that are collected only on a host without a cluster, from the sections of the probe's output.
+ * @param now the time on the host's clock, in ms since the epoch
+ */
 export function parseNewHostFacts(sections: Sections, { accounts = [] }: FactsQuery, now: number): NewHostFacts {
   const pageBytes = wholeNumber(oneLine(sections.get('page-size')));
   const services = new Set(sectionLines(sections, 'services').map((line) => oneLine(line).split(' ')[0]));
-  const securityAgents = Object.entries(agents).flatMap(([unit, name]) => (services.has(`${unit}.service`) ? [name] : []));
+  const securityAgents = Object.entries(knownAgents).flatMap(([unit, name]) => (services.has(`${unit}.service`) ? [name] : []));
   const expiring = accounts
     .map((user) => ({ user, days: daysLeft(sectionLines(sections, `account:${user}`), now) }))
     .filter(({ days }) => Number.isFinite(days));
@@ -45,7 +48,7 @@ const kernelOptions = [
 ].map((name) => `CONFIG_${name}`);
 
 function parseKernelOptions(sections: Sections): Pick<HostFacts, 'missingKernelOptions'> {
-  // IP_NF is the older name of the same target
+  // older kernels call the REDIRECT option CONFIG_IP_NF_TARGET_REDIRECT
   const enabled = sectionLines(sections, 'kernel-options').map((line) =>
     line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'),
   );

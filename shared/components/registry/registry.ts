@@ -25,14 +25,14 @@ export interface Mirror {
 /** A registry's mirror configuration, binaries, ports and steps, computed from its settings. */
 export interface RegistryPart {
   readonly mirror?: (context: ComponentContext, node: ComponentNode) => Mirror;
-  /** The binaries that a bundle must have for it. */
+  /** The binaries that a bundle must have for the registry. */
   readonly programs: readonly string[];
-  /** The ports that it uses on every master. */
+  /** The ports that the registry uses on every master. */
   readonly ports: readonly Port[];
   readonly steps: StepPlanner;
-  /** The steps with its health checks. */
+  /** The steps that check the registry's health. */
   readonly healthChecks: StepPlanner;
-  /** Its certificate, if the masters run the registry. The certificate is signed by the cluster. */
+  /** The serving certificate and key, if the masters run the registry. A CA of the cluster signs the certificate. */
   readonly tls?: {
     readonly certificate: string;
     readonly key: string;
@@ -41,10 +41,10 @@ export interface RegistryPart {
   };
 }
 
-/** Defines a registry for images that are not in the bundle. A cluster needs none. */
+/** Defines a registry for images that are not in the bundle. A registry is optional. */
 export const registry = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<RegistryPart, Id, Schema> & {
-    /** What it means to choose this registry. */
+    /** The description that is shown for this choice. */
     readonly about: LocalizedText;
     /**
      * Removes the registry from a master when the spec no longer has it. On a master without it, these resources are satisfied.

@@ -34,6 +34,7 @@ export function kubeletHealthProbe({ merge }: Pick<ClusterSpec, 'merge'>, layout
   };
 }
 
+/** The kubelet settings that depend on the host: `resolvConf` and the cgroup driver. */
 export function kubeletHost(node: SiteNode): KubeletHost {
   const { cgroupDriver } = systems[systemId(node.facts)] ?? {};
   return { resolvConf: podResolvConf(node).path, ...(cgroupDriver && { cgroupDriver }) };
@@ -49,8 +50,8 @@ export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] 
 }
 
 /**
- * Checks after init and the joins that every kubelet is running and healthy. It is a separate step, because those steps are
- * irreversible.
+ * Plans one step per node that checks that its kubelet is running and healthy. The check is not part of the `kubeadm init` or
+ * `kubeadm join` step, because those steps are irreversible.
  */
 export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
   nodes.map((node) => {
@@ -61,7 +62,7 @@ export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
       node,
       needs: node === first ? [stepId(core.init, node), stepId(core.images, node)] : [stepId(core.join, node)],
       resources: [
-        // kubeadm started it, with settings that kubeadm chose
+        // kubeadm configured and started the kubelet, so no files are watched; `serves` is the readiness probe
         { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { serves: probe }) },
       ],
     };

@@ -4,7 +4,7 @@ import { engineOperation, states } from '../operation.ts';
 
 const request = z.object({
   operation: z.literal('renew'),
-  /** Absent for all. */
+  /** The groups of certificates to renew; absent for all. */
   groups: z.array(z.enum(leafGroups)).optional(),
   /** The nodes' names in the spec; absent or empty for all. */
   nodes: z.array(z.string()).optional(),
@@ -13,6 +13,7 @@ const request = z.object({
 /** Replaces leaf certificates with new ones from the cluster's CAs. */
 export const renewOperation = engineOperation(request, {
   allowedIn: [states.running, states.degraded, states.credentialsRejected],
+  // an interrupted renewal can be resumed whatever has run since
   resumable: 'until-done',
   titles: {
     en: {
@@ -23,6 +24,7 @@ export const renewOperation = engineOperation(request, {
     },
     zh: { name: '证书续期', running: '正在续期证书', success: '证书续期完成', failed: '证书续期已停止' },
   },
+  // `unnamedRuns`: the title of the first step identifies a renewal in old journals, which do not name their operation
   display: { result: { next: 'certificates' }, unnamedRuns: ['renew', 'renew-kubelet'] },
   successMessage: (_, { exports }) => ({
     en: `The certificates are renewed and in use. If selected, the administrator's kubeconfig in ${exports} is renewed too.`,

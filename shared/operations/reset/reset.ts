@@ -33,6 +33,7 @@ export const reset: Planner<ResetRequest> = {
       .filter(isSelected)
       .map(({ name }) => problem('reset.unreached', {}, { host: name }));
     return {
+      // the problems that block the reset
       refused: request.nodes === undefined ? checkTypedName(cluster, request) : checkResettable(cluster, request.nodes),
       warnings: unreachableWarnings,
       steps: [
@@ -49,12 +50,12 @@ export const reset: Planner<ResetRequest> = {
 
 /** Deletes the Node that the kubelet of a removed host registered again when the host came back. */
 function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
-  const { record, first } = cluster;
+  const { record, first: healthyMaster } = cluster;
   const isRecorded = record.nodes.some(({ name, hostname }) => name === node.name || hostname === node.hostname);
   const isRegistered = listKubeNodes(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
-  if (isRecorded || !isRegistered || first === node) return [];
+  if (isRecorded || !isRegistered || healthyMaster === node) return [];
   const resources = [deleteNodeCommand(layout, node.hostname, `remove-${node.name}`)];
-  return [{ phase: removalPhase, kind: removeNode, node: first, target: node, needs: [stepId(clean, node)], resources }];
+  return [{ phase: removalPhase, kind: removeNode, node: healthyMaster, target: node, needs: [stepId(clean, node)], resources }];
 }
 
 const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
@@ -65,7 +66,7 @@ const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRe
  * reset.
  */
 function checkResettable(
-  { cluster, nodes, unreachable, record, state, observed, isDeleted }: FoundCluster,
+  { cluster: clusterUid, nodes, unreachable, record, state, observed, isDeleted }: FoundCluster,
   names: readonly string[],
 ): Problem[] {
   const known = [...nodes, ...unreachable].map(({ name }) => name);
@@ -73,11 +74,12 @@ function checkResettable(
   const isClusterAlive = isDeleted !== true && state.kind !== states.partlyDeployed && state.kind !== states.absent;
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
-    const view = observed.hosts.find(({ host }) => host === node);
-    // `signs` are the paths that show a cluster on the host
-    if (view && isForeignHost(cluster, view)) return [problem('reset.not-ours', { paths: view.signs }, { host: node })];
+    const observedHost = observed.hosts.find(({ host }) => host === node);
+    // `signs` are the paths of Kubernetes and etcd files found on the host
+    if (observedHost && isForeignHost(clusterUid, observedHost))
+      return [problem('reset.not-ours', { paths: observedHost.signs }, { host: node })];
     const isMember = record.nodes.some(({ name, joined }) => name === node && joined);
-    const isEtcdVoter = isServing(view?.etcd);
+    const isEtcdVoter = isServing(observedHost?.etcd);
     return isClusterAlive && (isMember || isEtcdVoter) ? [problem('reset.member', {}, { host: node })] : [];
   });
 }

@@ -1,7 +1,8 @@
+/** A deprecated API that clients still use, and that a later Kubernetes version removes. */
 export interface RemovedApi {
   /** Such as `flowcontrol.apiserver.k8s.io/v1beta3 flowschemas`; the core group has no name: `v1 componentstatuses`. */
   readonly api: string;
-  /** The first minor version without it. */
+  /** The minor version of Kubernetes that removes it. */
   readonly minor: number;
 }
 

@@ -14,7 +14,7 @@ export interface Attempt {
 /** The label of an attempt, such as `TCP 2379`. */
 export const formatFlow = ({ kind, what }: Attempt): string => (kind === 'name' ? kind : `${kind.toUpperCase()} ${what}`.trim());
 
-/** Whether no deployment has begun on a host. */
+/** Whether a host is new: it has no cluster marker, so no deployment has begun on it. */
 export const isNew = ({ facts }: SiteNode): boolean => facts.cluster === undefined;
 
 const inboundFlows = (spec: ClusterSpec, { master, port }: SiteNode) => flowsToRole(master ? 'master' : 'worker', spec, port);
@@ -31,11 +31,11 @@ export const connectivityKey = (spec: ClusterSpec, node: SiteNode): string =>
  */
 export function planAttempts({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>): (from: SiteNode) => Attempt[] {
   // invalid and duplicate names are reported by the host name check
-  const hasOwnName = (node: SiteNode) =>
+  const hasValidUniqueName = (node: SiteNode) =>
     hostname.safeParse(node.hostname).success &&
     !node.hostname.startsWith('localhost') &&
     !nodes.some((other) => other !== node && other.hostname === node.hostname);
-  const targets = nodes.map((to) => ({ to, flows: inboundFlows(spec, to), hasUniqueName: hasOwnName(to) }));
+  const targets = nodes.map((to) => ({ to, flows: inboundFlows(spec, to), hasUniqueName: hasValidUniqueName(to) }));
   return (from) =>
     targets
       .filter(({ to }) => to !== from && (isNew(from) || isNew(to)))
@@ -51,7 +51,7 @@ export function planAttempts({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes
       ]);
 }
 
-/** Whether a process on the target is known to receive the packet without replying. */
+/** Whether a process on the target host would consume the test packet without replying, so the test is not sent. */
 export const isConsumedByListener = ({ kind, what, to }: Attempt): boolean =>
   kind === 'udp'
     ? to.facts.listeners.some(({ protocol, port }) => protocol === 'udp' && `${port}` === what)

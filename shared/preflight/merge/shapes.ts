@@ -8,22 +8,22 @@ import { type Fault, type Keys, mergePath, type MergeInput } from './fault.ts';
 import { addedFields, documents, type Fields, kinds, replacedFields, type Scalar, type Shape } from './fields.ts';
 
 /**
- * Finds unknown fields, which kubeadm drops, and values of the wrong type, on which it fails. A problem's `instead` is the path that
- * was probably meant.
+ * Validates the overrides in the spec's `merge.kubeadm`. Finds unknown fields, which kubeadm drops, and values of the wrong type,
+ * on which it fails. A problem's `instead` is the path that was probably meant.
  */
 export function shapeFaults({ spec }: MergeInput): Fault[] {
   const overrides = new Map(Object.entries(spec.merge.kubeadm));
   return Object.entries(documents).flatMap(([name, fields]) => {
-    // Barque writes the header
+    // Barque sets apiVersion and kind itself
     const { apiVersion: _, kind, ...rest } = overrides.get(name) ?? {};
-    const rightDocument = Object.keys(kinds).find((other) => other !== name && kinds[other] === kind);
-    if (rightDocument === undefined) return checkShape(rest, fields, [name], minor(spec));
+    const intendedDocument = Object.keys(kinds).find((other) => other !== name && kinds[other] === kind);
+    if (intendedDocument === undefined) return checkShape(rest, fields, [name], minor(spec));
     return [
       {
         problem: problem('check.merge-document', {
           path: kubeadmPath([name]),
-          kind: kinds[rightDocument] ?? '',
-          instead: kubeadmPath([rightDocument]),
+          kind: kinds[intendedDocument] ?? '',
+          instead: kubeadmPath([intendedDocument]),
         }),
         isFatal: false,
       },
@@ -48,7 +48,7 @@ const validators: Readonly<Record<Scalar, (value: Json) => boolean>> = {
     const names = Array.isArray(value)
       ? value.map((one) => (isObject(one) ? one['name'] : undefined))
       : isObject(value) && Object.keys(value);
-    // kubeadm puts the dashes before a name
+    // a flag name must not begin with a dash, because kubeadm adds `--`
     return names !== false && names.every((name) => typeof name === 'string' && /^[^-\s]/.test(name));
   },
   'proxy-mode': (value) => ['', 'iptables', 'ipvs', 'nftables'].some((mode) => mode === value),
@@ -59,7 +59,7 @@ function checkShape(value: Json, shape: Shape, keys: Keys, version: number): Fau
   const typeFault = (type: MergeType): Fault[] => [
     { problem: problem('check.merge-type', { path: kubeadmPath(keys), type }), isFatal: true, value },
   ];
-  // null deletes
+  // null deletes the key, so it is valid for any type
   if (value === null) return [];
   if (typeof shape === 'string') return validators[shape](value) || shape === 'any' ? [] : typeFault(shape);
   if (!isFields(shape))
@@ -95,10 +95,12 @@ function suggestPath(key: string, siblings: Fields, keys: Keys): string | undefi
   const normalise = (name: string): string => name.replaceAll('-', '').toLowerCase();
   const allPaths = Object.entries(documents).flatMap(([name, fields]) => listPaths(fields, name));
   const matches = allPaths.filter((path) => normalise(path).endsWith(`.${normalise(key)}`));
-  const below = (above: string): string | undefined => matches.find((path) => path.startsWith(`${above}.`));
-  const flags = Object.keys(siblings).find((name) => siblings[name] === 'arguments');
-  if (flags !== undefined && key.includes('-')) return below(parentPath) ?? `${parentPath}.${flags}.${key}`;
+  const findMatchUnder = (prefix: string): string | undefined => matches.find((path) => path.startsWith(`${prefix}.`));
+  const extraArgsField = Object.keys(siblings).find((name) => siblings[name] === 'arguments');
+  if (extraArgsField !== undefined && key.includes('-'))
+    return findMatchUnder(parentPath) ?? `${parentPath}.${extraArgsField}.${key}`;
   const similar = findNearestWord(key, Object.keys(siblings));
-  const elsewhere = below(parentPath) ?? below(String(keys[0])) ?? (matches.length === 1 ? matches[0] : undefined);
+  const elsewhere =
+    findMatchUnder(parentPath) ?? findMatchUnder(String(keys[0])) ?? (matches.length === 1 ? matches[0] : undefined);
   return elsewhere ?? (similar === undefined ? undefined : `${parentPath}.${similar}`);
 }

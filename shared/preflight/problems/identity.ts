@@ -162,6 +162,7 @@ export const identityProblems = {
       remedies: ['请在 `storage` 中指定专用目录'],
     }),
   }),
+  // `found`: the value of KUBELET_EXTRA_ARGS
   'check.kubelet-arguments': kind<{ found: string }>({
     retry: false,
     en: (p) => ({

@@ -12,13 +12,13 @@ export type PotentialConflict =
   /** Files of another cluster. */
   | { readonly what: 'leftovers'; readonly paths: readonly string[] };
 
-/** Lists what is already installed on a host. `cluster` is the uid of the current workspace. */
+/** Lists the software and state on a host that may conflict with the cluster whose uid is `clusterUid`. */
 export function findPotentialConflicts(
-  { firewalls, present, selinux, swapBytes, cluster: owner }: HostFacts,
-  cluster: string,
+  { firewalls, present, selinux, swapBytes, cluster: ownerUid }: HostFacts,
+  clusterUid: string,
 ): PotentialConflict[] {
-  const isOtherCluster = owner !== undefined && owner !== cluster;
-  const paths = owner === undefined ? leftoverPaths.filter((path) => present.includes(path)) : [];
+  const isOtherCluster = ownerUid !== undefined && ownerUid !== clusterUid;
+  const paths = ownerUid === undefined ? leftoverPaths.filter((path) => present.includes(path)) : [];
   return [
     ...firewalls.map((name) => ({ what: 'firewall' as const, name })),
     ...detectRuntimes(present).map((name) => ({ what: 'runtime' as const, name })),
@@ -38,7 +38,7 @@ export const listDataDisks = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts[
     .filter(({ path, type, sizeBytes }) => sizeBytes > 0 && !nonDiskTypes.test(type) && !/^\/boot(\/|$)/.test(path))
     .sort((a, b) => b.sizeBytes - a.sizeBytes);
 
-/** The NICs that connect a host to others. */
+/** A host's NICs without the loopback interface. */
 export const listExternalNics = ({ cards: nics }: Pick<HostFacts, 'cards'>): readonly Nic[] =>
   nics.filter(({ name }) => name !== 'lo');
 

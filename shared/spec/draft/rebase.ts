@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import { asJson, specToDraft } from './from-spec.ts';
 import { type Draft, draft as draftSchema, type NodeDraft } from './draft.ts';
 
-/** Applies the changes between two specs to a draft. Input in all other fields is preserved. */
+/** Applies the changes between two specs to a draft (the settings being edited). The user's edits to other fields are kept. */
 export function rebaseDraft(edited: Draft, before: ClusterSpec, after: ClusterSpec): Draft {
   const [from, to] = [specToDraft(before), specToDraft(after)];
   const findRow = (nodes: readonly NodeDraft[], { name }: NodeDraft) => nodes.find((row) => row.name === name);

@@ -15,9 +15,9 @@ export interface ValidPart {
 type Path = readonly PropertyKey[];
 
 /**
- * Removes what the schema rejected, so that the rest can still be checked: duplicates and overlaps are reported while half of the
- * table is empty.
- * @param issues paths of invalid values, and unknown keys there
+ * Removes what the schema rejected, so that the rest can still be checked: duplicates and overlaps are reported even while the
+ * wizard's node table is incomplete.
+ * @param issues the schema's errors: the path of an invalid value, or of an object with the unknown `keys`
  */
 export function extractValidPart(
   document: JsonObject,

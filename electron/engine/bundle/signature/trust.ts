@@ -40,7 +40,7 @@ export async function trustKeys(keys: readonly PublicKey[], file = trustedKeysFi
   return added;
 }
 
-/** Removes a key from the trusted keys; comments and names stay. @throws {ProblemError} `bundle.key-unusable` */
+/** Removes a key's line from the trusted keys; all other lines are kept. @throws {ProblemError} `bundle.key-unusable` */
 export async function distrustKey(key: PublicKey, file = trustedKeysFile()): Promise<void> {
   const before = (await readIfExists(file)) ?? '';
   const lines = before.split('\n').filter((line) => line.trim().split(/\s+/)[0] !== key);
@@ -56,7 +56,7 @@ export async function isTrusted({ signers }: Pick<Bundle, 'signers'>): Promise<b
 /**
  * A finding if no trusted key signed a bundle: a blocker that can be accepted. (A bundle with a wrong signature cannot even be
  * opened.) On a practice cluster a practice bundle needs no signature, because nothing in it is installed on a real host.
- * @param practice whether it is for a practice cluster; the workspace says so, never the bundle
+ * @param practice whether the cluster is a practice (simulated) one; this comes from the workspace, never from the bundle
  * @throws {ProblemError} `bundle.key-unusable`
  */
 export async function signatureFindings(
@@ -73,12 +73,12 @@ export async function signatureFindings(
   return [signatureFinding(found)];
 }
 
-/** The acceptance that `--allow-unsigned` gives for one bundle, identified by its manifest's digest. */
-export const unsignedAllowed = (by: string, manifest: string): Acceptance[] =>
+/** Accepts the signature blockers of one bundle, for `--allow-unsigned`. `by` is the user who accepts them. */
+export const unsignedAllowed = (by: string, manifestDigest: string): Acceptance[] =>
   (['bundle.unsigned', 'bundle.untrusted'] as const).map((code) => ({
     check: signatureCheck.id,
     code,
     by,
     reason: '--allow-unsigned',
-    manifest,
+    manifest: manifestDigest,
   }));

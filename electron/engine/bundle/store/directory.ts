@@ -4,11 +4,12 @@ import { writeDurably } from '../../util/durable-file.ts';
 import { openPlainFile, requirePlainDirectory, unreadable } from '../plain-file.ts';
 import { blobName, type DocumentName, maxDocumentBytes, type OpenBlob, type Store } from './store.ts';
 
-/** A bundle in a directory: an OCI image layout. The path of the directory may be a link, but nothing inside may be one. */
+/** A bundle in a directory: an OCI image layout. The directory itself may be a symlink, but nothing inside it may be. */
 export function directoryStore(path: string): Store {
   return {
     path,
     document: (name, signal) => readDocument(path, name, signal),
+    // a directory does not need the blob sizes; this hook only checks that the blob directories are not symlinks
     setBlobSizes: async () => {
       for (const name of ['blobs', join('blobs', 'sha256')]) await requirePlainDirectory(join(path, name));
     },

@@ -7,7 +7,7 @@ import { blobName, documents as documentOrder } from '../store/store.ts';
 import type { WrittenDocuments } from './documents.ts';
 import { volumeWriter } from './volume-writer.ts';
 
-/** The content of a bundle that is written. */
+/** What to write into a bundle: its metadata files (`documents`) and its blobs. */
 export interface Contents {
   readonly documents: WrittenDocuments;
   readonly blobs: ReadonlyMap<string, ListedBlob>;
@@ -15,49 +15,49 @@ export interface Contents {
 }
 
 export interface WriteOptions {
-  /** The size of a part in bytes, for media that take no large files. */
+  /** Splits the bundle into volumes of this many bytes, for media with a file size limit. */
   readonly split?: number | undefined;
   readonly signal: AbortSignal;
   readonly onProgress?: ((progress: VerifyProgress) => void) | undefined;
 }
 
 /**
- * Writes a bundle into one file or several parts and verifies every blob on the way. The same content gives the same bytes.
+ * Writes a bundle as one tar file or several volumes, and verifies every blob on the way. The output is reproducible.
  * @returns the paths of the files
- * @throws {ProblemError} `bundle.blob-corrupt`, `bundle.unwritable`, and errors of the content; then no file is left
+ * @throws {ProblemError} `bundle.blob-corrupt`, `bundle.unwritable`, and the errors of `open`; partial output is deleted
  */
 export async function writeBundle(
   path: string,
   { documents, blobs, open }: Contents,
   { split, signal, onProgress }: WriteOptions,
 ): Promise<string[]> {
-  const out = volumeWriter(path, split);
+  const writer = volumeWriter(path, split);
   const total = [...blobs.values()].reduce((sum, { size }) => sum + size, 0);
   let done = 0;
   try {
     for (const name of documentOrder) {
       const bytes = documents.get(name);
-      if (bytes) await out.write(Buffer.concat([tarHeader(name, bytes.length), bytes, Buffer.alloc(padding(bytes.length))]));
+      if (bytes) await writer.write(Buffer.concat([tarHeader(name, bytes.length), bytes, Buffer.alloc(padding(bytes.length))]));
     }
     for (const digest of [...blobs.keys()].toSorted()) {
       const { size = 0, part = '' } = blobs.get(digest) ?? {};
-      await out.write(tarHeader(blobName(digest), size));
+      await writer.write(tarHeader(blobName(digest), size));
       const hash = createHash('sha256');
       for await (const chunk of open(digest)) {
         signal.throwIfAborted();
         hash.update(chunk);
-        await out.write(chunk);
+        await writer.write(chunk);
         onProgress?.({ done: (done += chunk.length), total });
       }
       const found = `sha256:${hash.digest('hex')}`;
       if (found !== digest)
         throw new ProblemError(problem('bundle.blob-corrupt', { path: blobName(digest), part, expected: digest, found }));
-      await out.write(Buffer.alloc(padding(size)));
+      await writer.write(Buffer.alloc(padding(size)));
     }
-    await out.write(Buffer.alloc(2 * BLOCK));
-    return await out.finish();
+    await writer.write(Buffer.alloc(2 * BLOCK));
+    return await writer.finish();
   } catch (error) {
-    await out.abandon();
+    await writer.abandon();
     throw error;
   }
 }

@@ -25,7 +25,7 @@ export const quickKubectl = (layout: HostLayout, ...args: readonly string[]): st
  * Waits a few seconds on the host until objects are Ready: one watch costs a busy master less than many requests. The output is
  * ignored, because the next poll shows the result. On a slow host, starting kubectl costs more than it saves.
  */
-const watch = (layout: HostLayout, ...objects: readonly string[]) =>
+const waitForReady = (layout: HostLayout, ...objects: readonly string[]) =>
   run(10, adminKubectl(layout, 'wait', '--for=condition=Ready', '--timeout=4s', ...objects));
 
 /** Checks that every node exists and is Ready, and that its status comes from the currently running kubelet. */
@@ -35,7 +35,7 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
   let waiting: readonly string[] = [];
   return async (signal, report) => {
     const [first] = waiting;
-    if (first !== undefined && !node.speed.isSlow) await node.request([watch(node.layout, 'node', first)], signal);
+    if (first !== undefined && !node.speed.isSlow) await node.request([waitForReady(node.layout, 'node', first)], signal);
     // query the hosts while kubectl starts
     const [[answer], kubelets] = await Promise.all([
       node.request([run(10, quickKubectl(node.layout, ...nodesQuery))], signal),
@@ -50,11 +50,11 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
   };
 }
 
-/** Waits a few seconds for the first pod that is not Ready in the output of `podsQuery`, if there is one. */
-export const watchPod = (layout: HostLayout, namespace: string, answer: string, waiting: readonly string[]) => {
-  // not every reason is a pod name
-  const pod = waiting.find((name) => `\n${answer}`.includes(`\n${name} `));
-  return pod === undefined ? [] : [watch(layout, 'pod', pod, '-n', namespace)];
+/** Builds a request that briefly waits for the first pod in `waiting`; none if `podList` (from `podsQuery`) has no such pod. */
+export const watchPod = (layout: HostLayout, namespace: string, podList: string, waiting: readonly string[]) => {
+  // `waiting` also contains reasons that are not pod names
+  const pod = waiting.find((name) => `\n${podList}`.includes(`\n${name} `));
+  return pod === undefined ? [] : [waitForReady(layout, 'pod', pod, '-n', namespace)];
 };
 
 /** Checks that every pod in these namespaces is Ready. */
@@ -104,7 +104,7 @@ export const rolledOut =
     );
   };
 
-/** Deletes one CoreDNS pod if both run on the same node. They start on the first Ready node, and Kubernetes never moves them. */
+/** Deletes one CoreDNS pod if all run on the same node. They start on the first Ready node, and Kubernetes never moves them. */
 export const dnsSpread =
   (node: Node): HealthProbe =>
   async (signal) => {

@@ -32,7 +32,7 @@ export interface PkiContext {
   readonly secrets: Secrets;
   /** The encryption key for Secrets that the masters already use. */
   readonly keyInUse?: string | undefined;
-  /** The result of `whileGeneratingKeys`. */
+  /** Private keys that `whileGeneratingKeys` generated in advance. */
   readonly keys?: KeySource;
 }
 
@@ -68,7 +68,7 @@ export async function ensureClusterPki(context: PkiContext, clock: Date, signal:
   const existing = await loadClusterPki(workspace);
   const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
   const leaves = selectLeavesToIssue(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
-  const pki = await ensurePki(existing, wantedPki(context, leaves, clock), clock, signal);
+  const pki = await ensurePki(existing, buildDesiredPki(context, leaves, clock), clock, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
   if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
   await saveClusterPki(workspace, pki, existing);
@@ -76,7 +76,7 @@ export async function ensureClusterPki(context: PkiContext, clock: Date, signal:
 }
 
 /**
- * Reissues the certificates whose names depend on a changed setting. The result is saved only when the change begins, because the
+ * Reissues the certificates whose SANs depend on a changed setting. The result is saved only when the change begins, because the
  * hosts are expected to have the saved certificates.
  */
 export const reissueRenamedLeaves = (
@@ -86,10 +86,10 @@ export const reissueRenamedLeaves = (
   signal: AbortSignal,
 ): Promise<ClusterPki> => {
   const leaves = certificatesToReissue(context.site).map((leaf) => ({ ...leaf, reissue: 'before-expiry' as const }));
-  return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, wantedPki(context, leaves, clock), clock, signal);
+  return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, buildDesiredPki(context, leaves, clock), clock, signal);
 };
 
-function wantedPki({ site, secrets: readSecret, keys }: PkiContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
+function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
@@ -146,14 +146,14 @@ export async function deleteNodeCredentials({ pki, vault }: Workspace, nodes: re
   await vault.remove([...secrets, ...nodes.map(nodeTrustKey)]);
 }
 
-/** The certificate files in the workspace's `pki`; an interrupted write may have left others. */
+/** Matches the certificate files in the workspace's `pki`, but not the temporary files of an interrupted write. */
 const certificateFile = /^(pki|join)\..+\.(crt|pub)$/;
 const { etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount } = pkiNames;
 const authorities = [etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount].map((names) => names.certificate);
 
 /**
- * Loads the certificates and keys of earlier runs; undefined before the first. Partly saved CAs are ignored if nothing has
- * started on a host, since nothing trusts them yet. After that, `ensurePki` must reject them.
+ * Loads the certificates and keys of earlier runs; undefined before the first. An incomplete set of CAs is ignored until a
+ * deployment has started, since no host trusts them yet. Afterwards it is returned, so that `ensurePki` rejects it.
  */
 export async function loadClusterPki(workspace: Workspace): Promise<ClusterPki | undefined> {
   await refuseIfKeysErased(workspace.dir);

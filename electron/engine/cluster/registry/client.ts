@@ -35,6 +35,7 @@ export interface StreamedBody {
 export interface RegistryRequest {
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
   readonly body?: Buffer | StreamedBody;
+  /** The Content-Type of the body. */
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -54,7 +55,7 @@ export type RegistryClient = (registryRequest: RegistryRequest, path: string) =>
 
 /** The media type of an OCI image manifest. */
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
-/** Converts an unexpected response into an error. */
+/** Converts an unexpected response into an error. `login`: the credentials were rejected; `project`: it does not exist. */
 export function toRegistryError({ status, body }: RegistryResponse): RegistryError {
   const detail = `HTTP ${status} ${body.toString('utf8').slice(0, 300)}`;
   if (status === 401) return new RegistryError('login', detail);
@@ -77,7 +78,7 @@ export interface RegistryConnection {
   readonly signal: AbortSignal;
 }
 
-/** Creates a client that authenticates as the registry demands: with a password, or with a bearer token requested with it. */
+/** Creates a client that authenticates as the registry demands: with basic authentication, or with a bearer token. */
 export function createRegistryClient(connection: RegistryConnection): RegistryClient {
   const { registry, login } = connection;
   const basic = login && `Basic ${encodeBasicAuth(login)}`;

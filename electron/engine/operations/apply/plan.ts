@@ -101,7 +101,7 @@ export async function prepareDeployment(
   const { uid } = workspace.cluster;
   const accepted = acceptedFor(bundle.digest, options.accepted);
   await refuseIfKeysErased(workspace.dir);
-  enterStage('survey');
+  enterStage('survey'); // probes the hosts
   const registry = await readRegistryLogin(requestedSpec, options);
   const observeHosts = isDeployed(await readRecord(workspace.dir)) ? observeDeployedForPreflight : observeForPreflight;
   const [{ observation, fleet }, keys] = await whileGeneratingKeys(workspace, requestedSpec, async () => {
@@ -117,16 +117,18 @@ export async function prepareDeployment(
   });
   enterStage('check');
   const storedRecord = await loadOrDeriveRecord(workspace, observation);
-  // a record derived from an older workspace is saved now, because its source spec is replaced when the run begins
+  // The record is the workspace's stored state of the cluster. A workspace of an older release has none, so it is derived from
+  // the stored spec. Save it now, because that spec is replaced when the run begins.
   if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
   await refuseStaleRecord(workspace, storedRecord, fleet, observation.observed, signal);
   const spec = withFrozenDefaults(requestedSpec, storedRecord);
   if (!isDeployed(storedRecord)) throwAll(fleet.unreachable);
-  const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
+  const determineChanges = ({ observed }: Observation, record: ClusterRecord | undefined) => {
     const state = deriveClusterState(uid, record, observed);
     return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: findEtcdVersion(bundle.manifest, spec) }) };
   };
-  const { state, scope, refused } = decide(observation, storedRecord); // `refused` lists the problems that forbid this apply
+  // `scope` says what the apply changes; `refused` lists the problems that forbid it
+  const { state, scope, refused } = determineChanges(observation, storedRecord);
   // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
   const { status, health } = (await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal)) ?? {};
@@ -144,7 +146,7 @@ export async function prepareDeployment(
     // the cluster may only look unresponsive because these hosts are unreachable
     throwAll(isUnresponsive(state) ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
   throwAll(blockingUnreachable(fleet, scope));
-  const trust = await ensureNodeTrust(workspace, spec);
+  const nodeTrust = await ensureNodeTrust(workspace, spec);
   // `create` is a new cluster (`initStarted` once kubeadm init has started); `reconcile` changes an existing one
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
@@ -162,7 +164,7 @@ export async function prepareDeployment(
     backedUp,
     endpointHosts,
     timeoutFactor,
-    trust: trust?.publicKeys,
+    trust: nodeTrust?.publicKeys,
     ...(await queryWorkloads(baseSite, fleet, signal)),
   };
   const allFindings = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
@@ -188,7 +190,7 @@ export async function prepareDeployment(
   const storedPki = await ensureClusterPki(materialOptions, now(), signal);
   const renamedPki = await reissueRenamedLeaves(storedPki, materialOptions, now(), signal);
   const pki = hasRepair ? await ensureRepairCertificates(repair, renamedPki, signal) : renamedPki;
-  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.deferredValues } };
+  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...nodeTrust?.secrets, ...registry?.deferredValues } };
   const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
     pki: () => deferredPki,
     signJoinCredential: async (node) => {
@@ -228,8 +230,9 @@ export async function prepareDeployment(
     ...[...healthFindings, ...toHealthWarnings([...describeManualEdits(health), ...(repair?.warnings ?? [])])],
   ];
   const connectivityCheck = buildConnectivityCheck(site);
+  // runs just before the first step: rechecks the cluster's state, then saves the certificates
   const confirm = async (latest: Observation): Promise<void> => {
-    const current = decide(latest, await loadOrDeriveRecord(workspace, latest));
+    const current = determineChanges(latest, await loadOrDeriveRecord(workspace, latest));
     if (current.refused.length > 0 || !isSameScope(current.scope, scope))
       throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: current.state.kind }), ...current.refused]);
     if (state.kind === 'absent') await deleteRenewal(workspace.dir);
@@ -249,7 +252,7 @@ export async function prepareDeployment(
   };
   const needsBaselines = health === undefined || !hasBaselines(site, health);
   const changesNothing = needsHealthGate && !needsBaselines && !changesRecord(recording, deferredForUnreachable(site));
-  // a `condition`, such as a shutdown, may be outdated, which only the status query corrects
+  // a recorded `condition`, such as "shut down", may be outdated, and only a new status query corrects it
   const isSettled = changesNothing && status?.health?.verdict === 'healthy' && status.condition === undefined;
   return {
     ...options,
@@ -285,7 +288,7 @@ async function checkDeployedHealth(
   return checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record });
 }
 
-/** Whether every node has a baseline, and no killed run has left one unfinished (`pending`). */
+/** Whether every node has a baseline (file digests for drift detection) that no killed run has left unfinished (`pending`). */
 const hasBaselines = (site: Site, { nodes }: Evidence): boolean =>
   nodes.length === site.nodes.length &&
   nodes.every(({ inspection: { baseline } }) => baseline !== undefined && baseline.pending === undefined);
@@ -319,7 +322,7 @@ function appendHealthGate(site: Site, plan: Plan, { diagnoses }: Assessment): Pl
   return { ...plan, steps: [...otherTests, ...gate] };
 }
 
-/** Ignores which etcd members and nodes are up: each is observed again when its step begins. */
+/** Whether two scopes describe the same change. Ignores which etcd members and masters are up: their steps check that again. */
 function isSameScope(a: Scope, b: Scope): boolean {
   if (a.kind === 'create' || b.kind === 'create')
     return a.kind === 'create' && b.kind === 'create' && a.initStarted === b.initStarted;
@@ -339,7 +342,7 @@ const blockingUnreachable = ({ unreachable }: Fleet, scope: Scope): readonly Pro
     ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
     : unreachable;
 
-/** An endpoint host that was removed from the spec may be unreachable; preflight warns about it. */
+/** An endpoint host (a dedicated load balancer) that was removed from the spec may be unreachable; preflight warns about it. */
 function ignoreRemovedEndpointHosts(fleet: Fleet, spec: ClusterSpec): Fleet {
   const hosts = new Set([...spec.nodes, ...endpointHostRows(spec)].map(({ name }) => name));
   return { ...fleet, unreachable: fleet.unreachable.filter(({ host }) => host === undefined || hosts.has(host)) };

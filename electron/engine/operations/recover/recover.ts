@@ -38,7 +38,7 @@ export interface RecoverOptions {
   /** The text of that spec. It is saved if it matches the cluster's own spec. */
   readonly yaml?: string;
   readonly connectOptions: ConnectOptions;
-  /** Secrets from the lost workspace's vault. Only the cluster's are used, and only stored if they match the cluster. */
+  /** The cluster's keys from the lost workspace's vault. They are stored only if the CA keys match the cluster's certificates. */
   readonly lostSecrets?: Readonly<Record<string, string>>;
   /** Called after all validation, before anything is saved. */
   readonly beforeSave?: (record: ClusterRecord) => Promise<void>;
@@ -55,7 +55,7 @@ export interface RecoveryResult {
 /**
  * Rebuilds the lost workspace of an existing cluster. Settings come from the spec on the masters, node names from Kubernetes,
  * certificates and keys from the masters; a key that they lack may already be in the vault. Hosts are not changed. The record
- * is written last, so an interrupted recovery can simply be repeated.
+ * (the stored cluster state) is written last, so an interrupted recovery can simply be repeated.
  * @throws {ProblemError} `recover.*`, `check.node-address`, `ssh.*`, `root.*`, `pki.*`, `cluster.identity-unknown`
  */
 export async function recover(
@@ -107,7 +107,7 @@ const existingClusterScope: Site['scope'] = {
   skippedSteps: new Set(),
 };
 
-/** Runs `work` with the reachable hosts. @throws {ProblemError} `ssh.*`, `root.*` if there are none */
+/** Runs `work` with the reachable hosts. @throws {ProblemError} `ssh.*`, `root.*` if no host is reachable */
 const withHosts = <T>(
   spec: ClusterSpec,
   connectOptions: ConnectOptions,
@@ -166,11 +166,11 @@ function rebuildRecord(uid: string, { observed, facts }: Observation, spec: Clus
   const uidAndRevision = observedUidAndRevision(observed);
   return {
     schema: recordSchema,
-    stage: 'standing',
+    stage: 'standing', // deployed
     founder: bootstrapMaster,
     nodes,
     spec: memberSpec,
-    left: [],
+    left: [], // no omitted steps
     ...(uidAndRevision && { seen: uidAndRevision }),
   };
 }
@@ -236,7 +236,7 @@ const matchesApplied = (applied: ClusterSpec, operatorSpec: ClusterSpec): boolea
 /** Formats a spec as YAML, omitting default values. */
 export function formatSpecYaml(spec: ClusterSpec): string {
   const result = draftToSpec(specToDraft(spec));
-  if ('problems' in result) throw new Error('a spec that was applied is valid');
+  if ('problems' in result) throw new Error('cannot format the applied spec as YAML: it fails validation');
   return result.text;
 }
 

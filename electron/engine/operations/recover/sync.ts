@@ -42,9 +42,9 @@ export interface SyncOptions {
 }
 
 /**
- * Updates a copy of a workspace with what other copies have done to its cluster: the record, the spec, and the masters'
- * certificates and keys. Hosts are not changed. The record is written last, so an interrupted sync can simply be repeated. The
- * caller holds the workspace's lease.
+ * Updates a copy of a workspace with what other copies have done to its cluster: the record (the stored cluster state, of which
+ * each master has a replica), the spec, and the masters' certificates and keys. Hosts are not changed. The record is written
+ * last, so an interrupted sync can simply be repeated. The caller holds the workspace's lease.
  * @throws {ProblemError} `recover.*`, `cluster.foreign`, `cluster.record-unreadable`, `ssh.*`, `root.*`, `pki.*`
  */
 export async function syncWorkspace(
@@ -71,22 +71,22 @@ export async function syncWorkspace(
   const base = newestRecord(localRecord, replicas);
   const applied = findSpecAppliedElsewhere(base, replicas, observed);
   // without a spec on the masters, only the operator's spec says how to reach nodes that are missing from the record
-  const isDerived = applied !== undefined || hasNoVersionData(base, replicas);
-  const extraHosts = isDerived && applied === undefined ? currentSpec.nodes.map(({ name }) => name) : [];
-  const spec = withOwnAccess(applied ?? base.spec, currentSpec, extraHosts);
+  const mustRebuildNodes = applied !== undefined || hasNoVersionData(base, replicas);
+  const extraHosts = mustRebuildNodes && applied === undefined ? currentSpec.nodes.map(({ name }) => name) : [];
+  const spec = withLocalSshSettings(applied ?? base.spec, currentSpec, extraHosts);
   return withHosts(spec, async (fleet, observation) => {
     const run = await workspace.newRun();
-    const merged = isDerived ? withLiveNodes(uid, base, spec, observation) : { ...base, spec };
+    const merged = mustRebuildNodes ? withLiveNodes(uid, base, spec, observation) : { ...base, spec };
     const unknown = unknownGenerations(merged, replicas);
     const record =
-      isDerived || unknown.length > 0
+      mustRebuildNodes || unknown.length > 0
         ? nextGeneration(merged, [...unknown, ...(base.generations ?? [])], { run, by: who })
         : merged;
     const summary = summarizeSync(localRecord, record, true);
     await importMasterPki(workspace, record, summary.removed, fleet, observation, signal);
     const deployed = await latestDeployRequest(workspace);
     const { bundle = '', accepted = [] } = (await workspace.readDraft()) ?? deployed ?? {};
-    await saveApplied(workspace, formatSpecYaml(withJoining(record, currentSpec)), { bundle, accepted });
+    await saveApplied(workspace, formatSpecYaml(specWithJoiningNodes(record, currentSpec)), { bundle, accepted });
     await writeAdminKubeconfig(workspace, record.spec);
     await savePreviousRecord(workspace, run);
     await markSynced(workspace, run);
@@ -98,8 +98,8 @@ export async function syncWorkspace(
 const masterNames = ({ nodes }: ClusterSpec): string[] =>
   nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
 
-/** The record's spec plus the nodes whose join has begun, so that the next apply finishes it. */
-function withJoining({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): ClusterSpec {
+/** The record's spec plus the nodes whose join has begun, so that the next apply finishes their join. */
+function specWithJoiningNodes({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): ClusterSpec {
   const rows = nodes
     .filter(({ name }) => !spec.nodes.some((row) => row.name === name))
     .map(({ name, nodeAddress, master }) => {
@@ -124,7 +124,7 @@ function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly
 }
 
 /** A spec from the masters with the operator's SSH settings. A node keeps the operator's address unless it has moved hosts. */
-function withOwnAccess(replicated: ClusterSpec, currentSpec: ClusterSpec, extraHosts: readonly string[]): ClusterSpec {
+function withLocalSshSettings(replicated: ClusterSpec, currentSpec: ClusterSpec, extraHosts: readonly string[]): ClusterSpec {
   const isMoved = (row: ClusterSpec['nodes'][number]) =>
     replicated.nodes.some((node) => node.name === row.name && nodeAddressOf(node) !== nodeAddressOf(row));
   return withCurrentAccess(
@@ -134,7 +134,7 @@ function withOwnAccess(replicated: ClusterSpec, currentSpec: ClusterSpec, extraH
   );
 }
 
-/** Rebuilds the record after a change by an older release, which stored none on the masters: its nodes come from Kubernetes. */
+/** Rebuilds the record after a change by an older release, which kept no replicas. The nodes come from Kubernetes. */
 function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
     // the cluster is not running
@@ -181,7 +181,7 @@ async function importMasterPki(
   const secrets = { ...storedPki?.secrets, ...masterPki.secrets };
   const certificates = { ...storedPki?.certificates, ...masterPki.certificates };
   loadAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
-  // this overwrites the certificates of an unfinished renewal, so it must issue new ones
+  // the import overwrites the certificates of an unfinished renewal, so the renewal must issue new ones
   const renewal = await readRenewal(workspace.dir);
   if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
   await deleteNodeCredentials(workspace, removed);

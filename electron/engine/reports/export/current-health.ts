@@ -9,7 +9,7 @@ import { isLegacyWorkspace, readRecord } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { isDeployed } from '../../../../shared/cluster/record.ts';
 
-/** How long a document waits for the health check. Unreachable hosts time out in batches of 32. */
+/** How long the export of a document waits for the health check. Unreachable hosts time out in batches of 32. */
 export const healthCheckTimeoutSeconds = ({ nodes }: Pick<ClusterSpec, 'nodes'>, timeoutFactor = 1): number =>
   Math.ceil(60 + nodes.length / 2) * timeoutFactor;
 
@@ -19,7 +19,10 @@ export interface HealthSource {
   readonly timeoutSeconds: number;
 }
 
-/** Runs the health check for a document. Problems that prevent it are returned as `obstacles`. @throws the signal's reason */
+/**
+ * Runs the health check for an exported document. Problems that prevent the check are returned as `obstacles`.
+ * @throws the signal's reason
+ */
 export async function checkCurrentHealth(
   workspace: Workspace,
   { status: readStatus, mask: maskSecrets, timeoutSeconds }: HealthSource,

@@ -7,9 +7,11 @@ export interface Vip {
   readonly nic: string;
 }
 
-/** A configuration file, and the file to which its container's health check writes the revision that is loaded. */
+/** A configuration file of the API endpoint's software, such as Keepalived or HAProxy. */
 export interface EndpointConfig {
+  /** The path of the configuration file. */
   readonly config: string;
+  /** The path of the file to which the container's health check writes the revision (a hash) of the loaded configuration. */
   readonly revision: string;
   /** Finds the revision in the configuration. */
   readonly pattern: RegExp;
@@ -17,7 +19,7 @@ export interface EndpointConfig {
 
 /** How a kind of API endpoint behaves on simulated hosts. Each kind recognises its hosts by their files and containers. */
 export interface SimulatedEndpoint {
-  /** Its static pods, which reload `configs` on SIGHUP. */
+  /** The names of the endpoint's static pods, which reload `configs` on SIGHUP. */
   readonly containers: readonly string[];
   readonly configs: readonly EndpointConfig[];
   /** Images that Barque builds itself, for the practice bundle. */

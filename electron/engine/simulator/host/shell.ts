@@ -19,8 +19,8 @@ const expansions: readonly (readonly [string, (arg0: string) => string])[] = [
 ];
 
 /**
- * The script of the firewall, or `sh -c SCRIPT NAME ARGUMENT...`, where the script is commands with `&&` between them, of plain words
- * and words in double quotes. A command may begin with `!`, and end with `| grep [-E] PATTERN`.
+ * The simulated `sh`. It runs the firewall script, or `sh -c SCRIPT NAME ARGUMENT...`, where SCRIPT is commands joined by `&&`.
+ * A command consists of plain or double-quoted words; it may begin with `!`, and end with `| grep [-E] PATTERN`.
  */
 export const sh: Program = async (call) => {
   if (call.argv[1] === firewallPaths.script) return openFirewall(call);

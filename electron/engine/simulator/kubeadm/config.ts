@@ -3,6 +3,8 @@ import { z } from 'zod';
 import type { KubeObject } from '../cluster/kube-store.ts';
 import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
 
+// The parts of kubeadm's configuration that the simulated kubeadm reads.
+
 const taint = z.object({ key: z.string(), value: z.string().optional(), effect: z.string() });
 /** Extra arguments: a map up to v1beta3, a list of names and values since v1beta4. */
 const extraArguments = z.union([
@@ -49,15 +51,15 @@ export type InitDocuments = z.infer<typeof init> & { readonly cluster: ClusterDo
 export type JoinDocument = z.infer<typeof join>;
 export type Registration = z.infer<typeof registration>;
 
-/** The content of the ConfigMap kubeadm-config as an earlier release saved it, without a ClusterConfiguration. */
+/** The ConfigMap kubeadm-config as an earlier release of the simulator saved it, without a ClusterConfiguration. */
 const legacyConfig = z.object({ version: z.string(), etcd });
 export type UploadedConfig = z.infer<typeof legacyConfig>;
 
-const uploaded = z.object({ data: z.object({ ClusterConfiguration: z.string() }) });
+const kubeadmConfigMap = z.object({ data: z.object({ ClusterConfiguration: z.string() }) });
 
 /** The ClusterConfiguration in the ConfigMap kubeadm-config, which joining nodes read. */
 export function parseUploadedConfig(object: KubeObject | undefined): ClusterDocument | undefined {
-  const text = uploaded.safeParse(object).data?.data.ClusterConfiguration;
+  const text = kubeadmConfigMap.safeParse(object).data?.data.ClusterConfiguration;
   if (text !== undefined) return findDocument(text, cluster);
   const legacy = legacyConfig.safeParse(object?.spec).data;
   const names = { kind: 'ClusterConfiguration', clusterName: 'kubernetes', controlPlaneEndpoint: '' };
@@ -72,7 +74,7 @@ export const buildConfigMap = (document: ClusterDocument): KubeObject => ({
   data: { ClusterConfiguration: dump(document, { lineWidth: -1, noRefs: true }) },
 });
 
-/** A component of the control plane with its section of ClusterConfiguration. */
+/** Maps each control plane component to its section of ClusterConfiguration. */
 const sections = {
   'kube-apiserver': 'apiServer',
   'kube-controller-manager': 'controllerManager',
@@ -81,7 +83,7 @@ const sections = {
 export type Component = keyof typeof sections;
 export const components: readonly Component[] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
-/** The command of a component. */
+/** The command in a control plane component's static pod manifest. */
 export const buildCommand = (document: ClusterDocument, name: Component): string[] => [
   name,
   ...Object.entries(document[sections[name]].extraArgs).map(([flag, value]) => `--${flag}=${value}`),
@@ -107,6 +109,7 @@ function findImageTags({ kubernetesVersion }: ClusterDocument): ReturnType<typeo
   return release && kubeadmTags(release);
 }
 
+/** The image tag of a stacked etcd. */
 export const stackedTag = (document: ClusterDocument): string | undefined =>
   ('local' in document.etcd ? document.etcd.local.imageTag : undefined) ?? findImageTags(document)?.etcd;
 
@@ -125,10 +128,10 @@ const findDocument = <T>(text: string, schema: z.ZodType<T>): T | undefined =>
     .map((document) => schema.safeParse(document))
     .find((parsed) => parsed.success)?.data;
 
-/** The configuration files of `kubeadm init --config`; undefined if one is missing. */
+/** Parses the InitConfiguration and ClusterConfiguration of `kubeadm init --config`; undefined if either is missing. */
 export function parseInitDocuments(text: string): InitDocuments | undefined {
-  const [first, second] = [findDocument(text, init), findDocument(text, cluster)];
-  return first && second && { ...first, cluster: second };
+  const [initConfig, clusterConfig] = [findDocument(text, init), findDocument(text, cluster)];
+  return initConfig && clusterConfig && { ...initConfig, cluster: clusterConfig };
 }
 
 /** The configuration file of `kubeadm join --config`. */

@@ -6,20 +6,21 @@ import type { Container, Machine } from './machine.ts';
 
 const manifestPath = (component: string): string => `${layout.staticPods}/${component}.yaml`;
 
-/** The components with manifests on a machine. */
+/** The names of the static pods that have a manifest on a simulated machine. */
 export const listStaticPodNames = ({ files }: Machine): string[] =>
   files.list(layout.staticPods).flatMap((name) => /^(.+)\.yaml$/.exec(name)?.[1] ?? []);
 
 /**
- * The running container of a static pod; undefined if there is none. If the manifest was changed later, that container has ended.
- * It continues while the kubelet is stopped.
+ * The running container of a static pod; undefined if there is none. A running kubelet replaces a container that is older than
+ * its manifest. While the kubelet is stopped, the container keeps running.
  */
 export function findContainer(machine: Machine, component: string): Container | undefined {
   const kubelet = machine.unit(layout.kubeletUnit);
   const manifest = machine.files.at(manifestPath(component));
-  if (!kubelet || manifest?.type !== 'file' || manifest.content.length === 0 || crashes(machine, component)) return undefined;
-  const restarted = machine.containers.get(component);
-  if (restarted && (restarted.since >= manifest.since || kubelet.active !== 'active')) return restarted;
+  if (!kubelet || manifest?.type !== 'file' || manifest.content.length === 0 || crashesOnStart(machine, component))
+    return undefined;
+  const tracked = machine.containers.get(component);
+  if (tracked && (tracked.since >= manifest.since || kubelet.active !== 'active')) return tracked;
   if (kubelet.active !== 'active') return undefined;
   // the start time: `since` on the simulated clock, `entered` in seconds since the epoch
   return { since: Math.max(kubelet.since, manifest.since), entered: Math.max(kubelet.entered, manifest.changed) };
@@ -53,21 +54,21 @@ export function findRunningCommand(machine: Machine, component: string): readonl
   return container && manifest && container.since >= manifest.since ? readCommand(machine, component) : undefined;
 }
 
-/** Whether a component ends right after its start: its log level must be a number. */
-const crashes = (machine: Machine, component: string): boolean =>
+/** Whether a component crashes on start. The only simulated cause is a `--v` that is not a number. */
+const crashesOnStart = (machine: Machine, component: string): boolean =>
   readCommand(machine, component).some((word) => /^--v=(?!\d+$)/.test(word));
 
-/** The container of a static pod, after it has run for this long. */
-export function findContainerOlderThan(machine: Machine, component: string, afterMs: number): Container | undefined {
+/** The container of a static pod, if it has run for at least `minAgeMs`. */
+export function findContainerOlderThan(machine: Machine, component: string, minAgeMs: number): Container | undefined {
   const container = findContainer(machine, component);
-  return container && machine.clock.now() >= container.since + afterMs ? container : undefined;
+  return container && machine.clock.now() >= container.since + minAgeMs ? container : undefined;
 }
 
 /** An id in containerd's format, different for every container. */
 export const computeContainerId = ({ config }: Machine, component: string, { since }: Container): string =>
   createHash('sha256').update(`practice container ${config.name} ${component} ${since}`).digest('hex');
 
-/** Static pods' containers continue while the kubelet stops or restarts. */
+/** Remembers the running static pod containers, so that they survive a stop or restart of the kubelet. */
 export function preserveContainers(machine: Machine): void {
   for (const component of listStaticPodNames(machine)) {
     const container = findContainer(machine, component);
@@ -75,7 +76,7 @@ export function preserveContainers(machine: Machine): void {
   }
 }
 
-/** Ends a container by its id; a kubelet that runs starts a new one. Returns whether it existed. */
+/** Kills a container by its id; a running kubelet starts a new one. Returns whether the container existed. */
 export function killContainer(machine: Machine, id: string): boolean {
   for (const component of listStaticPodNames(machine)) {
     const container = findContainer(machine, component);

@@ -8,8 +8,8 @@ import { decryptChunks, DecryptionError } from './sealed-file.ts';
 import { SnapshotChecksums } from './snapshot-checksums.ts';
 
 /**
- * The snapshots of a workspace's backups in the form of a bundle, so that they can be sent to hosts. They are decrypted while
- * they are sent.
+ * Exposes the etcd snapshots of a workspace's backups as the blobs of a `Bundle`, so that they can be uploaded to hosts like any
+ * other blob. They are decrypted during the upload.
  */
 export function snapshotBlobs(workspace: Workspace, backups: readonly Backup[]): Bundle {
   const findBackup = (digest: string): Backup => {

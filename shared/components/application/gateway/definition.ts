@@ -4,16 +4,17 @@ import { application } from '../application.ts';
 import { rbacRule, readVerbs, deployController, controllerService } from '../controller.ts';
 import { applyObjects, fromManifest } from '../from-manifest.ts';
 
-// Sources: Traefik's reference of the providers Kubernetes Gateway and Kubernetes Ingress, and pkg/provider/kubernetes/*/client.go for what it reads.
+// Sources: Traefik's reference of the providers Kubernetes Gateway and Kubernetes Ingress, and
+// pkg/provider/kubernetes/*/client.go for the RBAC rules.
 
 const name = 'gateway';
 const repository = 'docker.io/library/traefik';
 const group = 'gateway.networking.k8s.io';
-/** Traefik does not run as root, so it listens on high ports. A Gateway's listeners name these. */
+/** Traefik does not run as root, so it listens on high ports. A Gateway's listeners must use these ports. */
 const ports = { http: 8000, https: 8443, health: 8080 } as const;
 
-const withStatus = ['gatewayclasses', 'gateways', 'httproutes', 'grpcroutes', 'tlsroutes', 'backendtlspolicies'];
-const kinds = [...withStatus, 'referencegrants'];
+const kindsWithStatus = ['gatewayclasses', 'gateways', 'httproutes', 'grpcroutes', 'tlsroutes', 'backendtlspolicies'];
+const kinds = [...kindsWithStatus, 'referencegrants'];
 const crdFile = (kind: string) => `${group}_${kind}.yaml`;
 const crds = kinds.map((kind) => fromManifest({ file: crdFile(kind), changes: () => [] }));
 
@@ -39,7 +40,7 @@ const sharedGateway = {
   },
 };
 
-/** HTTP and HTTPS from outside to services, by the Gateway API or by Ingress objects. */
+/** The Traefik add-on, which routes external HTTP and HTTPS traffic to Services, by the Gateway API or by Ingress objects. */
 export const gateway = application({
   id: name,
   schema: z.strictObject({ kind: z.literal(name) }),
@@ -68,7 +69,7 @@ export const gateway = application({
           rbacRule(readVerbs, 'networking.k8s.io', 'ingresses', 'ingressclasses'),
           rbacRule(['update'], 'networking.k8s.io', 'ingresses/status'),
           rbacRule(readVerbs, group, ...kinds),
-          rbacRule(['update'], group, ...withStatus.map((kind) => `${kind}/status`)),
+          rbacRule(['update'], group, ...kindsWithStatus.map((kind) => `${kind}/status`)),
         ],
         container: {
           args: [
@@ -77,14 +78,14 @@ export const gateway = application({
             `--providers.kubernetesingress.ingressendpoint.publishedservice=${name}/${name}`,
             `--providers.kubernetesgateway.statusaddress.service.name=${name}`,
             `--providers.kubernetesgateway.statusaddress.service.namespace=${name}`,
-            // it would contact the internet
+            // the version check would contact the internet
             '--global.checknewversion=false',
           ],
           readinessProbe: { httpGet: { path: '/ping', port: ports.health }, periodSeconds: 2, timeoutSeconds: 2 },
           resources: { requests: { cpu: '50m', memory: '64Mi' } },
         },
         objects: [
-          // without MetalLB it has NodePorts only
+          // without MetalLB this Service is reachable only through its NodePorts
           controllerService(name, {
             type: 'LoadBalancer',
             ports: [

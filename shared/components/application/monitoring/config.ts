@@ -3,7 +3,7 @@ import { yaml } from '../../../model/text/yaml.ts';
 // Sources: https://prometheus.io/docs/prometheus/latest/configuration/configuration/, .../storage/;
 // https://kubernetes.io/docs/concepts/cluster-administration/system-metrics/
 
-const account = '/var/run/secrets/kubernetes.io/serviceaccount';
+const serviceAccountDir = '/var/run/secrets/kubernetes.io/serviceaccount';
 const meta = (name: string) => `__meta_kubernetes_${name}`;
 const keepIf = (label: string, regex: string) => ({ source_labels: [meta(label)], regex, action: 'keep' });
 const copyLabel = (from: string, to: string) => ({ source_labels: [meta(from)], regex: '(.+)', target_label: to });
@@ -11,11 +11,11 @@ const copyLabel = (from: string, to: string) => ({ source_labels: [meta(from)], 
 /** The pod's token goes to the API servers and the kubelets only. */
 const serviceAccountAuth = (tls: object) => ({
   scheme: 'https',
-  authorization: { credentials_file: `${account}/token` },
-  tls_config: { ca_file: `${account}/ca.crt`, ...tls },
+  authorization: { credentials_file: `${serviceAccountDir}/token` },
+  tls_config: { ca_file: `${serviceAccountDir}/ca.crt`, ...tls },
 });
 
-/** prometheus.yaml. @param gigabytes the size of its volume; a fifth stays free for compaction */
+/** Renders prometheus.yaml. @param gigabytes the size of Prometheus's data volume; a fifth stays free for compaction */
 export function prometheusConfig(gigabytes: number, verifyKubelets: boolean): string {
   const kubeletJob = (job: string, path: string) => ({
     ...{ job_name: job, metrics_path: path, kubernetes_sd_configs: [{ role: 'node' }] },

@@ -6,15 +6,15 @@ import { vipReleaseSeconds, keepalivedPaths, keepalivedRun, type Settings } from
 
 /** The time between two requests, in seconds. */
 const periodSeconds = 0.6;
-/** The age at which a success no longer counts, in hundredths of a second. An election in etcd delays an answer for less. */
+/** The age at which a success no longer counts, in hundredths of a second. It outlasts an etcd leader election. */
 const maxAge = 450;
-/** A poller exits after an hour, and the next check starts another. So it checks the certificate again, and runs a changed script. */
+/** A poller exits after an hour. Its successor verifies the server's certificate again, and runs the current script. */
 const requestsPerPoller = 6000;
 
 /**
  * Shell functions that keep one curl with one connection for each server. Starting curl and a TLS handshake every second would
  * use much of an overloaded master's remaining CPU, so a check itself starts no process: it reads the poller's latest result.
- * - The fragment repeats the URL, and is not sent.
+ * - The glob in the URL's fragment (`#[1-N]`) makes curl repeat the request; the fragment is not sent.
  * - HTTP/1.1, because the API server closes HTTP/2 connections of anonymous clients after each request.
  * - A slow request is not aborted, which would close the connection. The age of the last success counts instead.
  * - curl before 7.84 has no `--rate`, and is started for each request, one at a time.
@@ -95,16 +95,17 @@ if read -r until <${keepalivedPaths.vipRelease}; then
 fi
 `;
 
-/** The files of a HAProxy beside Keepalived: the socket of its health page, and where the revision that it runs with is recorded. */
+/** The paths for a HAProxy beside Keepalived: the socket of its health page, and the file with its loaded config revision. */
 export interface HealthPage {
   readonly socket: string;
   readonly revision: string;
 }
 
 /**
- * The health check. It succeeds if the master does not release the VIP, and its own API server with its own etcd has answered recently
- * and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. Its argument is the revision of
- * the configuration. In the script, `note FILE REVISION` records a revision, and `refused` handles a refused connection.
+ * Keepalived's check script. It succeeds if the master is not releasing the VIP, and the local API server's /readyz has succeeded
+ * recently and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. The script's argument
+ * is the revision (a hash) of the configuration.
+ * In the script, `note FILE REVISION` records a revision, and `refused` handles a refused connection.
  */
 export const keepalivedCheck = ({ port }: Settings, node: ComponentNode, haproxy?: HealthPage): string => `#!/bin/sh
 exec 2>/dev/null

@@ -6,6 +6,7 @@ import { endpoint, portSetting, routerIdField, routerIdSetting } from '../endpoi
 import { repository } from '../keepalived/repository.ts';
 import { directors } from './hosts.ts';
 
+/** The kinds of steps for LVS directors (dedicated load balancer hosts). */
 export const directorSteps = {
   prepare: { title: 'prepare-director', label: { en: 'prepare the LVS director', zh: '准备 LVS 调度器' }, typicalMs: 200 },
   configure: { title: 'director', label: { en: 'LVS director', zh: 'LVS 调度器' }, typicalMs: 3_000 },

@@ -1,8 +1,8 @@
 import type { Firewall } from '../firewall.ts';
 
 /**
- * Rules that a service loads with iptables-restore: Red Hat's iptables-services, Debian's iptables-persistent. Barque's rules are
- * not saved to its file: its save command would include those of Kubernetes, and restore them when they are long out of date.
+ * A firewall service that loads its rules with iptables-restore: Red Hat's iptables-services, Debian's iptables-persistent.
+ * Barque's rules are not saved to the service's rules file: that would also save Kubernetes' rules, which go stale.
  * In the script, `there` lists Barque's existing rules.
  */
 export const iptables: Firewall = {

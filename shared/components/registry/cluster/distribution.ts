@@ -11,7 +11,7 @@ export const registryRoot = `${layout.state}/registry`;
 /** The paths of the certificate and key for TLS. */
 export const registryPair = { certificate: `${layout.registry}/tls.crt`, key: `${layout.registry}/tls.key` } as const;
 
-/** CNCF Distribution, read-only, so the content is the same on each master. */
+/** The configuration of the registry (CNCF Distribution). It is read-only, so the content stays the same on each master. */
 export const registryConfig = (port: number): string =>
   dump({
     version: 0.1,
@@ -24,7 +24,7 @@ export const registryConfig = (port: number): string =>
     http: { addr: `:${port}`, tls: { ...registryPair, minimumtls: 'tls1.2' } },
   });
 
-/** Its systemd unit. It runs as root to read its key, with no capability but CAP_NET_BIND_SERVICE. */
+/** The registry's systemd unit. It runs as root to read its TLS key, with no capability but CAP_NET_BIND_SERVICE. */
 export const registryUnit = `[Unit]
 Description=Image registry of the cluster (Barque)
 Documentation=https://distribution.github.io/distribution/

@@ -35,15 +35,15 @@ import { healthCheck } from '../restart.ts';
 import { removalPhase } from '../../../plan/phases.ts';
 
 /**
- * Reconciles the LVS directors, one at a time. A director that receives no VRRP advertisements takes the VIP. So running
- * directors add a new peer before it starts, and drop a removed one only after it has stopped. Every apply includes these steps,
- * which repairs a director that was offline or reinstalled.
+ * Reconciles the LVS directors (dedicated load balancer hosts), one at a time. A director that receives no VRRP advertisements
+ * takes the VIP. So running directors add a new peer before it starts, and drop a removed one only after it has stopped. Every
+ * apply includes these steps, which repairs a director that was offline or reinstalled.
  */
 function reconcile(site: Site): StepDraft[] {
   const { cluster } = site;
-  const [wanted, removedDirectors] = [wantedEndpointHosts(site), removedEndpointHosts(site)];
-  const running = [...removedDirectors, ...wanted].filter((host) => isUpdatable(host, cluster));
-  const joining = wanted.filter((host) => !running.includes(host));
+  const [desiredDirectors, removedDirectors] = [wantedEndpointHosts(site), removedEndpointHosts(site)];
+  const running = [...removedDirectors, ...desiredDirectors].filter((host) => isUpdatable(host, cluster));
+  const joining = desiredDirectors.filter((host) => !running.includes(host));
   const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
     ...{ phase: 'endpoint', kind, node, resources },
     membership: { dependsOn: 'always', resources },
@@ -55,12 +55,13 @@ function reconcile(site: Site): StepDraft[] {
       step(directorSteps.configure, node, [...installResources(site, node), ...configResources(site, node, removedDirectors)]),
     ),
     ...removedDirectors.map((node) => step(directorSteps.remove, node, cleanupResources)),
-    ...(removedDirectors.length === 0 ? [] : wanted).map((node) =>
+    ...(removedDirectors.length === 0 ? [] : desiredDirectors).map((node) =>
       step(directorSteps.updatePeers, node, configResources(site, node, [])),
     ),
   ]);
 }
 
+/** Updates the list of masters on the running directors. */
 const update = (site: Site, needs: readonly StepId[]): StepDraft[] =>
   (site.endpointHosts ?? [])
     .filter((node) => isUpdatable(node, site.cluster))
@@ -99,6 +100,7 @@ const directorOwnedPaths: readonly OwnedPaths[] = [
   ['/opt/barque', tempFilePattern, 'lvs', 'lvs.part', 'lvs.tar.gz'],
 ];
 
+/** Makes each step wait for the previous one. */
 const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
   drafts.map((draft, index) => ({
     ...draft,
@@ -106,8 +108,8 @@ const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
   }));
 
 /**
- * Inventories and marks the host. It needs a separate step: a step transfers its blobs first, and the inventory would count them
- * as the host's own files.
+ * Records which files the host already has (`inventory`), and writes the cluster marker. This needs a separate step: a step
+ * transfers its blobs first, and the inventory would count them as the host's own files.
  */
 const markerResources = (cluster: string): Resource[] => [
   { kind: 'inventory', directories: directorOwnedPaths.map(([directory]) => directory) },
@@ -130,7 +132,7 @@ function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
   ];
 }
 
-/** A changed configuration is reloaded, which keeps the VIP and the connections. */
+/** A director's firewall rules, configuration and service. A change is reloaded, which keeps the VIP and the connections. */
 function configResources(site: Site, node: EndpointHost, removedDirectors: readonly EndpointHost[]): Resource[] {
   const { spec, masters, unreachable, gone: removedAddresses = [] } = site;
   const { endpoint: virtualService } = spec;
@@ -174,7 +176,7 @@ function firewallRules(
   { nodeAddress, facts }: EndpointHost,
 ): Rule[] {
   const peers = aggregateCidrs(all.filter((address) => address !== nodeAddress));
-  // The masters' replies are forwarded. firewalld does that by itself, and would trust these sources with everything.
+  // The director must forward the masters' replies. firewalld needs no rule for that, and a `from` rule would open every port.
   const replySources = facts.firewalls.includes('firewalld') ? [] : aggregateCidrs(masters);
   return [
     `tcp ${port} 0.0.0.0/0`,

@@ -10,20 +10,24 @@ export const controlPlaneConfigPath = `${layout.config}/control-plane.yaml`;
 /** kubeadm writes no manifest without this directory, which is missing on masters deployed by the first release. */
 export const patchDirectoryResource: Resource = { kind: 'directory', path: patchDirectory, mode: 0o755 };
 
-/** The unit name of the supervised command that regenerates a pod's manifest. */
+/** The systemd unit name of the command that regenerates a pod's manifest. */
 export const manifestCommandUnit = (pod: string): string => `settings-${pod.replace('kube-', '')}`;
 
 /** How long the kubelet may take to stop a pod whose manifest has changed, in seconds. */
 export const kubeletSeconds = 10;
 
 /** Regenerates a static pod's manifest with a phase of `kubeadm init`. The kubelet then starts the new pod. */
-export const regenerateManifest = (pod: string, phase: readonly string[], from = controlPlaneConfigPath): CommandResource => ({
+export const regenerateManifest = (
+  pod: string,
+  phase: readonly string[],
+  configPath = controlPlaneConfigPath,
+): CommandResource => ({
   kind: 'command',
   unit: manifestCommandUnit(pod),
-  argv: [`${layout.bin}/kubeadm`, 'init', 'phase', ...phase, '--config', from],
-  done: ['find', manifestPath(layout, pod), '-newer', from],
+  argv: [`${layout.bin}/kubeadm`, 'init', 'phase', ...phase, '--config', configPath],
+  done: ['find', manifestPath(layout, pod), '-newer', configPath],
   donePrints: manifestPath(layout, pod),
-  watch: [from],
+  watch: [configPath],
   timeoutSeconds: 60,
   undo: 'none-needed',
 });

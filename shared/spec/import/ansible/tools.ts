@@ -13,6 +13,6 @@ export interface AnsibleTool {
    * variable that may disable the setting.
    */
   readonly settings: readonly (readonly [field: ClusterField, variable: string, enabledBy?: string])[];
-  /** Variables whose text holds further settings, with their readers. */
+  /** Parsers for variables whose text holds further settings, by variable name. */
   readonly embedded?: Readonly<Record<string, (text: string) => ImportResult | undefined>>;
 }

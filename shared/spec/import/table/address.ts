@@ -1,6 +1,6 @@
 import { normalizeInput } from '../../draft/normalize.ts';
 
-/** Whether a cell begins with an IPv4 address, maybe after a user: `root@10.0.0.11`. */
+/** Whether a cell of an imported host table begins with an IPv4 address, maybe after a user: `root@10.0.0.11`. */
 export const looksLikeAddress = (cell: string): boolean =>
   /^([^\s@]+@)?\d{1,3}(\.\d{1,3}){2}\.[\d[][^\s\p{L}(,;]*(?:$|[\s(]|[,;]\s*(?:$|\d+\.|[\da-f]*:))/iu.test(normalizeInput(cell));
 
