@@ -26,7 +26,8 @@ export function formatPlan({ steps, diffs: resourceDiffs, changes }: PlanResult,
         lines.push(
           state === 'satisfied' ? `    = ${formatResource(resource)}  (${msg.satisfied})` : `    ~ ${formatResource(resource)}`,
         );
-        if (state === 'unsatisfied') lines.push(...(stepChanges.next().value?.differences ?? []).map((line) => `        ${line}`));
+        if (state === 'unsatisfied')
+          lines.push(...(stepChanges.next().value?.differences ?? []).map((line) => `        ${line}`));
       }
     }
   }
