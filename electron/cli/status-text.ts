@@ -13,7 +13,7 @@ import { formatHealthAnswers, formatFindings } from './health-text.ts';
 import { clusterStateLabels, formatFailureTolerance } from '../../shared/cluster/problems/labels.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { stepTitleFromId } from '../../shared/operations/run/skipping.ts';
-import { skipCost } from '../../shared/operations/step-kinds.ts';
+import { skipConsequence } from '../../shared/operations/step-kinds.ts';
 import { formatBinarySize, formatSize } from '../../shared/model/text/size.ts';
 import { padTo } from './columns.ts';
 import { declarationOfHost } from '../../shared/spec/endpoint-hosts.ts';
@@ -190,7 +190,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       : [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]),
     ...(skipped.length === 0
       ? []
-      : [msg.skipped, ...skipped.map((step) => `  ${step}  ${skipCost(stepTitleFromId(step), language) ?? ''}`)]),
+      : [msg.skipped, ...skipped.map((step) => `  ${step}  ${skipConsequence(stepTitleFromId(step), language) ?? ''}`)]),
     // last, so that they stay on the screen
     ...(health ? formatFindings(health, language) : []),
     '',

@@ -10,7 +10,7 @@ import { KnownCause } from './known-cause.tsx';
 import { useLongList } from './long-list.tsx';
 import { Prose } from './prose.tsx';
 import { groupByKey } from './group-by-key.ts';
-import { NameContext, SyncContext, UnlockContext } from './remedy-contexts.ts';
+import { SettingLinkContext, SyncContext, UnlockContext } from './remedy-contexts.ts';
 import { useCauses } from './use-causes.ts';
 
 export interface ProblemCardProps {
@@ -64,7 +64,7 @@ export function ProblemCard({
   const sync = ['workspace.stale', 'cluster.no-record'].includes(problem.code) && Sync !== undefined && (
     <Sync onSynced={() => retry?.()} />
   );
-  const SettingName = useContext(NameContext);
+  const SettingName = useContext(SettingLinkContext);
   const renderName = SettingName && ((name: string) => <SettingName name={name} host={problem.host} />);
   return (
     <article className={`problem ${severity}`} aria-labelledby={titleId}>

@@ -19,7 +19,7 @@ export interface SyncProps {
 /** Provides the button that syncs a stale workspace; a context for the same reason. */
 export const SyncContext = createContext<((props: SyncProps) => ReactNode) | undefined>(undefined);
 
-export interface NameProps {
+export interface SettingLinkProps {
   readonly name: string;
   readonly host: string | undefined;
 }
@@ -28,4 +28,4 @@ export interface NameProps {
  * Provides the component that links a setting in a problem's text to its field. Only an open cluster has fields, and their labels
  * are too large for the initial load.
  */
-export const NameContext = createContext<((props: NameProps) => ReactNode) | undefined>(undefined);
+export const SettingLinkContext = createContext<((props: SettingLinkProps) => ReactNode) | undefined>(undefined);

@@ -3,14 +3,14 @@ import { useLanguage, useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
 import { routeToHash } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
-import type { NameProps } from './remedy-contexts.ts';
+import type { SettingLinkProps } from './remedy-contexts.ts';
 import { findSetting, type Setting, listSettings } from './settings.ts';
 
 /**
  * Renders a name from a problem's text. A setting becomes a link to its field, with the wizard's label; a node's setting links to
  * that node's field. Any other name is shown in a monospaced font.
  */
-export function SettingOrCode({ name, host }: NameProps) {
+export function SettingOrCode({ name, host }: SettingLinkProps) {
   const setting = findSetting(name, useLanguage());
   return setting === undefined ? <code>{name}</code> : <Link to={setting} node={host} />;
 }

@@ -6,7 +6,7 @@ import { Screen } from '../components/screen.tsx';
 import { Loading } from '../components/states.tsx';
 import { UnlockButton } from '../components/unlock-button.tsx';
 import { SettingOrCode } from '../components/setting-link.tsx';
-import { NameContext, SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
+import { SettingLinkContext, SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
 import { useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
 import { consolePages, isConsolePage } from '../router/console-pages.ts';
@@ -82,9 +82,9 @@ export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
       <ClusterContext value={opening.store}>
         <UnlockContext value={UnlockButton}>
           <SyncContext value={SyncButton}>
-            <NameContext value={SettingOrCode}>
+            <SettingLinkContext value={SettingOrCode}>
               <ClusterScreen dir={dir} step={step} run={run} />
-            </NameContext>
+            </SettingLinkContext>
           </SyncContext>
         </UnlockContext>
       </ClusterContext>

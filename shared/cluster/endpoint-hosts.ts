@@ -1,9 +1,9 @@
 import type { NodeSpec } from '../spec/cluster-spec.ts';
-import { declarationOfHost, endpointHostAddress, endpointHostAddresses, endpointHostRows } from '../spec/endpoint-hosts.ts';
+import { declarationOfHost, endpointHostAddress, endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
 import type { EndpointHost, Site } from './site.ts';
 
 /** The endpoint hosts (dedicated load balancers for the API) that the spec lists and that were reached. */
-export const wantedEndpointHosts = ({ spec, endpointHosts = [] }: Pick<Site, 'spec' | 'endpointHosts'>): EndpointHost[] =>
+export const desiredEndpointHosts = ({ spec, endpointHosts = [] }: Pick<Site, 'spec' | 'endpointHosts'>): EndpointHost[] =>
   endpointHosts.filter(({ nodeAddress }) => endpointHostAddresses(spec).includes(nodeAddress));
 
 type ProbedSite = Pick<Site, 'spec' | 'cluster' | 'endpointHosts'>;
@@ -27,12 +27,12 @@ const toHostAddress = (row: NodeSpec): HostAddress => ({ name: row.name, nodeAdd
 
 /** The unreachable endpoint hosts of the current and previous specs; empty if the operation does not connect to them. */
 export const unreachableEndpointHosts = ({ spec, previousSpecs, endpointHosts }: SiteWithPreviousSpecs): HostAddress[] =>
-  endpointHostRows(spec, ...previousSpecs)
+  endpointHostsAsNodes(spec, ...previousSpecs)
     .map(toHostAddress)
     .filter(({ nodeAddress }) => endpointHosts?.every((host) => host.nodeAddress !== nodeAddress));
 
 /** The unreachable endpoint hosts that were removed from the spec. They cannot be cleaned. */
-export const lostEndpointHosts = (site: SiteWithPreviousSpecs): HostAddress[] =>
+export const unreachableRemovedEndpointHosts = (site: SiteWithPreviousSpecs): HostAddress[] =>
   unreachableEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
 
 /** Whether an endpoint host can be reconfigured: it is installed, and its address is still on a NIC. */

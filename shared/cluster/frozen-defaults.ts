@@ -1,6 +1,6 @@
 import { defaultHardening } from '../components/chosen.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { mergedQuota, defaultEtcdQuota } from '../spec/etcd-quota.ts';
+import { quotaFromOverrides, defaultEtcdQuota } from '../spec/etcd-quota.ts';
 import { type ClusterRecord, mayHaveData } from './record.ts';
 
 /**
@@ -14,6 +14,6 @@ export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | un
   return {
     ...spec,
     ...(hardening !== undefined && { hardening }),
-    ...(quota !== undefined && mergedQuota(spec) === undefined && { etcd: { ...spec.etcd, quota } }),
+    ...(quota !== undefined && quotaFromOverrides(spec) === undefined && { etcd: { ...spec.etcd, quota } }),
   };
 }

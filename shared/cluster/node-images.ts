@@ -54,7 +54,7 @@ const pods = z.object({
  * @param podsJson `kubectl get pods -o json` for the node
  * @param evicted the pods to consider, and `localClaims` the claims with volumes on the node; both as `namespace/name`
  */
-export function imagesOnlyOn(
+export function findImagesOnlyOnNode(
   hostname: string,
   nodes: readonly NodeImages[],
   podsJson: string,

@@ -21,7 +21,7 @@ const kubeadmObjects = ['coredns', 'kube-dns', 'kube-proxy', 'kubeadm-config', '
  * Whether a manifest may change an object regardless of its owner: namespaces, and what kubeadm or Kubernetes creates in every
  * cluster.
  */
-export const isShared = ({ kind, metadata: { name, namespace } }: KubernetesObject): boolean =>
+export const isExemptFromOwnership = ({ kind, metadata: { name, namespace } }: KubernetesObject): boolean =>
   kind === 'Namespace' ||
   (kind === 'ServiceAccount' && name === 'default') ||
   name === 'system:coredns' ||

@@ -7,7 +7,7 @@ import { problem } from '../problems/problem.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning } from './diagnosis.ts';
 import { logEvidence, isExpected } from './drift.ts';
-import { etcdDatabase, type ExaminedNode, isActive, markers } from './inspection.ts';
+import { etcdDatabase, type ExaminedNode, isActive, stateMarkerFiles } from './inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod } from './tracked.ts';
 import { manifestPath } from '../model/host-layout.ts';
 import { etcdFilesOn } from '../spec/etcd-files.ts';
@@ -94,7 +94,7 @@ export function componentFindings(
 
 /** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest at `markers.repair`. */
 export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
-  [etcdSettingsPath(spec, node.layout), markers.repair]
+  [etcdSettingsPath(spec, node.layout), stateMarkerFiles.repair]
     .map((path) => inspection.texts.get(path))
     .find((text) => text !== undefined && text !== '');
 

@@ -8,7 +8,7 @@ import { diagnosticLines } from '../causes/diagnostic-lines.ts';
 import { problem } from '../problems/problem.ts';
 import { type BaselineEntry, updateBaseline } from './baseline.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
-import { type ExaminedNode, type Inspection, isFailing, markers as markerFiles } from './inspection.ts';
+import { type ExaminedNode, type Inspection, isFailing, stateMarkerFiles as markerFiles } from './inspection.ts';
 import type { TrackedResources, TrackedFile } from './tracked.ts';
 
 // Drift is what differs from a node's baseline: its files as Barque and kubeadm left them. The first argument of a finding is its

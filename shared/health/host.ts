@@ -8,7 +8,7 @@ import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { laterSysctlFiles, sysctls } from '../templates/sysctl.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
-import { dataDirectories, type ExaminedNode, fstab, hostnameFile, markers, mountUnitPath } from './inspection.ts';
+import { dataDirectories, type ExaminedNode, fstab, hostnameFile, stateMarkerFiles, mountUnitPath } from './inspection.ts';
 
 const sanitize = (text: string): string => hostText(100).parse(text);
 
@@ -101,7 +101,7 @@ function checkMounts(examined: ExaminedNode): Diagnosis[] {
     .flatMap((directory) => findMount(directory, listed) ?? [])
     .filter(({ path }) => path !== '/' && !inspection.mounted.has(path));
   // in a container the runtime mounts the disks, and ZFS mounts its own
-  const transient = (inspection.files.has(markers.container) ? [] : dataMounts(examined)).filter(
+  const transient = (inspection.files.has(stateMarkerFiles.container) ? [] : dataMounts(examined)).filter(
     ({ path, type }) =>
       path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path) && !inspection.files.has(mountUnitPath(path)),
   );

@@ -57,7 +57,7 @@ export const fstab = '/etc/fstab';
 export const hostnameFile = '/etc/hostname';
 
 /** Files whose existence indicates a state of the host. */
-export const markers = {
+export const stateMarkerFiles = {
   container: '/run/systemd/container',
   restore: `${barqueFiles.stoppedManifests}/barque-restore-kube-apiserver.yaml`,
   /** Where an upgrade keeps the API server's manifest while it restarts a stacked etcd member. */
@@ -85,12 +85,12 @@ export const isActive = ({ units }: Pick<Inspection, 'units'>, unit: string): bo
 export const isFailing = ({ active, sub }: UnitStatus): boolean => active === 'activating' && sub.startsWith('auto-restart');
 
 /** Prints the pod and name of every running container. It works without containerd, because containers outlive it. */
-export const runningQuery = (layout: HostLayout): string[] => [
+export const runningContainersQuery = (layout: HostLayout): string[] => [
   ...['find', containerBundles(layout), '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
   ...['-exec', 'grep', '-H', '-o', '-E', '"io.kubernetes.cri.(container|sandbox)-name":"[^"]*"', '{}', '+'],
 ];
 
-/** Parses a node's running static pods from the output of `runningQuery`. Their containers are named after their pods. */
+/** Parses a node's running static pods from the output of `runningContainersQuery`. Their containers are named after their pods. */
 export function parseRunningStaticPods(output: string, hostname: string): Set<string> {
   const lines = [
     ...output.matchAll(/([0-9a-f]{64})\/config\.json:"io\.kubernetes\.cri\.(container|sandbox)-name":"([^"\n]*)"$/gm),

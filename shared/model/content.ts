@@ -7,11 +7,11 @@ import type { EtcdMemberName } from './etcd-member.ts';
 export type DeferredValue =
   | { readonly secret: string; readonly encoding: Encoding }
   | { readonly certificate: string; readonly encoding: Encoding }
-  /** The value of ETCD_INITIAL_CLUSTER for a joining etcd member: the current members plus the member `membersWith`. */
+  /** The value of ETCD_INITIAL_CLUSTER for a joining etcd member: the current members plus the member `queryInitialCluster`. */
   | { readonly membersWith: EtcdMemberName; readonly encoding: Encoding };
 export type Encoding = 'utf8' | 'base64';
 
-export const etcdMembersWith = (member: EtcdMemberName): DeferredValue => ({ membersWith: member, encoding: 'utf8' });
+export const deferredInitialCluster = (member: EtcdMemberName): DeferredValue => ({ membersWith: member, encoding: 'utf8' });
 
 /** The name that plans show in place of a deferred value. */
 export function deferredName(value: DeferredValue): string {

@@ -111,7 +111,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
 }
 
 /** The ids of the steps that unreachable nodes have missed. The next apply runs them. */
-export function missedByUnreachable(site: Site, removesMasters: boolean): StepId[] {
+export function listStepsMissedByUnreachableNodes(site: Site, removesMasters: boolean): StepId[] {
   const { unreachable, nodes, trust: keys } = site;
   if (unreachable.length === 0) return [];
   const drafts = stepsListingNodes(site, removesMasters);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { buildTestSpec, buildTestPlan } from '../../test/fixtures/site.ts';
 import { type Skip, resolveSkips } from './run/skipping.ts';
-import { skipCost, stepKinds } from './step-kinds.ts';
+import { skipConsequence, stepKinds } from './step-kinds.ts';
 
 const spec = { ...buildTestSpec(), registry: { kind: 'cluster' as const, port: 5000 } };
 const { steps } = buildTestPlan(spec);
@@ -37,10 +37,10 @@ test('every step has a known kind, and every kind a unique title', () => {
 });
 
 test('skipCost gives the consequence of skipping an optional step, and is undefined for required or unknown steps', () => {
-  expect(skipCost('helm', 'zh')).toContain('Helm');
-  expect(skipCost('init', 'en')).toBeUndefined();
-  expect(skipCost('of another version', 'en')).toBeUndefined();
-  expect(skipCost('constructor', 'en')).toBeUndefined();
+  expect(skipConsequence('helm', 'zh')).toContain('Helm');
+  expect(skipConsequence('init', 'en')).toBeUndefined();
+  expect(skipConsequence('of another version', 'en')).toBeUndefined();
+  expect(skipConsequence('constructor', 'en')).toBeUndefined();
 });
 
 describe('the skipped steps of a plan', () => {

@@ -34,4 +34,5 @@ export const stepLabel = (title: string, language: Language): string => byTitle.
 export const typicalStepMs = (title: string): number | undefined => byTitle.get(title)?.typicalMs;
 
 /** The consequences of skipping a step, by its title; undefined if it must not be skipped or the title is unknown. */
-export const skipCost = (title: string, language: Language): string | undefined => byTitle.get(title)?.skipWarning?.[language];
+export const skipConsequence = (title: string, language: Language): string | undefined =>
+  byTitle.get(title)?.skipWarning?.[language];

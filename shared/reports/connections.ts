@@ -4,7 +4,7 @@ import type { Language, LocalizedText } from '../model/language.ts';
 import { flowsToRole } from '../needs/flows.ts';
 import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
-import { endpointHostAddresses, endpointHostRows } from '../spec/endpoint-hosts.ts';
+import { endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
 
 /** One end of a connection: a named group, with its addresses if the spec has them. */
 interface Peer {
@@ -66,7 +66,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
     ...listSshConnections(spec, rows),
     ...listSshConnections(
       { ...spec, mutualTrust: false },
-      endpointHostRows(spec).map((row) => resolveNode(spec, row)),
+      endpointHostsAsNodes(spec).map((row) => resolveNode(spec, row)),
       endpointHostKind?.labels.plural,
     ),
     ...inbound,

@@ -4,7 +4,7 @@ import { explainForUi, type Problem } from '../problems/problem.ts';
 import { practiceLabels } from '../bundle/practice/labels.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
 import { phaseLabels } from '../plan/phases.ts';
-import { stepLabel, skipCost } from '../operations/step-kinds.ts';
+import { stepLabel, skipConsequence } from '../operations/step-kinds.ts';
 import { elapsed, skippedSteps } from '../operations/run/selectors.ts';
 import { benchmark, groupDeviations, deviationReasons, type Scan, formatExpectedValue } from '../cluster/scan/scan.ts';
 import type { RunState, StepState } from '../operations/run/state.ts';
@@ -236,7 +236,7 @@ function skippedSection({ runs, generatedAt }: Report, language: Language, reade
     step.host,
     step.skip?.by ?? '',
     step.skip === undefined ? '' : formatLocalTime(step.skip.at, generatedAt),
-    skipCost(step.title, language) ?? '',
+    skipConsequence(step.title, language) ?? '',
   ]);
   return [section(msg.skipped, msg.skippedNote[reader], table([msg.step, msg.node, msg.skippedBy, msg.when, msg.cost], rows))];
 }

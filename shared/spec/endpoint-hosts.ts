@@ -39,7 +39,7 @@ export const declarationOfHost = (name: string): DeclaredHosts =>
   declaredHosts.find(({ kind }) => name.startsWith(`${kind}-`)) ?? declaredHosts[0];
 
 /** The endpoint hosts of these specs as node specs without roles. If several specs list a host, the first spec's entry wins. */
-export const endpointHostRows = (...specs: readonly WithHosts[]): NodeSpec[] =>
+export const endpointHostsAsNodes = (...specs: readonly WithHosts[]): NodeSpec[] =>
   specs
     .flatMap((spec) =>
       listedEndpointHosts(spec).map((host): NodeSpec => {
@@ -52,5 +52,5 @@ export const endpointHostRows = (...specs: readonly WithHosts[]): NodeSpec[] =>
 /** Adds the endpoint hosts of a spec, and of earlier specs, to its nodes, so that Barque connects to them too. */
 export const withEndpointHosts = (spec: ClusterSpec, earlierSpecs: readonly WithHosts[] = []): ClusterSpec => ({
   ...spec,
-  nodes: [...spec.nodes, ...endpointHostRows(spec, ...earlierSpecs)],
+  nodes: [...spec.nodes, ...endpointHostsAsNodes(spec, ...earlierSpecs)],
 });

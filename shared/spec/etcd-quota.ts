@@ -20,13 +20,13 @@ const extraArgs = z.union([
 const stackedEtcdConfig = z.object({ etcd: z.object({ local: z.object({ extraArgs }) }) });
 
 /** The quota that the spec's kubeadm overrides (`merge`) set for a stacked etcd, in bytes; undefined if they set none. */
-export function mergedQuota({ etcd, merge }: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
+export function quotaFromOverrides({ etcd, merge }: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
   const value = stackedEtcdConfig.safeParse(merge.kubeadm.cluster).data?.etcd.local.extraArgs[flag];
   return etcd.topology === 'stacked' && value !== undefined ? Number(value) : undefined;
 }
 
 /** etcd's effective quota in bytes; undefined if the spec leaves etcd's default. */
 export function effectiveEtcdQuota(spec: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
-  const bytes = mergedQuota(spec) ?? (spec.etcd.quota === undefined ? 0 : parseBinarySize(spec.etcd.quota));
+  const bytes = quotaFromOverrides(spec) ?? (spec.etcd.quota === undefined ? 0 : parseBinarySize(spec.etcd.quota));
   return bytes > 0 ? bytes : undefined;
 }

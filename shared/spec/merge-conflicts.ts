@@ -2,7 +2,7 @@ import { isObject } from '../model/merge.ts';
 import { parseBinarySize, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
-import { mergedQuota } from './etcd-quota.ts';
+import { quotaFromOverrides } from './etcd-quota.ts';
 
 /** A value in kubeadm's documents that follows from a setting of the spec. */
 type DerivedValue = readonly [configPath: string, setting: string, value: (spec: ClusterSpec) => string];
@@ -30,7 +30,7 @@ export function checkMergeConflicts(spec: ClusterSpec): Problem[] {
     const path = ['merge.kubeadm', ...keys.slice(0, found.depth)].join('.');
     settings.set(path, [...(settings.get(path) ?? []), setting]);
   }
-  const [merged, { quota }] = [mergedQuota(spec), spec.etcd];
+  const [merged, { quota }] = [quotaFromOverrides(spec), spec.etcd];
   if (merged !== undefined && quota !== undefined && merged !== parseBinarySize(quota))
     settings.set('merge.kubeadm.cluster.etcd.local.extraArgs', ['etcd.quota']);
   return [...settings].map(([path, contradicted]) => problem('spec.merge-differs', { path, settings: contradicted }));

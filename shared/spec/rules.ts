@@ -8,7 +8,7 @@ import { checkDataDirectories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
 import { formatSpecPath } from './shape.ts';
 import { checkMergeConflicts } from './merge-conflicts.ts';
-import { declarationFor, endpointHostRows, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
+import { declarationFor, endpointHostsAsNodes, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /** Validates a spec across settings, without contacting any host. */
 export const validateSpec = (spec: ClusterSpec): Problem[] => [...validateBaseRules(spec), ...validateAddedRules(spec)];
@@ -72,7 +72,7 @@ const nodeAddresses = (spec: ClusterSpec): readonly PathValue[] =>
 
 function checkDuplicates(spec: ClusterSpec): Problem[] {
   const { nodes } = spec;
-  const endpointHostNames = endpointHostRows(spec).map(({ name }): PathValue => [endpointHostsKey, name]);
+  const endpointHostNames = endpointHostsAsNodes(spec).map(({ name }): PathValue => [endpointHostsKey, name]);
   const groups = [
     ...findDuplicates([...nodes.map((node, i): PathValue => [nodePath(i, 'name'), node.name]), ...endpointHostNames]),
     ...findDuplicates(

@@ -27,7 +27,11 @@ export const refusesCgroup = (spec: ClusterSpec, { cgroup }: Pick<HostFacts, 'cg
  * The preflight errors that kubeadm must ignore on a host whose cgroup v1 the spec allows: SystemVerification does not read
  * `failCgroupV1`. Barque's own preflight checks `kernel` and `system` cover the rest of SystemVerification.
  */
-export const ignoredForCgroup = (spec: ClusterSpec, command: 'init' | 'join', { cgroup }: Pick<HostFacts, 'cgroup'>): string[] =>
+export const ignoredPreflightErrorsForCgroupV1 = (
+  spec: ClusterSpec,
+  command: 'init' | 'join',
+  { cgroup }: Pick<HostFacts, 'cgroup'>,
+): string[] =>
   cgroup !== 'v2' && deprecatesCgroupV1(spec) && allowsCgroupV1(spec) && !ignoresVerification(spec, command)
     ? ['SystemVerification']
     : [];

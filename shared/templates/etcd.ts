@@ -1,5 +1,5 @@
 import { resolveHardening } from '../components/chosen.ts';
-import { type Content, document, etcdMembersWith } from '../model/content.ts';
+import { type Content, document, deferredInitialCluster } from '../model/content.ts';
 import { type EtcdMemberName, etcdPeerUrl } from '../model/etcd-member.ts';
 import { layout } from '../model/layout.ts';
 import { initialCluster } from '../cluster/health/etcd-members.ts';
@@ -38,7 +38,7 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_LISTEN_PEER_URLS: etcdPeerUrl(node.nodeAddress),
     ETCD_INITIAL_ADVERTISE_PEER_URLS: etcdPeerUrl(node.nodeAddress),
     ETCD_LISTEN_METRICS_URLS: 'http://127.0.0.1:2381',
-    ETCD_INITIAL_CLUSTER: joins ? etcdMembersWith(memberName(node)) : initialCluster(etcd.masters.map(memberName)),
+    ETCD_INITIAL_CLUSTER: joins ? deferredInitialCluster(memberName(node)) : initialCluster(etcd.masters.map(memberName)),
     ETCD_INITIAL_CLUSTER_STATE: joins ? 'existing' : 'new',
     ETCD_INITIAL_CLUSTER_TOKEN: etcd.cluster,
     ETCD_CLIENT_CERT_AUTH: 'true',

@@ -303,7 +303,7 @@ export const kubeletPatch = (spec: ClusterSpec, node: NamedNode, host: KubeletHo
 const patches: JsonObject = { patches: { directory: patchDirectory } };
 
 /** The kubeadm command that is run on a node. */
-export type Attempt = 'init' | 'join-master' | 'join-worker';
+export type KubeadmAttempt = 'init' | 'join-master' | 'join-worker';
 
 const preflightError = (kind: 'FileAvailable' | 'DirAvailable', path: string) => `${kind}-${path.replaceAll('/', '-')}`;
 
@@ -318,7 +318,7 @@ export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, { storage }: NamedN
  * The `--ignore-preflight-errors` for retrying an interrupted attempt: exactly the errors that its own leftovers
  * cause, and no other (kubeadm's preflight/checks.go: InitNodeChecks, JoinNodeChecks, addCommonChecks).
  */
-export function ignoredOnRetry(attempt: Attempt, { spec }: Pick<Cluster, 'spec'>, node: NamedNode): readonly string[] {
+export function ignoredOnRetry(attempt: KubeadmAttempt, { spec }: Pick<Cluster, 'spec'>, node: NamedNode): readonly string[] {
   const file = (path: string) => preflightError('FileAvailable', path);
   const manifest = (component: string) => file(`${layout.staticPods}/${component}.yaml`);
 

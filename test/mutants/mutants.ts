@@ -72,8 +72,8 @@ const init: readonly Mutant[] = [
   {
     name: 'init-guard-empty',
     file: 'shared/operations/planner/control-plane.ts',
-    text: '        guard: {\n          absent: layout.completed,',
-    replacement: '        noGuard: {\n          absent: layout.completed,',
+    text: '    guard: {\n      absent: layout.completed,',
+    replacement: '    noGuard: {\n      absent: layout.completed,',
     killers: ['shared/operations/planner/plan.test.ts', 'electron/engine/operations/execute-plan.test.ts'],
   },
   {
@@ -131,14 +131,14 @@ const ordering: readonly Mutant[] = [
   {
     name: 'stacked-members-join-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "const isSequential = !external || site.scope.kind === 'reconcile';",
-    replacement: "const isSequential = site.scope.kind === 'reconcile';",
+    text: "const isSequential = !external || scope.kind === 'reconcile';",
+    replacement: "const isSequential = scope.kind === 'reconcile';",
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
     name: 'masters-join-running-cluster-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "const isSequential = !external || site.scope.kind === 'reconcile';",
+    text: "const isSequential = !external || scope.kind === 'reconcile';",
     replacement: 'const isSequential = !external;',
     killers: ['shared/operations/planner/scope.test.ts'],
   },

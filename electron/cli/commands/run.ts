@@ -1,6 +1,6 @@
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/requests.ts';
-import { skipCost } from '../../../shared/operations/step-kinds.ts';
+import { skipConsequence } from '../../../shared/operations/step-kinds.ts';
 import { formatLocalTime } from '../../../shared/reports/local-time.ts';
 import { type Skip, stepTitleFromId } from '../../../shared/operations/run/skipping.ts';
 import { listSkippableSteps, type RunEnd, type RunListener, startRun } from '../../engine/use-cases/runs.ts';
@@ -141,7 +141,7 @@ async function buildClosingLines(
 ): Promise<string[]> {
   const msg = messages[language];
   const { successMessage, resumable } = operationOf(request);
-  const consequences = skipped.map((step) => msg.skipped(step, skipCost(stepTitleFromId(step), language) ?? ''));
+  const consequences = skipped.map((step) => msg.skipped(step, skipConsequence(stepTitleFromId(step), language) ?? ''));
   if (outcome === 'success')
     return [
       successMessage?.(request, { workspace: workspace.dir, exports: workspace.exports, hasSkips: skipped.length > 0 })?.[

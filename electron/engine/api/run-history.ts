@@ -5,7 +5,7 @@ import { parseSpec } from '../../../shared/spec/parse.ts';
 import { wasDeployed } from '../workspace/journal/was-deployed.ts';
 import { readJournalEnds } from '../workspace/journal/journal-ends.ts';
 import { readRunRequest } from '../workspace/journal/run-request.ts';
-import { hasEndedCluster, readRecord } from '../workspace/record.ts';
+import { hasResetCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -65,7 +65,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
   const storedCondition = await readClusterCondition(workspace).catch(() => undefined);
   // the condition that earlier runs left (shut down, upgrade paused, ...) does not apply while a run is in progress
   const condition = latest?.live === true ? undefined : storedCondition;
-  const wasReset = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
+  const wasReset = latest !== undefined && (await hasResetCluster(workspace, latest.id));
   const health = isDeployed ? await readLastCheck(workspace) : undefined;
   return {
     dir,

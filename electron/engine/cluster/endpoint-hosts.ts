@@ -1,7 +1,7 @@
 import { type EndpointHost, buildSiteNode } from '../../../shared/cluster/site.ts';
 import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { declarationOfHost, endpointHostRows } from '../../../shared/spec/endpoint-hosts.ts';
+import { declarationOfHost, endpointHostsAsNodes } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeWith } from '../node/facts.ts';
 import { run } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -18,7 +18,7 @@ export async function probeEndpointHosts(
   signal: AbortSignal,
   addresses: readonly string[] = [],
 ): Promise<EndpointHost[]> {
-  const rows = endpointHostRows(spec, ...earlierSpecs);
+  const rows = endpointHostsAsNodes(spec, ...earlierSpecs);
   const found = await concurrently(rows, Math.max(1, rows.length), async (row): Promise<EndpointHost[]> => {
     const node = nodes.get(row.name);
     if (node === undefined) return [];

@@ -18,7 +18,7 @@ import { readOwnedFile } from '../util/owned-file.ts';
 import { isLegacyWorkspace, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { newMachineIds } from '../../../shared/preflight/clones.ts';
-import { lostEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
+import { unreachableRemovedEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
 import { endpointHostAddresses } from '../../../shared/spec/endpoint-hosts.ts';
 
 /**
@@ -162,7 +162,7 @@ export const recordAtEnd = (
   const pendingSteps = (started.left ?? []).filter((step) => site.unreachable.some(({ name }) => step.endsWith(`/${name}`)));
   // a removed host cannot return to an address that another host now uses
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
-  const unreachableRemovedBalancers = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
+  const unreachableRemovedBalancers = unreachableRemovedEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
   // the addresses of masters and load balancer hosts that were removed while powered off
   const removedAddresses = [...new Set([...(started.gone ?? []), ...unreachableRemovedBalancers])].filter(
     (address) => !inUse.has(address),

@@ -1,5 +1,5 @@
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
-import { findNewestSnapshot, scheduledQuery } from '../../../shared/cluster/backups/scheduled.ts';
+import { findNewestSnapshot, scheduledBackupsQuery } from '../../../shared/cluster/backups/scheduled.ts';
 import { etcdQuotaQuery, parseEtcdQuota } from '../../../shared/cluster/health/etcd-space.ts';
 import type { ObservedSchedule, StatusInput } from '../../../shared/cluster/status.ts';
 import { parseHostUsage, usageQuery } from '../../../shared/cluster/usage.ts';
@@ -56,7 +56,7 @@ export async function collectStatusDetails(
 
 interface MasterDetails {
   readonly holdsVip?: boolean;
-  /** The result of `scheduledQuery`. */
+  /** The result of `scheduledBackupsQuery`. */
   readonly snapshots?: CommandResult;
   /** The age of the backup timer in ms, by the master's own clock; NaN without a timer. */
   readonly timerAge?: number;
@@ -76,7 +76,7 @@ async function queryMaster(node: Node, vip: string | undefined, signal: AbortSig
   const [load, snapshots, [timer], clock, ...vipResults] = await node.request(
     [
       run(5, usageQuery),
-      run(5, scheduledQuery),
+      run(5, scheduledBackupsQuery),
       statPaths([unitPath(scheduledBackups.timer)]),
       run(5, ['date', '+%s']),
       ...(vip === undefined ? [] : [queryAddress(vip)]),

@@ -7,7 +7,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
-import { unsignedAllowed } from '../bundle/signature/trust.ts';
+import { unsignedBundleAcceptances } from '../bundle/signature/trust.ts';
 import { type Fleet, openFleet } from '../hosts/fleet.ts';
 import { type ConnectionContext, withVault } from '../hosts/connection-context.ts';
 import { bootWaitPolicy, type BootWaitOptions } from '../hosts/wait-for-boot.ts';
@@ -117,7 +117,7 @@ function withContext<T>(
     try {
       if (isDelta(bundle.manifest)) throw new ProblemError(problem('bundle.delta', { path: bundle.path }));
       const accepted = bundleRequest
-        ? [...bundleRequest.accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])]
+        ? [...bundleRequest.accepted, ...(allowUnsigned ? unsignedBundleAcceptances(who, bundle.digest) : [])]
         : [];
       if (bundleRequest)
         await saveRequest?.({ ...bundleRequest, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });

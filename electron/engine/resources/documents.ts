@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { controlPlanePods } from '../../../shared/cluster/control-plane-versions.ts';
-import { markers } from '../../../shared/health/inspection.ts';
+import { stateMarkerFiles } from '../../../shared/health/inspection.ts';
 import type { Content } from '../../../shared/model/content.ts';
 import { mayContainKeys } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
@@ -33,7 +33,7 @@ const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root
  * An upgrade or a repair rewrites these kubeadm files. Their previous content was never the host's own, so it is not backed up.
  */
 const ownFiles: readonly string[] = [
-  ...[layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig, layout.kubeletConfig, markers.repair],
+  ...[layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig, layout.kubeletConfig, stateMarkerFiles.repair],
   ...['etcd', ...controlPlanePods].map((pod) => manifestPath(layout, pod)),
 ];
 

@@ -4,7 +4,7 @@ import {
   parseExistingObjects,
   type ExistingObject,
   isDefaultClass,
-  isShared,
+  isExemptFromOwnership,
   objectsQuery,
   kubectlResourceType,
   findUndefinedKind,
@@ -37,7 +37,7 @@ export async function queryExistingObjects(
   };
   const objects: ExistingObject[] = [];
   // shared objects (namespaces, and what kubeadm creates) may be changed whoever owns them
-  const exclusive = desired.filter((object) => !isShared(object));
+  const exclusive = desired.filter((object) => !isExemptFromOwnership(object));
   const batches = splitIntoBatches(exclusive, ({ metadata }) => metadata.namespace ?? '');
   for (let batch = batches.shift(); batch !== undefined; batch = batches.shift()) {
     const { result, found } = await runQuery(objectsQuery(batch));

@@ -4,7 +4,7 @@ import { queryContentStore, importImages, pin, unpin, type ImageState } from '..
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
-import { blobsOf, ociArchive, storedArchive } from './oci-archive.ts';
+import { blobsOf, ociArchive, segmentedOciArchive } from './oci-archive.ts';
 import { repositoryOf } from '../../../shared/bundle/find.ts';
 
 type Image = ImagesResource['images'][number];
@@ -76,7 +76,7 @@ async function reconcile(
   /** Returns false if containerd rejects the image. It is then sent from the operator's machine, which reports the reason. */
   const importStored = async (image: Image): Promise<boolean> => {
     try {
-      await node.request([importImages(socket, await storedArchive([image], blobs, existingBlobs))], signal);
+      await node.request([importImages(socket, await segmentedOciArchive([image], blobs, existingBlobs))], signal);
       // later images share layers with this one
       for (const digest of blobsOf(image)) existingBlobs.add(digest);
       return true;

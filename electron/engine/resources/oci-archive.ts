@@ -42,7 +42,7 @@ export async function ociArchive(
  * Like `ociArchive`, for a host that already has the blobs in its blob store: only the tar headers, padding and index are sent.
  * `pieces` lists the archive in order: a number is a count of sent bytes, a string the digest of a blob to splice in.
  */
-export async function storedArchive(
+export async function segmentedOciArchive(
   images: readonly Image[],
   blobs: Blobs,
   omit: ReadonlySet<string>,

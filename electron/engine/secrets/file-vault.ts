@@ -4,7 +4,7 @@ import { eraseFile } from '../util/erase-file.ts';
 import { defaultScryptCost, type ScryptCost } from './passphrase-key.ts';
 import {
   type DataKey,
-  isOutdated,
+  hasOutdatedScryptCost,
   unwrapWithPassphrase,
   unwrapWithProtector,
   openSecrets,
@@ -101,7 +101,7 @@ export class FileVault implements ProtectedVault {
     const stored = await this.#read();
     if (stored.kind === 'plain') return;
     this.#open(stored.sealed, await this.#unwrapKey(stored.sealed, passphrase));
-    if (!isOutdated(stored.sealed, this.#cost)) return;
+    if (!hasOutdatedScryptCost(stored.sealed, this.#cost)) return;
     // Rewrap the key with the current scrypt cost. If the file cannot be written, the vault stays unlocked anyway.
     await this.#change(async (current) => {
       const key = this.#key;

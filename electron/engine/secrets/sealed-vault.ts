@@ -150,7 +150,8 @@ export function openSecrets(sealed: SealedVault, key: DataKey): SecretsMap | und
 }
 
 /** Whether guessing the passphrase is cheaper than in a newly created vault. */
-export const isOutdated = ({ header }: SealedVault, wanted: ScryptCost): boolean => isCheaper(header.passphrase.scrypt, wanted);
+export const hasOutdatedScryptCost = ({ header }: SealedVault, wanted: ScryptCost): boolean =>
+  isCheaper(header.passphrase.scrypt, wanted);
 
 function seal(content: Header, key: DataKey, secrets: SecretsMap): SealedVault {
   // parsed again, so that its fields are always in the same order

@@ -5,7 +5,7 @@ import { writeData } from './etcd/data-directory.ts';
 import { createEtcd } from './cluster/etcd.ts';
 import { findRunningMember, reconcileEtcd } from './etcd/members.ts';
 import { readPodSettings, readUnitSettings } from './etcd/settings.ts';
-import { fill } from './etcd/space.ts';
+import { fillDatabase } from './etcd/space.ts';
 import { expireCertificates } from './expire-certificates.ts';
 import { cutPower, powerOn } from './host/power.ts';
 import { registerKubelet } from './kubernetes/registration.ts';
@@ -123,7 +123,7 @@ export const createFaultInjector = (host: Host): FaultInjector => {
       change(() => {
         const local = findRunningMember(cluster, machine);
         if (!local) throw new RangeError(`no etcd on ${machine.config.name}`);
-        fill(local, shares);
+        fillDatabase(local, shares);
       }),
     startAutoRenewal: () => machine.setUnit(autoRenewal.service, { active: 'activating' }),
     expireCertificates: () => change(() => expireCertificates(machine)),

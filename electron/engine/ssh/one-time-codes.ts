@@ -81,6 +81,6 @@ export class OneTimeCodes {
   /** Drops a code that is no longer accepted. If the bastion never accepted one twice, codes are not reused again. */
   #dropCachedCode(): void {
     this.#cached = undefined;
-    if (this.#policy !== 'reusable') this.#codePolicy = 'single-use';
+    if (this.#policy !== 'reusable') this.#policy = 'single-use';
   }
 }

@@ -13,7 +13,7 @@ import { type Problem, problem, ProblemError, throwAll } from '../../../shared/p
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { type Bundle, openBundle } from '../bundle/bundle.ts';
-import { signatureFindings, unsignedAllowed } from '../bundle/signature/trust.ts';
+import { signatureFindings, unsignedBundleAcceptances } from '../bundle/signature/trust.ts';
 import { verifyWhole } from '../bundle/verify-contents.ts';
 import { observeCluster } from '../cluster/observe.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
@@ -80,7 +80,7 @@ export async function planRollback(
     // the cluster is not deployed, so it needs no reset
     if (!isDeployed(record)) return { runs: [deploy, restoreRun], notices: [] };
 
-    const allowed = [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])];
+    const allowed = [...accepted, ...(allowUnsigned ? unsignedBundleAcceptances(who, bundle.digest) : [])];
     return await withVault(workspace, options, () =>
       withFleet(currentSpec, connectOptions, signal, async (fleet): Promise<RollbackPlan> => {
         const runningVersions = await readVersions(record, fleet, signal);

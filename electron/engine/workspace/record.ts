@@ -70,12 +70,12 @@ export const retireRecord = (workspace: Workspace, run: string): Promise<void> =
 export async function readResetRecord(workspace: Workspace): Promise<ClusterRecord | undefined> {
   if (await hasDeploymentStarted(workspace.dir)) return undefined;
   for (const run of (await workspace.runs()).toReversed())
-    if (await hasEndedCluster(workspace, run)) return readOwnedJson(retiredFile(workspace, run), clusterRecord);
+    if (await hasResetCluster(workspace, run)) return readOwnedJson(retiredFile(workspace, run), clusterRecord);
   return undefined;
 }
 
 /** Whether a run reset the workspace's cluster. That run and earlier ones do not describe the current cluster. */
-export const hasEndedCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(retiredFile(workspace, run));
+export const hasResetCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(retiredFile(workspace, run));
 
 /** Whether this workspace was used by an earlier Barque, which stored no record. */
 export const isLegacyWorkspace = (dir: string): Promise<boolean> => exists(legacyFile(dir));

@@ -8,13 +8,13 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { QueryResult } from '../../components/states.tsx';
 import { useMessages } from '../../locales/language.tsx';
 import { buildBundleMessages } from '../../locales/build-bundle.ts';
-import { validateFormFields, splitLines } from './request-form.ts';
+import { findInvalidFields, splitLines } from './request-form.ts';
 import type { FormSectionProps } from './form-sections.tsx';
 
 /** Mirrors, the proxy, and logins, which are only kept in the engine's memory. */
 export function DownloadSettings({ form, change }: FormSectionProps) {
   const messages = useMessages(buildBundleMessages);
-  const { mirror, proxy } = validateFormFields(form);
+  const { mirror, proxy } = findInvalidFields(form);
   return (
     <Panel title={messages.downloads}>
       <div className="stack">

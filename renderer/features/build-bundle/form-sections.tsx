@@ -10,7 +10,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { buildBundleMessages } from '../../locales/build-bundle.ts';
 import { FromInventory } from './from-inventory.tsx';
-import { validateFormFields, splitSizes, listVersions, type RequestForm } from './request-form.ts';
+import { findInvalidFields, splitSizes, listVersions, type RequestForm } from './request-form.ts';
 import { PathInput } from './path-input.tsx';
 
 /** The props of a form section: the form, and a function that updates some of its fields. */
@@ -34,7 +34,7 @@ export function TargetSection({ form, change }: FormSectionProps) {
             description={messages.kubernetesHint}
             data={listVersions()}
             value={form.kubernetes}
-            error={validateFormFields(form).kubernetes ? messages.kubernetesInvalid : undefined}
+            error={findInvalidFields(form).kubernetes ? messages.kubernetesInvalid : undefined}
             onChange={(kubernetes) => change({ kubernetes })}
             filter={({ options }) => options}
           />

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   emptyForm,
   emptySystem,
-  validateFormFields,
+  findInvalidFields,
   inventoryToForm,
   requestToForm,
   formToRequest,
@@ -84,7 +84,7 @@ test('the newest Kubernetes version is selected by default', () => {
 });
 
 test('an invalid version, proxy or mirror rule is reported on its field', () => {
-  expect(validateFormFields(emptyForm)).toEqual({ kubernetes: false, proxy: false, mirror: undefined });
+  expect(findInvalidFields(emptyForm)).toEqual({ kubernetes: false, proxy: false, mirror: undefined });
   const invalid = { kubernetes: 'latest', proxy: 'no proxy', mirrors: 'docker.io=hub.example.com\nquay.io' };
-  expect(validateFormFields(invalid)).toEqual({ kubernetes: true, proxy: true, mirror: 'quay.io' });
+  expect(findInvalidFields(invalid)).toEqual({ kubernetes: true, proxy: true, mirror: 'quay.io' });
 });

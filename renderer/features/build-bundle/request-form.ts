@@ -91,7 +91,7 @@ const isMissingKeys = ({ keys, repositories }: SystemForm): boolean => {
 };
 
 /** `kubernetes` and `proxy` are true if that field is invalid; `mirror` is the first invalid mirror rule. */
-export const validateFormFields = ({ kubernetes, proxy, mirrors }: Pick<RequestForm, 'kubernetes' | 'proxy' | 'mirrors'>) => ({
+export const findInvalidFields = ({ kubernetes, proxy, mirrors }: Pick<RequestForm, 'kubernetes' | 'proxy' | 'mirrors'>) => ({
   kubernetes: !bundleRequest.shape.kubernetes.safeParse(kubernetes.trim()).success,
   proxy: proxy.trim() !== '' && !bundleRequest.shape.proxy.safeParse(proxy.trim()).success,
   mirror: splitLines(mirrors).find((rule) => !mirrorRule.test(rule)),
@@ -106,7 +106,7 @@ export function formToRequest(form: RequestForm): { readonly request: BundleRequ
   if (network === 'manifest' && splitLines(files).length === 0) return { missing: 'manifest' };
   const packageNames = splitLines(packages.replaceAll(',', '\n'));
   if (packageNames.length > 0 && (systems.length === 0 || systems.some(isMissingKeys))) return { missing: 'systems' };
-  if (validateFormFields(form).mirror !== undefined) return { missing: 'invalid' };
+  if (findInvalidFields(form).mirror !== undefined) return { missing: 'invalid' };
   const size = splitSizes[split];
   const { data } = bundleRequest.safeParse({
     kubernetes: kubernetes.trim(),

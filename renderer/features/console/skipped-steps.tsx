@@ -1,5 +1,5 @@
 import { stepTitleFromId } from '../../../shared/operations/run/skipping.ts';
-import { skipCost } from '../../../shared/operations/step-kinds.ts';
+import { skipConsequence } from '../../../shared/operations/step-kinds.ts';
 import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
@@ -23,7 +23,7 @@ export function SkippedSteps({ steps }: { readonly steps: readonly string[] }) {
           <tr key={step}>
             <td className="whole">{stepLabel(title, language)}</td>
             <td className="mono whole">{step.slice(title.length + 1)}</td>
-            <td>{skipCost(title, language)}</td>
+            <td>{skipConsequence(title, language)}</td>
           </tr>
         );
       }}

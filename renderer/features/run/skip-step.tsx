@@ -1,7 +1,7 @@
 import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
 import type { StepState } from '../../../shared/operations/run/state.ts';
-import { skipCost } from '../../../shared/operations/step-kinds.ts';
+import { skipConsequence } from '../../../shared/operations/step-kinds.ts';
 import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { runPageMessages } from '../../locales/run.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
@@ -28,7 +28,7 @@ export function SkipStep({
   const language = useLanguage();
   const [isConfirming, setConfirming] = useState(false);
   const [skipAll, setSkipAll] = useState(false);
-  const consequence = step.skippable ? skipCost(step.title, language) : undefined;
+  const consequence = step.skippable ? skipConsequence(step.title, language) : undefined;
   if (consequence === undefined) return null;
   return (
     <>

@@ -2,7 +2,7 @@ import { parseBackupTime } from './backup.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
 /** Lists the scheduled snapshots on a master. */
-export const scheduledQuery = ['ls', barqueFiles.backups];
+export const scheduledBackupsQuery = ['ls', barqueFiles.backups];
 
 /** A snapshot taken by the timer on a master. */
 export interface ScheduledBackup {
@@ -30,7 +30,7 @@ const missingDirectoryStatus = 2;
 
 /**
  * Finds the newest snapshot. Ignores snapshots dated in the future: the clock was wrong, so their age is unknown.
- * @param listings each master's output of `scheduledQuery`; undefined if it was unreachable
+ * @param listings each master's output of `scheduledBackupsQuery`; undefined if it was unreachable
  * @param now in ms since the epoch
  */
 export function findNewestSnapshot(listings: ReadonlyMap<string, Listing | undefined>, now: number): ScheduledSnapshots {

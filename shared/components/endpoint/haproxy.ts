@@ -57,7 +57,7 @@ export const haproxyServers = (addresses: readonly string[], port: number, optio
  * A shell script that succeeds if HAProxy reaches an API server, and records the revision that HAProxy runs with.
  * In the script, `balancer` is the health page ("REVISION up" or "REVISION down"), and `noted` the recorded revision.
  */
-export function haproxyIsReady(balancer: Balancer): string {
+export function haproxyReadinessScript(balancer: Balancer): string {
   const { socket, revision } = haproxyFiles(balancer);
   return `balancer=$(curl --silent --max-time 2 --unix-socket ${socket} http://haproxy/)
 [ -z "$balancer" ] || {

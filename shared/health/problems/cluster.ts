@@ -1,6 +1,6 @@
 import { formatMissingComponents, clusterStateLabels } from '../../cluster/problems/labels.ts';
 import { list } from '../../problems/define.ts';
-import { finding, repair } from './define.ts';
+import { finding, repairRemedy } from './define.ts';
 
 // A remedy with `cli` and `window` is worded separately for the CLI and the UI.
 const stateRemedies = {
@@ -134,7 +134,7 @@ export const clusterHealthProblems = {
       damageLabels.en[p.how],
       'It cannot be relied on for the quorum, and a restart does not help.',
       ...(p.quorum === 'kept'
-        ? [repair.en]
+        ? [repairRemedy.en]
         : [
             'Recover all other members; a repair can then rebuild this member',
             'If the quorum is permanently lost, restore a backup',
@@ -145,7 +145,7 @@ export const clusterHealthProblems = {
       damageLabels.zh[p.how],
       '不能依靠它维持多数，重启也无济于事。',
       ...(p.quorum === 'kept'
-        ? [repair.zh]
+        ? [repairRemedy.zh]
         : ['先恢复其他所有成员，之后即可通过修复重建此成员', '如果多数已永久丢失，请从备份恢复']),
     ],
   ),
@@ -169,18 +169,18 @@ export const clusterHealthProblems = {
       'An add-on was deleted',
       `The cluster has no ${p.object}.`,
       'DNS, Services or the pod network fail without it.',
-      repair.en,
+      repairRemedy.en,
     ],
-    (p) => ['集群插件已被删除', `集群中没有 ${p.object}。`, '缺少它，DNS、Service 或 Pod 网络将无法工作。', repair.zh],
+    (p) => ['集群插件已被删除', `集群中没有 ${p.object}。`, '缺少它，DNS、Service 或 Pod 网络将无法工作。', repairRemedy.zh],
   ),
   'health.dns-scaled-down': finding(
     () => [
       'CoreDNS is scaled to zero',
       'The Deployment kube-system/coredns has 0 replicas.',
       'Pods cannot resolve any name.',
-      repair.en,
+      repairRemedy.en,
     ],
-    () => ['CoreDNS 已被缩容为零', 'Deployment kube-system/coredns 的副本数为 0。', 'Pod 无法解析任何域名。', repair.zh],
+    () => ['CoreDNS 已被缩容为零', 'Deployment kube-system/coredns 的副本数为 0。', 'Pod 无法解析任何域名。', repairRemedy.zh],
   ),
   'health.dns-down': finding(
     () => [
@@ -215,13 +215,13 @@ export const clusterHealthProblems = {
       'CoreDNS runs on only one node',
       `${p.replicas} of its pods ${p.replicas === 1 ? 'is' : 'are'} Ready, on this node.`,
       'If the node fails, pods cannot resolve names for about six minutes.',
-      p.replicas > 1 ? repair.en : 'Run two replicas: `kubectl -n kube-system scale deployment coredns --replicas=2`',
+      p.replicas > 1 ? repairRemedy.en : 'Run two replicas: `kubectl -n kube-system scale deployment coredns --replicas=2`',
     ],
     (p) => [
       'CoreDNS 只运行在一个节点上',
       `其 ${p.replicas} 个就绪的 Pod 都在此节点上。`,
       '该节点故障后，Pod 约有六分钟无法解析域名。',
-      p.replicas > 1 ? repair.zh : '运行两个副本：`kubectl -n kube-system scale deployment coredns --replicas=2`',
+      p.replicas > 1 ? repairRemedy.zh : '运行两个副本：`kubectl -n kube-system scale deployment coredns --replicas=2`',
     ],
   ),
   'health.system-pod': finding<{ namespace: string; pod: string; reason: string }>(
@@ -229,13 +229,13 @@ export const clusterHealthProblems = {
       'A system pod is not Ready',
       `${p.namespace}/${p.pod}${p.reason === '' ? '' : `: ${p.reason}`}`,
       'DNS, Services or the pod network may fail on this node.',
-      p.reason.includes('Image') ? repair.en : `Look at it: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+      p.reason.includes('Image') ? repairRemedy.en : `Look at it: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
     ],
     (p) => [
       '系统 Pod 未就绪',
       `${p.namespace}/${p.pod}${p.reason === '' ? '' : `：${p.reason}`}`,
       '此节点上的 DNS、Service 或 Pod 网络可能无法工作。',
-      p.reason.includes('Image') ? repair.zh : `查看详情：\`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+      p.reason.includes('Image') ? repairRemedy.zh : `查看详情：\`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
     ],
   ),
   'health.daemon-absent': finding<{ namespace: string; daemonSet: string }>(

@@ -20,12 +20,12 @@ export const finding = <P extends ProblemParams = Record<string, never>>(
 
 // Remedies that several findings share, worded for the command line (`cli`) and for the UI (`window`).
 
-export const repair = {
+export const repairRemedy = {
   en: { cli: 'Run `barque repair`', window: 'Choose “Repair” on the page “Overview”' },
   zh: { cli: '执行 `barque repair`', window: '在“概览”页面选择“修复”' },
 } as const;
 
-export const discard = {
+export const discardEditsRemedy = {
   en: {
     cli: 'To undo the edit, run `barque repair --discard-edits`',
     window: 'To undo the edit, choose “Repair” on the page “Overview”, and discard the manual edits',
@@ -36,7 +36,7 @@ export const discard = {
   },
 } as const;
 
-export const replace = {
+export const replaceNodeRemedy = {
   en: {
     cli: 'If the host is permanently lost, run `barque node replace`',
     window: 'If the host is permanently lost, replace it on the page “Nodes”',

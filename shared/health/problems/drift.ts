@@ -1,5 +1,5 @@
 import { kind, list } from '../../problems/define.ts';
-import { discard, finding, repair } from './define.ts';
+import { discardEditsRemedy, finding, repairRemedy } from './define.ts';
 
 const lossLabels = {
   en: { missing: 'missing', empty: 'empty', invalid: 'not a certificate' },
@@ -17,13 +17,13 @@ export const driftProblems = {
       p.user === ''
         ? 'Nothing stops now, but later operations or the next boot may need it.'
         : `${p.user} cannot start without it.`,
-      repair.en,
+      repairRemedy.en,
     ],
     (p) => [
       `文件${lossLabels.zh[p.how]}`,
       p.path,
       p.user === '' ? '目前没有组件因此停止，但后续操作或下次开机可能需要该文件。' : `缺少该文件，${p.user} 无法启动。`,
-      repair.zh,
+      repairRemedy.zh,
     ],
   ),
   'drift.file-edited': finding<{ path: string }>(
@@ -32,14 +32,14 @@ export const driftProblems = {
       p.path,
       'The edit stays. An operation that would overwrite it stops before its first change.',
       'To keep it through upgrades, move the setting into the spec',
-      discard.en,
+      discardEditsRemedy.en,
     ],
     (p) => [
       '文件被手工修改',
       p.path,
       '修改会保留。将覆盖该文件的操作会在首次更改前停止。',
       '如需在升级后保留，请将该设置写入集群配置',
-      discard.zh,
+      discardEditsRemedy.zh,
     ],
   ),
   'drift.manifest-copy': finding<{ path: string; pod: string }>(
@@ -48,14 +48,14 @@ export const driftProblems = {
       p.path,
       'The kubelet reads every file there whose name does not begin with a dot. It may run the copy, also after an upgrade.',
       'Move the file out of /etc/kubernetes/manifests',
-      discard.en,
+      discardEditsRemedy.en,
     ],
     (p) => [
       `静态 Pod ${p.pod} 有另一份清单`,
       p.path,
       'kubelet 会读取该目录中所有不以点开头的文件，可能运行这份副本，升级之后也是如此。',
       '将该文件移出 /etc/kubernetes/manifests',
-      discard.zh,
+      discardEditsRemedy.zh,
     ],
   ),
   'drift.manifest-foreign': finding<{ path: string }>(
@@ -73,12 +73,17 @@ export const driftProblems = {
     ],
   ),
   'drift.unit-stopped': finding<{ unit: string; state: string }>(
-    (p) => [`${p.unit} is not running`, `Its state is ${p.state}.`, unitConsequence(p.unit, 'en'), repair.en],
-    (p) => [`${p.unit} 未运行`, `状态为 ${p.state}。`, unitConsequence(p.unit, 'zh'), repair.zh],
+    (p) => [`${p.unit} is not running`, `Its state is ${p.state}.`, unitConsequence(p.unit, 'en'), repairRemedy.en],
+    (p) => [`${p.unit} 未运行`, `状态为 ${p.state}。`, unitConsequence(p.unit, 'zh'), repairRemedy.zh],
   ),
   'drift.unit-disabled': finding<{ unit: string; state: string }>(
-    (p) => [`${p.unit} is not enabled`, `Its unit file state is ${p.state}.`, 'It will not start after a reboot.', repair.en],
-    (p) => [`${p.unit} 未设为开机启动`, `单元文件状态为 ${p.state}。`, '主机重启后该服务不会启动。', repair.zh],
+    (p) => [
+      `${p.unit} is not enabled`,
+      `Its unit file state is ${p.state}.`,
+      'It will not start after a reboot.',
+      repairRemedy.en,
+    ],
+    (p) => [`${p.unit} 未设为开机启动`, `单元文件状态为 ${p.state}。`, '主机重启后该服务不会启动。', repairRemedy.zh],
   ),
   'drift.no-baseline': finding<{ hosts: readonly string[] }>(
     (p) => [
@@ -130,9 +135,9 @@ export const driftProblems = {
       'The cluster needs a repair first',
       'Files are missing, or services are stopped.',
       'The changes in the spec cannot be applied until the cluster works.',
-      repair.en,
+      repairRemedy.en,
     ],
-    () => ['需要先修复集群', '有文件缺失，或有服务已停止。', '集群恢复正常之前，无法应用配置中的更改。', repair.zh],
+    () => ['需要先修复集群', '有文件缺失，或有服务已停止。', '集群恢复正常之前，无法应用配置中的更改。', repairRemedy.zh],
   ),
   'repair.skips-host': finding<{ reasons: readonly string[] }>(
     (p) => [

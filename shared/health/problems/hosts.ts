@@ -1,6 +1,6 @@
 import { formatSize } from '../../model/text/size.ts';
 import { list } from '../../problems/define.ts';
-import { discard, finding, repair, replace } from './define.ts';
+import { discardEditsRemedy, finding, repairRemedy, replaceNodeRemedy } from './define.ts';
 
 /** Findings of the health check about one host. */
 export const hostHealthProblems = {
@@ -18,7 +18,7 @@ export const hostHealthProblems = {
             'It does not answer over SSH, and its node is not known to be Ready.',
             'The cluster runs without it.',
             'Check its power and network',
-            replace.en,
+            replaceNodeRemedy.en,
           ],
     (p) =>
       p.node === 'ready'
@@ -28,7 +28,13 @@ export const hostHealthProblems = {
             '其状态未知。刚发生故障的节点在一分钟内仍会显示为 Ready。',
             '一分钟后再次检查；如果仍为 Ready，请检查 sshd 以及本机到该主机的网络',
           ]
-        : ['主机不可达', 'SSH 无应答，也未见该节点为 Ready。', '集群在缺少该主机的情况下运行。', '检查其电源和网络', replace.zh],
+        : [
+            '主机不可达',
+            'SSH 无应答，也未见该节点为 Ready。',
+            '集群在缺少该主机的情况下运行。',
+            '检查其电源和网络',
+            replaceNodeRemedy.zh,
+          ],
   ),
   'health.login-refused': finding<{ reason: 'login' | 'host-key' }>(
     (p) => [
@@ -89,14 +95,14 @@ export const hostHealthProblems = {
       `${p.where === 'now' ? 'Its name is' : '/etc/hostname says'} ${p.found}; its node is ${p.expected}.`,
       'When the kubelet next starts, it has no credentials for that name, and the node becomes NotReady.',
       `Restore its name: \`hostnamectl set-hostname ${p.expected}\``,
-      discard.en,
+      discardEditsRemedy.en,
     ],
     (p) => [
       p.where === 'now' ? '主机名已被更改' : '主机重启后将使用其他名称',
       `${p.where === 'now' ? '当前主机名为' : '/etc/hostname 中为'} ${p.found}，而节点名为 ${p.expected}。`,
       'kubelet 下次启动时没有该名称的凭据，节点将变为 NotReady。',
       `恢复原主机名：\`hostnamectl set-hostname ${p.expected}\``,
-      discard.zh,
+      discardEditsRemedy.zh,
     ],
   ),
   'health.address-gone': finding<{ expected: string; found: readonly string[] }>(
@@ -127,9 +133,9 @@ export const hostHealthProblems = {
       '/etc/hosts has no entry for the API endpoint',
       p.name,
       'The kubelet and the system pods of this node cannot open new connections to the API.',
-      repair.en,
+      repairRemedy.en,
     ],
-    (p) => ['/etc/hosts 中缺少 API 地址的域名', p.name, '此节点的 kubelet 和系统 Pod 无法与 API 建立新连接。', repair.zh],
+    (p) => ['/etc/hosts 中缺少 API 地址的域名', p.name, '此节点的 kubelet 和系统 Pod 无法与 API 建立新连接。', repairRemedy.zh],
   ),
   'health.disk-low': finding<{ path: string; free: number; size: number }>(
     (p) => [
@@ -207,14 +213,14 @@ export const hostHealthProblems = {
       list(p.sources),
       'The kubelet does not start while swap is on.',
       'Run `swapoff -a`, and remove the swap line or mask the swap unit',
-      discard.en,
+      discardEditsRemedy.en,
     ],
     (p) => [
       'swap 已开启，或将在重启后开启',
       list(p.sources, '、'),
       'swap 开启时 kubelet 无法启动。',
       '执行 `swapoff -a`，并删除 swap 行或屏蔽 swap 单元',
-      discard.zh,
+      discardEditsRemedy.zh,
     ],
   ),
   'health.kernel-off': finding<{ names: readonly string[] }>(
@@ -222,9 +228,14 @@ export const hostHealthProblems = {
       'Kernel modules or parameters that pods need are off',
       list(p.names),
       'Pods on this node cannot reach other nodes or Services.',
-      repair.en,
+      repairRemedy.en,
     ],
-    (p) => ['Pod 所需的内核模块或参数未开启', list(p.names, '、'), '此节点上的 Pod 无法访问其他节点或 Service。', repair.zh],
+    (p) => [
+      'Pod 所需的内核模块或参数未开启',
+      list(p.names, '、'),
+      '此节点上的 Pod 无法访问其他节点或 Service。',
+      repairRemedy.zh,
+    ],
   ),
   'health.module-unavailable': finding<{ names: readonly string[] }>(
     (p) => [
@@ -246,14 +257,14 @@ export const hostHealthProblems = {
       `${p.path} sets ${list(p.keys)}.`,
       'After a reboot or `sysctl --system`, pods on this node may lose their network.',
       'Remove these lines',
-      discard.en,
+      discardEditsRemedy.en,
     ],
     (p) => [
       '有文件覆盖了 Pod 所需的内核参数',
       `${p.path} 设置了 ${list(p.keys, '、')}。`,
       '重启或执行 `sysctl --system` 后，此节点上的 Pod 可能断网。',
       '删除这些行',
-      discard.zh,
+      discardEditsRemedy.zh,
     ],
   ),
   'health.kubelet-flags': finding<{ flags: readonly string[] }>(
@@ -289,9 +300,9 @@ export const hostHealthProblems = {
       'A certificate has expired',
       `${p.path} was valid until ${p.until}.`,
       'New connections that use it are refused.',
-      repair.en,
+      repairRemedy.en,
     ],
-    (p) => ['证书已过期', `${p.path} 的有效期至 ${p.until}。`, '使用该证书的新连接会被拒绝。', repair.zh],
+    (p) => ['证书已过期', `${p.path} 的有效期至 ${p.until}。`, '使用该证书的新连接会被拒绝。', repairRemedy.zh],
   ),
   'health.certificate-expiring': finding<{ path: string; until: string; count: number }>(
     (p) => [

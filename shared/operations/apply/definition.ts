@@ -4,7 +4,7 @@ import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
 
 /** The success message of a deployment in which no step was skipped. `exports` is the directory of the exported files. */
-export const passedAllTests = (exports: string): LocalizedText => ({
+export const deployedAndVerifiedMessage = (exports: string): LocalizedText => ({
   en: `The cluster is deployed and passed all tests. Kubeconfig, certificates and configuration are in ${exports}`,
   zh: `集群已建成并通过验证。kubeconfig、证书与配置文件位于 ${exports}`,
 });
@@ -62,5 +62,5 @@ export const applyOperation = engineOperation(request, {
           en: `The cluster is deployed, but steps were skipped. Kubeconfig, certificates and configuration are in ${exports}`,
           zh: `集群已建成，但有步骤被跳过。kubeconfig、证书与配置文件位于 ${exports}`,
         }
-      : passedAllTests(exports),
+      : deployedAndVerifiedMessage(exports),
 });

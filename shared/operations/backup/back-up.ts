@@ -8,7 +8,7 @@ import type { BackUpRequest } from './request.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import {
   scheduledBackupPath,
-  scheduledQuery,
+  scheduledBackupsQuery,
   type ScheduledSnapshots,
   findNewestSnapshot,
 } from '../../cluster/backups/scheduled.ts';
@@ -30,7 +30,7 @@ import {
  */
 export const backUp: Planner<BackUpRequest> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
-  queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
+  queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledBackupsQuery })) : []),
   // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
   plan: (cluster, { name, fetch }, answerTo) => {
     const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
@@ -107,7 +107,7 @@ function planFetch(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { r
 const findScheduled = ({ masters, unreachable, observed }: FoundCluster, answerTo: AnswerTo): ScheduledSnapshots =>
   findNewestSnapshot(
     new Map<string, HostQueryResult | undefined>([
-      ...masters.map(({ name }) => [name, answerTo({ host: name, argv: scheduledQuery })] as const),
+      ...masters.map(({ name }) => [name, answerTo({ host: name, argv: scheduledBackupsQuery })] as const),
       ...unreachable.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
     ]),
     observed.at,

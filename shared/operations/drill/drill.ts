@@ -28,7 +28,7 @@ import { faultDirectory, healScript } from './scripts.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 import * as kinds from './steps.ts';
 import { supportedFaults } from './faults.ts';
-import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
+import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 
@@ -52,7 +52,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
     const { spec, first, nodes } = cluster;
     const { nodes: dnsHostnames } = parseDnsPlacement(queryResult(dnsQuery(cluster)).output);
     const worker = cluster.workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? cluster.workers[0];
-    const endpointHosts = wantedEndpointHosts(cluster);
+    const endpointHosts = desiredEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
       'worker-network': [worker ?? []].flat(),
       ...(listedEndpointHosts(spec).length > 0 && { keepalived: endpointHosts }),
@@ -86,12 +86,12 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       node: first,
       resources,
     });
-    const start = step(kinds.startProbes, [
+    const start = step(kinds.startTestPods, [
       { kind: 'manifest', path: probesManifest, content: drillManifest(setup.namespace, senders, image) },
       ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
     ]);
     const healthChecks = buildHealthChecks(cluster);
-    const end = step(kinds.deleteProbes, deleteProbeResources(first.layout));
+    const end = step(kinds.deleteTestPods, deleteProbeResources(first.layout));
     // named after the cluster, because the master that runs these steps need not be the fault's target
     const injections = faults.map((one) => ({
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
@@ -102,8 +102,8 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, target = node }) => stepId(kind, target)),
     }));
     const cleanup = {
-      ifStarted: stepId(kinds.startProbes, first),
-      unlessSucceeded: stepId(kinds.deleteProbes, first),
+      ifStarted: stepId(kinds.startTestPods, first),
+      unlessSucceeded: stepId(kinds.deleteTestPods, first),
       timeoutSeconds: 60,
     };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
@@ -161,7 +161,7 @@ function buildSetup(
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     isBalanced: vip === undefined || backendResources !== undefined,
     vip: vip ?? virtualService?.address,
-    endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(toDrillNode),
+    endpointHosts: desiredEndpointHosts({ spec, endpointHosts }).map(toDrillNode),
     etcd: { pki: etcdClientPki(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),

@@ -3,7 +3,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { type FoundCluster, states } from '../operation.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
-import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
+import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { findDeclaredHosts } from '../../components/chosen.ts';
@@ -80,7 +80,7 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
   const declared = findDeclaredHosts(spec.endpoint.kind);
   if (declared && endpointHostCount === 1) return [declared.problems.single()];
   const isRunning = state.kind === states.running;
-  return isRunning && unreachable.length === 0 && wantedEndpointHosts(cluster).length === endpointHostCount
+  return isRunning && unreachable.length === 0 && desiredEndpointHosts(cluster).length === endpointHostCount
     ? []
     : [problem('drill.degraded', {})];
 }

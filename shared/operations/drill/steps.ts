@@ -3,7 +3,7 @@ import type { StepKind } from '../../plan/step-kind.ts';
 
 // The steps of a failover drill: start test pods, inject and heal each fault, and delete the pods.
 
-export const startProbes: StepKind = {
+export const startTestPods: StepKind = {
   title: 'start-drill-pods',
   label: { en: 'start the test pods', zh: '启动测试 Pod' },
   typicalMs: 4_000,
@@ -17,10 +17,10 @@ export const faultStep = (fault: FaultName): StepKind => ({
 
 export const healFault: StepKind = { title: 'heal-fault', label: { en: 'heal the fault', zh: '恢复故障' } };
 
-export const deleteProbes: StepKind = {
+export const deleteTestPods: StepKind = {
   title: 'delete-drill-pods',
   label: { en: 'delete the test pods', zh: '删除测试 Pod' },
   typicalMs: 1_000,
 };
 
-export const drillSteps: readonly StepKind[] = [startProbes, ...faultNames.map(faultStep), healFault, deleteProbes];
+export const drillSteps: readonly StepKind[] = [startTestPods, ...faultNames.map(faultStep), healFault, deleteTestPods];

@@ -9,10 +9,17 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
-import { ignoredForCgroup } from '../../spec/system-verification.ts';
+import { ignoredPreflightErrorsForCgroupV1 } from '../../spec/system-verification.ts';
 import { listKubeadmAddOns } from '../../templates/add-ons.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
-import { type Attempt, ignoredOnFirstAttempt, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../../templates/kubeadm.ts';
+import {
+  type KubeadmAttempt,
+  ignoredOnFirstAttempt,
+  ignoredOnRetry,
+  kubeadmInit,
+  kubeadmJoin,
+  minor,
+} from '../../templates/kubeadm.ts';
 import { memberName } from '../../templates/etcd.ts';
 import { kubeProxyPatches } from '../../templates/kube-proxy-patch.ts';
 import { withKubeadmTimeouts } from '../../templates/kubeadm-timeouts.ts';
@@ -116,7 +123,10 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
     '--config',
     layout.kubeadmConfig,
     '--skip-token-print',
-    ...ignorePreflightFlag([...preflightErrorsOnFirstRun(site, first), ...ignoredForCgroup(spec, 'init', first.facts)]),
+    ...ignorePreflightFlag([
+      ...preflightErrorsOnFirstRun(site, first),
+      ...ignoredPreflightErrorsForCgroupV1(spec, 'init', first.facts),
+    ]),
   ];
   const command: CommandResource = {
     kind: 'command',
@@ -232,7 +242,7 @@ function startControlPlane(site: Site, node: SiteNode): CommandResource {
   const path = `${layout.config}/kubeadm-start.yaml`;
   const argv = [
     ...[kubeadm, 'init', '--config', path, `--skip-phases=${firstMasterPhases.join(',')}`],
-    ...ignorePreflightFlag(ignoredForCgroup(site.spec, 'init', node.facts)),
+    ...ignorePreflightFlag(ignoredPreflightErrorsForCgroupV1(site.spec, 'init', node.facts)),
   ];
   const content = kubeadmInit({ ...site, spec: withKubeadmTimeouts(site.spec, site.timeoutFactor) }, node);
   return {
@@ -296,7 +306,7 @@ function kubeletServingCertificate({ name }: SiteNode): Resource[] {
   ];
 }
 
-const preflightErrorsOnRetry = (attempt: Attempt, site: Site, node: SiteNode): string =>
+const preflightErrorsOnRetry = (attempt: KubeadmAttempt, site: Site, node: SiteNode): string =>
   ignoredOnRetry(attempt, site, node).join(',');
 
 /**
@@ -324,13 +334,13 @@ function kubeletCredential(site: Site, node: SiteNode): Resource[] {
   ];
 }
 
-function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandResource, 'done'> {
+function joinCommand(site: Site, node: SiteNode, kind: KubeadmAttempt): Omit<CommandResource, 'done'> {
   const argv = [
     ...[kubeadm, 'join', '--config', layout.kubeadmConfig],
     ...ignorePreflightFlag([
       // kubeletCredential has written this file
       ...(kind === 'join-master' ? ['FileAvailable--etc-kubernetes-kubelet.conf', ...preflightErrorsOnFirstRun(site, node)] : []),
-      ...ignoredForCgroup(site.spec, 'join', node.facts),
+      ...ignoredPreflightErrorsForCgroupV1(site.spec, 'join', node.facts),
     ]),
   ];
   const retryArgv = [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry(kind, site, node)}`];

@@ -9,7 +9,7 @@ import {
   volumesQuery,
 } from '../../cluster/eviction.ts';
 import { evictedAnnotation, evictedQuery } from '../../cluster/health/workloads.ts';
-import { imagesOnlyOn, parseNodeImages, nodeImagesQuery } from '../../cluster/node-images.ts';
+import { findImagesOnlyOnNode, parseNodeImages, nodeImagesQuery } from '../../cluster/node-images.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import { type HostLayout, kubectl } from '../../model/host-layout.ts';
 import type { StepId } from '../../plan/plan.ts';
@@ -87,7 +87,7 @@ export function checkDrain(
     const { barePods = [], emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
     const evicted = eviction?.evictablePods.map(({ name }) => name) ?? [];
-    const images = imagesOnlyOn(hostname, nodeImages, pods, { evicted, localClaims: claims });
+    const images = findImagesOnlyOnNode(hostname, nodeImages, pods, { evicted, localClaims: claims });
     return [
       ...(barePods.length > 0 && !losePods ? [problem('leave.bare-pods', { pods: barePods }, { host })] : []),
       ...(blockingBudgets.length > 0 ? [problem('leave.budget', { budgets: blockingBudgets }, { host })] : []),

@@ -53,7 +53,7 @@ export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] 
  * Plans one step per node that checks that its kubelet is running and healthy. The check is not part of the `kubeadm init` or
  * `kubeadm join` step, because those steps are irreversible.
  */
-export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
+export const kubeletCheckSteps = ({ spec, nodes, first }: Site): StepDraft[] =>
   nodes.map((node) => {
     const probe = kubeletHealthProbe(spec, node.layout);
     return {

@@ -5,7 +5,7 @@ import { controlPlane, workers } from './control-plane.ts';
 import { etcd } from './etcd.ts';
 import { handoverSteps } from './handover.ts';
 import { images } from './images.ts';
-import { kubelets } from './kubelet.ts';
+import { kubeletCheckSteps } from './kubelet.ts';
 import { addOnSteps, endpoint, network } from './components.ts';
 import { packages } from './packages.ts';
 import { prepare } from './prepare.ts';
@@ -41,7 +41,7 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   controlPlane,
   networkAfterImages,
   workers,
-  kubelets,
+  kubeletCheckSteps,
   topologyLabels,
   addOnSteps,
   scheduledBackup,

@@ -12,7 +12,7 @@ import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { cleanHostSteps } from '../clean-host.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
-import { updateRemainingNodes, missedByUnreachable, remainingSite } from '../remaining-nodes.ts';
+import { updateRemainingNodes, listStepsMissedByUnreachableNodes, remainingSite } from '../remaining-nodes.ts';
 import { deleteNodeCommand, deleteNodePodsCommand } from '../delete-node.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
@@ -68,7 +68,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
         // `left`: the steps that the next apply must still run
         const { left: pendingSteps = [] } = updated;
         return site
-          ? { ...updated, left: [...new Set([...pendingSteps, ...missedByUnreachable(site, masters.length > 0)])] }
+          ? { ...updated, left: [...new Set([...pendingSteps, ...listStepsMissedByUnreachableNodes(site, masters.length > 0)])] }
           : updated;
       },
     };

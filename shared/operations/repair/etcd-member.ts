@@ -2,7 +2,7 @@ import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import { initialCluster } from '../../cluster/health/etcd-members.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { findEtcdSettings } from '../../health/control-plane.ts';
-import { markers } from '../../health/inspection.ts';
+import { stateMarkerFiles } from '../../health/inspection.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
@@ -31,7 +31,7 @@ export const withJoinSettings = (settings: string, members: string): string =>
 
 /** Moves a stacked member's manifest aside: started without its data, the member would bootstrap a new cluster. */
 export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
-  spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: markers.repair }] : [];
+  spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: stateMarkerFiles.repair }] : [];
 
 /** Builds the member's configuration for rejoining; undefined if the file is missing and restoring it needs a bundle. */
 function buildJoinSettings({ site, source: restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
@@ -94,7 +94,7 @@ export function planMemberRebuild(
     ...{ ...onTarget, kind: kinds.reconnectMember },
     resources: [
       removeBootstrapMarker,
-      { kind: 'absent', path: markers.repair },
+      { kind: 'absent', path: stateMarkerFiles.repair },
       ...reconnectApiServer(context, node),
       ...controlPlaneRestart,
     ],

@@ -2,7 +2,7 @@ import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { Site } from '../../cluster/site.ts';
 import type { Assessment, Evidence } from '../../health/assess.ts';
 import type { Diagnosis, Fix } from '../../health/diagnosis.ts';
-import { markers } from '../../health/inspection.ts';
+import { stateMarkerFiles } from '../../health/inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod } from '../../health/tracked.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { stepIds } from '../planner/components.ts';
@@ -211,7 +211,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   return {
     // the marker file shows that a restore has stopped this node's API server and not finished
     refused: health.nodes
-      .filter(({ inspection: observed }) => observed.files.has(markers.restore))
+      .filter(({ inspection: observed }) => observed.files.has(stateMarkerFiles.restore))
       .map(({ node }) => problem('repair.restore-unfinished', {}, { host: node.name })),
     warnings,
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),

@@ -34,9 +34,9 @@ const markerName = (requestedAt: string, members: readonly Member[]): string =>
   `${restoreId(requestedAt)}@${members.map(({ nodeAddress }) => nodeAddress).join(',')}`;
 
 /** The command that lists the files in a member's data directory. */
-export const dataQuery = ({ storage }: SiteNode): string[] => ['ls', `${storage.etcd}/member`];
+export const listMemberFilesQuery = ({ storage }: SiteNode): string[] => ['ls', `${storage.etcd}/member`];
 
-/** Parses the output of `dataQuery` into the restored peers' addresses; undefined if this restore has not restored the member. */
+/** Parses the output of `listMemberFilesQuery` into the restored peers' addresses; undefined if this restore has not restored the member. */
 export const parseRestoredPeers = (listing: string, requestedAt: string): readonly string[] | undefined =>
   listing
     .split('\n')

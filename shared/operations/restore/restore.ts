@@ -10,7 +10,7 @@ import { excludeWipedHosts } from '../wiped-hosts.ts';
 import { type FoundCluster, type Planner, states } from '../operation.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
-import { dataQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
+import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
 import { type RestoreContext, restoreSteps } from './steps.ts';
 import { memberQuery, checkBackupVersions, checkExcludedMasters, checkSecretsReadable, versionsQuery } from './guards.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -29,7 +29,7 @@ export const restore: Planner<RestoreRequest> = {
     const cluster = excludeWipedHosts(found);
     return [
       ...cluster.masters.flatMap((node) =>
-        [dataQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
+        [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
       ),
       ...absentMasters(cluster).map((node) => ({
         host: cluster.first.name,
@@ -52,7 +52,7 @@ export const restore: Planner<RestoreRequest> = {
     if (typed !== spec.name) return { ...emptyPlan, refused: [problem('restore.not-named', { typed, name: spec.name })] };
     const reachable = cluster.masters.map((node) => ({
       node,
-      members: parseRestoredPeers(answerTo({ host: node.name, argv: dataQuery(node) }).output, requestedAt),
+      members: parseRestoredPeers(answerTo({ host: node.name, argv: listMemberFilesQuery(node) }).output, requestedAt),
       hasProgram: answerTo({ host: node.name, argv: etcdutlQuery(node) }).status === 0,
     }));
     const originalPeers = reachable.find(({ members }) => members !== undefined)?.members;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { availabilityLines, longestOutage, maxOutages, type Sample, Tally } from './availability.ts';
+import { availabilityLines, longestOutage, maxOutages, type Sample, AvailabilityTracker } from './availability.ts';
 
 /** One sample every 100 ms: + succeeds, - fails, ? was not sent, and a space is no answer yet. */
 function tallySamples(samples: string) {
-  const tally = new Tally('api', 100, 0);
+  const tally = new AvailabilityTracker('api', 100, 0);
   const kinds: Record<string, Sample> = { '+': 'ok', '-': 'failed', '?': 'unsent' };
   samples.split('').forEach((symbol, index) => kinds[symbol] && tally.add(kinds[symbol], (index + 1) * 100));
   return tally.result(samples.length * 100);

@@ -63,7 +63,7 @@ export const maxOutages = 100;
 const jitterMs = 200;
 
 /** Computes the availability of one probe from its samples, which must be added in order of completion. */
-export class Tally {
+export class AvailabilityTracker {
   #sent = 0;
   #failed = 0;
   #outages: Outage[] = [];

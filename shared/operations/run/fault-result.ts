@@ -1,5 +1,5 @@
 import type { FaultName } from '../../plan/resources/fault.ts';
-import { type Availability, type Outage, Tally } from './availability.ts';
+import { type Availability, type Outage, AvailabilityTracker } from './availability.ts';
 
 /** A probe request that was answered or timed out. Times are in ms since the epoch. */
 export interface TimedSample {
@@ -44,7 +44,7 @@ export function probeResult(
   { from, to }: Outage,
 ): ProbeResult {
   const inInterval = samples.filter(({ done }) => done >= from && done <= to).toSorted((a, b) => a.done - b.done);
-  const tally = new Tally(id, periodMs, samples.findLast(({ done, isOk }) => isOk && done < from)?.done ?? from);
+  const tally = new AvailabilityTracker(id, periodMs, samples.findLast(({ done, isOk }) => isOk && done < from)?.done ?? from);
   for (const { isOk, done } of inInterval) tally.add(isOk ? 'ok' : 'failed', done);
   const errors: Outage[] = [];
   for (const { sent } of inInterval.filter(({ isOk }) => !isOk).toSorted((a, b) => a.sent - b.sent)) {

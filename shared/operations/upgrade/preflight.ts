@@ -95,7 +95,7 @@ export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
  * DaemonSets also replace their pods on unmanaged nodes, which do not have the new images.
  * @param site the hosts, with the spec and the bundle of the target version
  */
-export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly KubeNode[]): Problem[] {
+export function unmanagedNodeProblems({ spec, bundle, first }: Site, nodes: readonly KubeNode[]): Problem[] {
   if (nodes.length === 0) return [];
   const { images } = imagesResource(bundle, archOf(first), imagesForNode({ master: false }, spec, podImages(spec, bundle)));
   return [

@@ -47,7 +47,7 @@ import {
   unavailableNodes,
   checkUnfinishedApply,
   unmanagedNodes,
-  unmanagedProblems,
+  unmanagedNodeProblems,
 } from './preflight.ts';
 import type { UpgradeRequest } from './request.ts';
 import { requiredActionQueries, requiredActions } from './required-actions.ts';
@@ -100,7 +100,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
     const blockers = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
     if (blockers.length > 0) return blockedIntent(blockers);
     const unmanagedKubeNodes = unmanagedNodes(cluster);
-    const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedProblems(site, unmanagedKubeNodes);
+    const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedNodeProblems(site, unmanagedKubeNodes);
     const path = findUpgradePath(
       site,
       installed,

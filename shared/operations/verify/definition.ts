@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { passedAllTests } from '../apply/definition.ts';
+import { deployedAndVerifiedMessage } from '../apply/definition.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
 
@@ -11,5 +11,5 @@ export const verifyOperation = engineOperation(z.object({ operation: z.literal('
     en: { name: 'Verification', running: 'Verifying', success: 'Cluster verified', failed: 'The verification failed' },
     zh: { name: '验证', running: '正在验证', success: '集群验证通过', failed: '验证未通过' },
   },
-  successMessage: (_, { exports }) => passedAllTests(exports),
+  successMessage: (_, { exports }) => deployedAndVerifiedMessage(exports),
 });

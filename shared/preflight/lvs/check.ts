@@ -1,12 +1,12 @@
 import {
   isInstalled,
   removedEndpointHosts,
-  lostEndpointHosts,
+  unreachableRemovedEndpointHosts,
   unreachableEndpointHosts,
-  wantedEndpointHosts,
+  desiredEndpointHosts,
 } from '../../cluster/endpoint-hosts.ts';
 import type { EndpointHost, Site } from '../../cluster/site.ts';
-import type { DirectorNeed } from '../../components/endpoint/lvs/problems.ts';
+import type { DirectorPrerequisite } from '../../components/endpoint/lvs/problems.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { type Check, refusal, warning } from '../check.ts';
@@ -25,7 +25,7 @@ export const lvsCheck: Check = {
   run: (site) => {
     const { spec, cluster, nodes, endpointHosts: reachable } = site;
     if (spec.endpoint.kind !== 'lvs' || reachable === undefined) return [];
-    const desiredDirectors = wantedEndpointHosts(site);
+    const desiredDirectors = desiredEndpointHosts(site);
     const vipResults = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reachable], desiredDirectors);
     // a director that is unreachable over SSH may still hold the VIP
     const mayBeOwnVip = ({ code }: Problem): boolean =>
@@ -39,7 +39,7 @@ export const lvsCheck: Check = {
       ...vipResults.filter((finding) => !mayBeOwnVip(finding.problem)),
       ...(listedEndpointHosts(spec).length === 1 ? [warning(directors.problems.single())] : []),
       // directors that were removed from the spec but are unreachable
-      ...lostEndpointHosts(site).map(({ name }) =>
+      ...unreachableRemovedEndpointHosts(site).map(({ name }) =>
         warning(problem('check.director-not-cleaned', { unit: directorUnit }, { host: name })),
       ),
     ];
@@ -63,7 +63,7 @@ function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHo
 
 /** Reports missing prerequisites. `probeOutput` is the host's IPVS table; undefined without the ip_vs module. */
 function checkRequirements({ facts: { programs, systemd }, probeOutput, name: host }: EndpointHost): Problem[] {
-  const requirements: readonly (readonly [DirectorNeed, boolean])[] = [
+  const requirements: readonly (readonly [DirectorPrerequisite, boolean])[] = [
     ['systemd', systemd],
     ['ip_vs', probeOutput !== undefined],
     ['tar', programs.includes('tar') && programs.includes('gzip')],

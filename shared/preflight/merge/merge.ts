@@ -9,11 +9,11 @@ import { containerdFaults } from './containerd.ts';
 import type { Fault, MergeInput } from './fault.ts';
 import { flagFaults } from './flags.ts';
 import { hazards } from './hazards.ts';
-import { ownedFaults } from './owned.ts';
+import { findManagedKeyOverrides } from './owned.ts';
 import { shapeFaults } from './shapes.ts';
 
 const findFaults = (input: MergeInput): Fault[] =>
-  [ownedFaults, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((check) => check(input));
+  [findManagedKeyOverrides, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((check) => check(input));
 
 /** The problems in a spec's `merge` section (kubeadm and containerd overrides) that can be found without probing hosts. */
 export const mergeProblems = (spec: ClusterSpec): Problem[] =>

@@ -215,7 +215,7 @@ function settingAt(parent: Json, keys: readonly string[], depth = 0): { value: J
 }
 
 /** Finds overrides of what Barque manages: images, sockets, directories, and each node's identity. */
-export function ownedFaults(input: MergeInput): Fault[] {
+export function findManagedKeyOverrides(input: MergeInput): Fault[] {
   const overrides = argumentsAsMaps(input.spec.merge);
   const faults = new Map<string, Fault>();
   for (const owned of [images, etcd, controlPlane, nodes, runtime].flatMap((listKeys) => listKeys(input))) {

@@ -11,7 +11,7 @@ import { modulesFile } from '../../templates/modules.ts';
 import { sysctlFile } from '../../templates/sysctl.ts';
 import { etcdService, etcdSettings } from './etcd.ts';
 import { haproxyCfg } from './haproxy.ts';
-import { apiCheck, keepalivedConf } from './keepalived.ts';
+import { keepalivedCheckScript, keepalivedConf } from './keepalived.ts';
 import { masterConfiguration } from './kubeadm.ts';
 import type { ClassicSite } from './site.ts';
 
@@ -52,6 +52,6 @@ const masterFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
   file(unitPath('etcd.service'), etcdService(site)),
   file(kubeadmFile, masterConfiguration(site, node)),
   file('/etc/keepalived/keepalived.conf', keepalivedConf(site, node)),
-  file('/etc/keepalived/check-api', apiCheck(site, node), 0o755),
+  file('/etc/keepalived/check-api', keepalivedCheckScript(site, node), 0o755),
   file('/etc/haproxy/haproxy.cfg', haproxyCfg(site)),
 ];

@@ -39,7 +39,7 @@ vrrp_instance api {
 `;
 
 /** keepalived's track script: checks the health of the local API server. */
-export const apiCheck = ({ spec }: ClassicSite, { nodeAddress }: NamedNode): string => `#!/bin/sh
+export const keepalivedCheckScript = ({ spec }: ClassicSite, { nodeAddress }: NamedNode): string => `#!/bin/sh
 exec curl --silent --fail --output /dev/null --max-time 2 \\
   --cacert ${layout.kubernetesPki}/ca.crt https://${nodeAddress}:${apiPort(spec)}/healthz
 `;

@@ -24,7 +24,7 @@ import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
 import { dedupeSources, toBundlePart, resolveMentioned, summarizeSources } from './application-images.ts';
-import { type ImageRequest, provideImage, resolveImage } from './image.ts';
+import { type ImageRequest, downloadImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
 import { loadLocalChart, loadLocalFile, loadPublishedManifest } from './local-file.ts';
 import { type BinaryRequest, provideBinaries } from './binaries.ts';
@@ -183,7 +183,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
         .map((part) => ({ ...part, name: versionedBinaryName(part.name, version) }));
     }),
     ...images.map((image) => async () => {
-      await provideImage(image, cache, client, trackProgress(true));
+      await downloadImage(image, cache, client, trackProgress(true));
       return [image.part];
     }),
     ...kubernetesArchs.map((arch) => async () => [

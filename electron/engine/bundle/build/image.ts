@@ -76,7 +76,7 @@ export async function resolveImage(
 }
 
 /** Downloads the blobs of an image. @throws {ProblemError} */
-export async function provideImage(
+export async function downloadImage(
   { manifest, blobs }: ResolvedImage,
   cache: Cache,
   client: Client,

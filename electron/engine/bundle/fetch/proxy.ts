@@ -38,7 +38,7 @@ function isExempt({ hostname, port, protocol }: URL, list: string): boolean {
 }
 
 /** The Proxy-Authorization header for the login in a proxy's URL. */
-export const proxyLogin = ({ username, password }: URL): Record<string, string> =>
+export const proxyAuthorizationHeader = ({ username, password }: URL): Record<string, string> =>
   username === ''
     ? {}
     : { 'proxy-authorization': `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}` };

@@ -2,7 +2,7 @@ import { type IncomingHttpHeaders, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import type { Readable } from 'node:stream';
 import tls from 'node:tls';
-import { isSocks, proxyFor, proxyLogin } from './proxy.ts';
+import { isSocks, proxyFor, proxyAuthorizationHeader } from './proxy.ts';
 import { connectTimeoutMs, connectThrough, highLatencyOptions } from './tunnel.ts';
 
 export interface HttpResponse {
@@ -49,7 +49,7 @@ async function send(
     const request = (isSecure ? requestHttps : requestHttp)(url, {
       method: json === undefined ? 'GET' : 'POST',
       // on a socket that Node did not open itself, it would append port 80 to the Host header
-      headers: { host: url.host, 'user-agent': 'barque', ...headers, ...(isForwarded && proxyLogin(proxy)) },
+      headers: { host: url.host, 'user-agent': 'barque', ...headers, ...(isForwarded && proxyAuthorizationHeader(proxy)) },
       signal,
       timeout: idleTimeoutMs,
       ...highLatencyOptions,

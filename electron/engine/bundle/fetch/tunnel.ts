@@ -4,7 +4,7 @@ import { unescape } from 'node:querystring';
 import { connect as connectTls } from 'node:tls';
 import { errnoCode } from '../../util/durable-file.ts';
 import { onAbort } from '../../ssh/abort.ts';
-import { isSocks, proxyLogin } from './proxy.ts';
+import { isSocks, proxyAuthorizationHeader } from './proxy.ts';
 
 /** The time limit for a connection, with its TLS handshake or the proxy's answer. */
 export const connectTimeoutMs = 20_000;
@@ -68,7 +68,12 @@ export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal):
 function httpConnect(socket: Socket, proxy: URL, url: URL): Promise<void> {
   const to = `${url.hostname}:${portOf(url)}`;
   return new Promise((resolve, reject) => {
-    request({ createConnection: () => socket, method: 'CONNECT', path: to, headers: { host: to, ...proxyLogin(proxy) } })
+    request({
+      createConnection: () => socket,
+      method: 'CONNECT',
+      path: to,
+      headers: { host: to, ...proxyAuthorizationHeader(proxy) },
+    })
       .once('connect', ({ statusCode = 0 }) =>
         statusCode >= 200 && statusCode < 300 ? resolve() : reject(new ProxyError(proxy, `returned ${statusCode}`)),
       )

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createMessage, type PublicKey, readCleartextMessage, readKeys, readSignature, verify } from 'openpgp';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { fsErrorReason } from '../../util/durable-file.ts';
-import { packetBody, verifiesV3 } from './v3-signature.ts';
+import { packetBody, verifyV3Signature } from './v3-signature.ts';
 
 const maxKeyFileBytes = 8 * 1024 * 1024;
 
@@ -45,7 +45,7 @@ export async function verifyDetached(document: Buffer, signature: Buffer, keys: 
 
 async function hasValidSignature(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {
   const body = packetBody(binarySignature);
-  if (body[0] === 3) return await verifiesV3(document, body, keys);
+  if (body[0] === 3) return await verifyV3Signature(document, body, keys);
   const message = await createMessage({ binary: new Uint8Array(document) });
   // as gpg does: a key whose validity was extended has a self-signature that is newer than the packages that it signed
   const config = { allowInsecureVerificationWithReformattedKeys: true };

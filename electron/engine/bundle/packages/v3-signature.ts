@@ -16,7 +16,7 @@ export function packetBody(signature: Buffer): Buffer {
 }
 
 /** Whether the packet `body` is an RSA signature of `document` by one of `keys` that was valid when signing, or is valid now. */
-export async function verifiesV3(document: Buffer, body: Buffer, keys: readonly PublicKey[]): Promise<boolean> {
+export async function verifyV3Signature(document: Buffer, body: Buffer, keys: readonly PublicKey[]): Promise<boolean> {
   const [, hashedLength, type] = body;
   const hash = hashes[body[16] ?? 0];
   if (hashedLength !== 5 || (type !== 0 && type !== 1) || body[15] !== 1 || hash === undefined) return false;

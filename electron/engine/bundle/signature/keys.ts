@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
-import { open, readFile } from 'node:fs/promises';
+import { lstat, open, readFile } from 'node:fs/promises';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { requireOwnerOnly } from '../../secrets/owner-only.ts';
 import { fsErrorReason, writeDurably } from '../../util/durable-file.ts';
@@ -37,11 +37,7 @@ export async function createSigningKeys(
   const publicKey = publicKeyOf(privateKey);
   const files = [`${name}.key`, `${name}.pub`] as const;
   // never overwrite a key that may have signed bundles
-  for (const file of files) {
-    const existing = await open(file, 'r').catch(() => undefined);
-    await existing?.close();
-    if (existing) throw keyError(file, 'EEXIST');
-  }
+  for (const file of files) if (await lstat(file).catch(() => undefined)) throw keyError(file, 'EEXIST');
   await writeDurably(files[0], privateKey.export({ type: 'pkcs8', format: 'pem' }), 0o600);
   await writeDurably(files[1], `${publicKey} ${name.replace(/^.*[\\/]/, '')}\n`, 0o644);
   return { publicKey, files };

@@ -5,7 +5,14 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
 import { createSigningKeys, readPrivateKey, readPublicKeys, publicKeyOf } from './keys.ts';
-import { distrustKey, signatureFindings, trustedKeys, trustedKeysFile, trustKeysFromFile, unsignedAllowed } from './trust.ts';
+import {
+  distrustKey,
+  signatureFindings,
+  trustedKeys,
+  trustedKeysFile,
+  trustKeysFromFile,
+  unsignedBundleAcceptances,
+} from './trust.ts';
 
 let dir: string;
 beforeEach(async () => {
@@ -93,6 +100,6 @@ it('reports an unsigned bundle and an untrusted signature; both findings can be 
   expect(await found(untrustedKey, publicKey)).toEqual([]);
   for (const findings of [await found(), await found(untrustedKey)]) {
     expect(unacceptedBlockers(findings, [])).toHaveLength(1);
-    expect(unacceptedBlockers(findings, unsignedAllowed('ops', `sha256:${'0'.repeat(64)}`))).toEqual([]);
+    expect(unacceptedBlockers(findings, unsignedBundleAcceptances('ops', `sha256:${'0'.repeat(64)}`))).toEqual([]);
   }
 });

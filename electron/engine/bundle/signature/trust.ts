@@ -74,7 +74,7 @@ export async function signatureFindings(
 }
 
 /** Accepts the signature blockers of one bundle, for `--allow-unsigned`. `by` is the user who accepts them. */
-export const unsignedAllowed = (by: string, manifestDigest: string): Acceptance[] =>
+export const unsignedBundleAcceptances = (by: string, manifestDigest: string): Acceptance[] =>
   (['bundle.unsigned', 'bundle.untrusted'] as const).map((code) => ({
     check: signatureCheck.id,
     code,

@@ -1,7 +1,12 @@
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { type Availability, type Monitoring, type Sample, Tally } from '../../../../shared/operations/run/availability.ts';
+import {
+  type Availability,
+  type Monitoring,
+  type Sample,
+  AvailabilityTracker,
+} from '../../../../shared/operations/run/availability.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Node } from '../../node/node.ts';
@@ -29,7 +34,9 @@ export function startMonitor(
   observe?: (probe: string, sample: TimedSample) => void,
 ): Monitor {
   const stopped = new AbortController();
-  const tallies = probes.map(({ id, periodMs: probePeriodMs = periodMs }) => new Tally(id, probePeriodMs, Date.now()));
+  const tallies = probes.map(
+    ({ id, periodMs: probePeriodMs = periodMs }) => new AvailabilityTracker(id, probePeriodMs, Date.now()),
+  );
   let hosts = [...from]; // the nodes that can send probes; the first one does
   let probers: (Prober | undefined)[] = [];
   const connect = (): void => {

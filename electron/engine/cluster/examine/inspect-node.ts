@@ -16,7 +16,7 @@ import { parseSwapUnits, swapUnitsQuery } from '../../resources/swap-off.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { createProber } from '../availability/probes.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
-import { runListing, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
+import { runAllowingMissingFiles, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
 import { parseCertificatePem } from '../../secrets/pki/inspect.ts';
 
 /** A node before its inspection: the spec, the node's observed state, and the files, units and static pods to check. */
@@ -74,7 +74,7 @@ async function readNodeState(
     .dataDirectories(node)
     .map((path) => inspection.mountUnitPath(findMount(path, facts.mounts)?.path ?? '/'));
   // untracked files whose existence or size reveals the host's state
-  const indicatorPaths = [...Object.values(inspection.markers), ...mountUnits, inspection.etcdDatabase(node)];
+  const indicatorPaths = [...Object.values(inspection.stateMarkerFiles), ...mountUnits, inspection.etcdDatabase(node)];
   const pathsWithCertificate = (format: TrackedFile['certificate']): string[] =>
     tracked.files.flatMap(({ path, certificate }) => (certificate === format ? [path] : []));
   const [pemWithKey = ''] = pathsWithCertificate('with-key');
@@ -109,18 +109,18 @@ async function readNodeState(
   ] = await host.request(
     [
       ...trackedFileRequests(tracked.files, indicatorPaths),
-      runListing(['ls', node.layout.staticPods]),
+      runAllowingMissingFiles(['ls', node.layout.staticPods]),
       queryUnits(tracked.units),
-      runListing(inspection.runningQuery(node.layout)),
+      runAllowingMissingFiles(inspection.runningContainersQuery(node.layout)),
       // one grep for all these files, because each request costs the host several processes
-      runListing(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
-      runListing(certificatesQuery(pemWithKey)),
+      runAllowingMissingFiles(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
+      runAllowingMissingFiles(certificatesQuery(pemWithKey)),
       queryModules(wantedModules),
       readSysctls(wantedSysctls.map(({ key }) => key)),
       run(swapUnitsQuery.seconds, swapUnitsQuery.argv),
       read('/proc/mounts', 4 * maxCopyBytes),
       run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${nodeAddress}/32`]),
-      ...searches.map(runListing),
+      ...searches.map(runAllowingMissingFiles),
     ] as const,
     signal,
   );
@@ -178,7 +178,7 @@ function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: s
     ...strayManifests(node.layout, tracked, inspected),
     ...editedFiles(examined).map(({ path }) => path),
     ...(swapSources(examined).length > 0 ? [node.layout.kubeletConfig, node.layout.kubeletFlags] : []),
-    ...(isEtcdMemberHealthy ? [] : [etcdSettingsPath(spec, node.layout), inspection.markers.repair]),
+    ...(isEtcdMemberHealthy ? [] : [etcdSettingsPath(spec, node.layout), inspection.stateMarkerFiles.repair]),
   ];
   const logs = [
     ...[...inspected.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),

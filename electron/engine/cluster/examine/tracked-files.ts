@@ -16,7 +16,7 @@ import { barqueFiles } from '../../../../shared/model/layout.ts';
  * Requests the output of a command that may fail for some of its files. Fails if the command did not finish, because files would
  * wrongly appear to be missing.
  */
-export function runListing(argv: readonly string[]): NodeRequest<string> {
+export function runAllowingMissingFiles(argv: readonly string[]): NodeRequest<string> {
   const request = run(15, argv);
   return {
     ...request,
@@ -39,7 +39,7 @@ const configPaths = (files: readonly TrackedFile[]): string[] =>
 export const trackedFileRequests = (files: readonly TrackedFile[], extraPaths: readonly string[] = []) =>
   [
     read(barqueFiles.baseline, maxBaselineBytes),
-    runListing(sizesQuery([...files.map(({ path }) => path), ...extraPaths])),
+    runAllowingMissingFiles(sizesQuery([...files.map(({ path }) => path), ...extraPaths])),
     statPaths(configPaths(files)),
   ] as const;
 

@@ -48,7 +48,7 @@ async function resolveSecret(
  * Builds a joining etcd member's `initial-cluster` value from the current member list, queried on a master that runs etcd.
  * @throws {ProblemError} `cluster.silent` if etcd has no quorum
  */
-export async function membersWith(
+export async function queryInitialCluster(
   member: EtcdMemberName,
   master: Node,
   pki: EtcdClientPki,

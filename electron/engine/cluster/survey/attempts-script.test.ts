@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { withBlock } from '../../resources/block-text.ts';
-import { attemptsScript } from './attempts-script.ts';
+import { connectivityCheckScript } from './attempts-script.ts';
 
 /** Runs a command in its own network and mount namespaces. `put FILE TEXT` replaces a file there, `fake NAME SCRIPT` a binary. */
 function runIsolated(setup: string, ...argv: string[]) {
@@ -14,7 +14,7 @@ exec "$@"`;
 }
 
 function runAttempts(setup: string, ...attempts: string[]): string[] {
-  const { stdout, stderr } = runIsolated(setup, 'bash', '--norc', '-c', attemptsScript, 'attempts', ...attempts);
+  const { stdout, stderr } = runIsolated(setup, 'bash', '--norc', '-c', connectivityCheckScript, 'attempts', ...attempts);
   const lines = stdout.trim().split('\n');
   expect([lines.pop(), stderr]).toEqual([`done ${attempts.length}`, '']);
   return lines.filter((line) => !line.startsWith('listens')).sort();

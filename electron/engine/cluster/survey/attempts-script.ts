@@ -37,7 +37,7 @@ sys.exit(9)`;
  * failure (`failed`; or untested: `time` is a timeout, `program` a missing binary, `ping` no reply to a plain ping),
  * `done COUNT` as progress, and `listens PROTOCOL` for each protocol whose packets this host would consume without replying.
  */
-export const attemptsScript = `export LC_ALL=C
+export const connectivityCheckScript = `export LC_ALL=C
 protocol() {
   timeout 8 perl -e '${perl}' "$@"
   status=$?

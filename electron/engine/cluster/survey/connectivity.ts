@@ -12,16 +12,16 @@ import {
 import { concurrently } from '../../util/concurrently.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { type CommandResult, run } from '../../node/verbs.ts';
-import { attemptsScript } from './attempts-script.ts';
+import { connectivityCheckScript } from './attempts-script.ts';
 
 /** The timeout for all of a host's attempts together. */
 const timeoutSeconds = 60;
 const timeoutExitStatus = 124;
 
-/** Formats one connection test as an argument of `attemptsScript`. `subject` is the port, MTU or host name to test. */
+/** Formats one connection test as an argument of `connectivityCheckScript`. `subject` is the port, MTU or host name to test. */
 const formatArgument = ({ kind, what: subject, to: target }: Attempt) => `${kind}:${subject}:${target.nodeAddress}`;
 
-/** Runs `attemptsScript` on a host with these arguments. */
+/** Runs `connectivityCheckScript` on a host with these arguments. */
 export type AttemptRunner = (host: string, attempts: readonly string[]) => Promise<Pick<CommandResult, 'status' | 'output'>>;
 
 /** Returns the attempts that did not succeed. An attempt counts as successful only if the script's progress output covers it. */
@@ -89,7 +89,7 @@ export const testFleetConnectivity = (
     const node = nodes.get(host);
     if (!node) throw new Error(`cannot test connectivity from ${host}: the host is not connected`);
     const [result] = await node.request(
-      [run(timeoutSeconds, ['bash', '--norc', '-c', attemptsScript, 'attempts', ...attempts])],
+      [run(timeoutSeconds, ['bash', '--norc', '-c', connectivityCheckScript, 'attempts', ...attempts])],
       signal,
     );
     return result;

@@ -36,7 +36,7 @@ import {
 import { recordAtBegin, recordAtEnd, loadOrDeriveRecord } from '../../cluster/record.ts';
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { membersWith } from '../../cluster/material/deferred-values.ts';
+import { queryInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
 import { type Observation, observeDeployedForPreflight, observeForPreflight } from '../../cluster/observe.ts';
 import { joinIdentity } from '../../secrets/pki/identities.ts';
@@ -70,7 +70,7 @@ import { checkCluster, type ClusterCheckResult } from '../../cluster/status.ts';
 import { toHealthWarnings, describeManualEdits, healthWarnings, withHealthGate } from '../health.ts';
 import { mayRepairInApply, type Repair, buildRepairDeployment, buildRepair, ensureRepairCertificates } from '../repair/repair.ts';
 import { refuseVersionMismatch } from './version-mismatch.ts';
-import { endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
+import { endpointHostsAsNodes } from '../../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { listBackups } from '../../workspace/backups/backups.ts';
 import { findDeclaredHosts } from '../../../../shared/components/chosen.ts';
@@ -201,7 +201,7 @@ export async function prepareDeployment(
     },
     membersWith: async (member) => {
       const master = fleet.nodes.get(site.first.name);
-      return master && membersWith(member, master, etcdClientPki(spec, master.layout), signal);
+      return master && queryInitialCluster(member, master, etcdClientPki(spec, master.layout), signal);
     },
   });
 
@@ -344,7 +344,7 @@ const blockingUnreachable = ({ unreachable }: Fleet, scope: Scope): readonly Pro
 
 /** An endpoint host (a dedicated load balancer) that was removed from the spec may be unreachable; preflight warns about it. */
 function ignoreRemovedEndpointHosts(fleet: Fleet, spec: ClusterSpec): Fleet {
-  const hosts = new Set([...spec.nodes, ...endpointHostRows(spec)].map(({ name }) => name));
+  const hosts = new Set([...spec.nodes, ...endpointHostsAsNodes(spec)].map(({ name }) => name));
   return { ...fleet, unreachable: fleet.unreachable.filter(({ host }) => host === undefined || hosts.has(host)) };
 }
 

@@ -16,7 +16,7 @@ import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import type { ResourceContext, ResourceHandlers } from '../../resources/context.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
-import { buildBreakages, pickVictim } from './victim.ts';
+import { buildFaultCommands, pickVictim } from './victim.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
 import { detectSplitBrain } from './vip-rotation.ts';
 import type { RunExtension } from '../deployment.ts';
@@ -147,7 +147,7 @@ export class Drill implements RunExtension {
 
     const node = this.#node(victim);
     const script = buildInjectionScript(
-      await buildBreakages(fault, victim, node, setup, signal),
+      await buildFaultCommands(fault, victim, node, setup, signal),
       takesHostDown(fault) ? hostDownSeconds + 60 : setup.seconds,
     );
     // set before the request is sent, because its answer may be lost

@@ -58,7 +58,7 @@ export async function pickVictim(
  * Builds the commands that inject a fault on the victim and undo it.
  * @throws {ProblemError} `drill.not-injected` if the target process is not running
  */
-export async function buildBreakages(
+export async function buildFaultCommands(
   fault: FaultName,
   victim: DrillNode,
   node: Node,

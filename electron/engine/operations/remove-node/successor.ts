@@ -10,7 +10,7 @@ import { problem, ProblemError, throwAll } from '../../../../shared/problems/pro
 import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../../shared/spec/resolve.ts';
 import { type Bundle, openBundle } from '../../bundle/bundle.ts';
-import { signatureFindings, unsignedAllowed } from '../../bundle/signature/trust.ts';
+import { signatureFindings, unsignedBundleAcceptances } from '../../bundle/signature/trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import { type Fleet, withFleet } from '../../hosts/fleet.ts';
@@ -121,7 +121,10 @@ async function preflightSuccessors(
     ...(await signatureFindings(bundle, practice)),
     ...runChecks(site).filter((finding) => finding.check === 'bundle' || joining.includes(finding.problem.host ?? '')),
   ];
-  const allowed = acceptedFor(bundle.digest, [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])]);
+  const allowed = acceptedFor(bundle.digest, [
+    ...accepted,
+    ...(allowUnsigned ? unsignedBundleAcceptances(who, bundle.digest) : []),
+  ]);
   throwAll(unacceptedBlockers(findings, allowed).map((blocker) => blocker.problem));
 }
 

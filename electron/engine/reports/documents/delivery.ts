@@ -5,7 +5,7 @@ import { findingRows, formatHealthResult } from '../../../../shared/reports/heal
 import { findLatestFullRun, runOperationName, type Report, healthSummaryLines } from '../../../../shared/reports/report.ts';
 import { reportMessages } from '../../../../shared/reports/messages.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
-import { skipCost, stepLabel } from '../../../../shared/operations/step-kinds.ts';
+import { skipConsequence, stepLabel } from '../../../../shared/operations/step-kinds.ts';
 import { changesByHost } from '../../../../shared/reports/runbook/markdown.ts';
 import { runbookMessages } from '../../../../shared/reports/runbook/markdown-messages.ts';
 import { fillWord, type WordData } from './fill-word.ts';
@@ -55,7 +55,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
       finding: `${labels.status.skipped}: ${stepLabel(title, language)}`,
       host,
       by: skip?.by ?? '',
-      reason: skipCost(title, language) ?? '',
+      reason: skipConsequence(title, language) ?? '',
     })),
   ];
   // health findings as rows of the open issues table

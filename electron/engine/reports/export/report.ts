@@ -27,7 +27,7 @@ import { findChoice, networkChoices } from '../../../../shared/components/chosen
 import { unusedImages } from '../../../../shared/needs/unused-images.ts';
 import { type RunName, buildRunName } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
-import { endpointHostAddress, endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
+import { endpointHostAddress, endpointHostsAsNodes } from '../../../../shared/spec/endpoint-hosts.ts';
 
 /** Gathers a cluster's report from a fresh health check and the workspace. The vault stays locked. */
 export async function gatherReport(
@@ -79,7 +79,7 @@ export async function gatherReport(
       roles,
       hardware: hardware.get(name),
     })),
-    endpointHosts: endpointHostRows(spec).map((row) => ({
+    endpointHosts: endpointHostsAsNodes(spec).map((row) => ({
       name: row.name,
       address: endpointHostAddress(row),
       roles: [spec.endpoint.kind],

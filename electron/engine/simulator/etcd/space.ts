@@ -25,7 +25,7 @@ export function computeSizes({ etcd: { store }, member }: RunningMember): { dbSi
 }
 
 /** Fills the database with current values and old revisions, each a fraction of the quota. At the quota, raises NOSPACE. */
-export function fill(local: RunningMember, shares: Pick<SpaceUsage, 'live' | 'history'>): void {
+export function fillDatabase(local: RunningMember, shares: Pick<SpaceUsage, 'live' | 'history'>): void {
   const quota = readQuota(local.machine);
   const usage = { ...emptyUsage, live: Math.ceil(shares.live * quota), history: Math.ceil(shares.history * quota) };
   local.etcd.store.spaceUsage = { ...usage, ...(usage.live + usage.history >= quota && { nospace: local.member.id }) };

@@ -96,11 +96,11 @@ export function readSigningDays({ controllerManager: { extraArgs } }: InitDocume
 }
 
 /** The data directory of a stacked etcd; undefined for an external one. */
-export const stackedDataDir = (config: z.infer<typeof etcd>): string | undefined =>
+export const stackedEtcdDataDir = (config: z.infer<typeof etcd>): string | undefined =>
   'local' in config ? config.local.dataDir : undefined;
 
 /** The extra flags of a stacked etcd. */
-export const stackedFlags = (config: z.infer<typeof etcd>): string[] =>
+export const stackedEtcdFlags = (config: z.infer<typeof etcd>): string[] =>
   Object.entries('local' in config ? config.local.extraArgs : {}).map(([flag, value]) => `--${flag}=${value}`);
 
 /** The tags of the images that belong to a configuration's version. */
@@ -110,7 +110,7 @@ function findImageTags({ kubernetesVersion }: ClusterDocument): ReturnType<typeo
 }
 
 /** The image tag of a stacked etcd. */
-export const stackedTag = (document: ClusterDocument): string | undefined =>
+export const stackedEtcdImageTag = (document: ClusterDocument): string | undefined =>
   ('local' in document.etcd ? document.etcd.local.imageTag : undefined) ?? findImageTags(document)?.etcd;
 
 /** The labels and taints of a new node. A list of taints replaces the default one of the control plane. */

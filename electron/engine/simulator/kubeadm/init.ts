@@ -4,7 +4,7 @@ import { connectToApi } from '../kubernetes/connect.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
 import { findServingEtcd } from '../etcd/members.ts';
 import { writeKubeletCertificates, writeMasterCertificates, writeMasterKubeconfigs } from './certificates.ts';
-import { buildConfigMap, type InitDocuments, readSigningDays, stackedDataDir } from './config.ts';
+import { buildConfigMap, type InitDocuments, readSigningDays, stackedEtcdDataDir } from './config.ts';
 import { writeEtcdPod } from './stacked-etcd.ts';
 import { KubeadmError } from './error.ts';
 import {
@@ -29,7 +29,7 @@ export async function init(
   const { nodeRegistration, cluster: config } = documents;
   const { name } = nodeRegistration;
   const version = config.kubernetesVersion;
-  const dataDir = stackedDataDir(config.etcd);
+  const dataDir = stackedEtcdDataDir(config.etcd);
   print(`[init] Using Kubernetes version: ${version}\n`);
   runPreflight(call, { kind: 'init', controlPlane: true, dataDir }, listIgnoredChecks(ignored, nodeRegistration), version);
   if (dataDir === undefined && !findServingEtcd(cluster, machine))

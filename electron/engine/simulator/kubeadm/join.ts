@@ -3,7 +3,7 @@ import type { Etcd } from '../cluster/etcd.ts';
 import { KubeView, parseServerUrl } from '../kubernetes/kube-view.ts';
 import { isReady } from '../kubernetes/pods.ts';
 import { writeKubeletCertificates, writeMasterCertificates, writeMasterKubeconfigs } from './certificates.ts';
-import { type JoinDocument, readSigningDays, stackedDataDir, parseUploadedConfig } from './config.ts';
+import { type JoinDocument, readSigningDays, stackedEtcdDataDir, parseUploadedConfig } from './config.ts';
 import { checkEtcd, joinEtcd } from './stacked-etcd.ts';
 import { KubeadmError } from './error.ts';
 import {
@@ -49,7 +49,7 @@ export async function joinNode(
   const config = parseUploadedConfig(etcd.store.object('ConfigMap', 'kube-system', 'kubeadm-config')?.object);
   if (!config) throw fail('preflight', 'unable to fetch the kubeadm-config ConfigMap: configmaps "kubeadm-config" not found');
   const { kubernetesVersion: version } = config;
-  const dataDir = stackedDataDir(config.etcd);
+  const dataDir = stackedEtcdDataDir(config.etcd);
   if (isMaster)
     runPreflight(call, { kind: 'join', controlPlane: true, dataDir }, listIgnoredChecks(ignored, nodeRegistration), version);
   if (isMaster && dataDir !== undefined) checkEtcd(call, etcd);

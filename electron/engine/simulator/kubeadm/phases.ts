@@ -4,7 +4,14 @@ import { etcdManifest } from '../etcd/settings.ts';
 import { connectToApi } from '../kubernetes/connect.ts';
 import { parseServerUrl } from '../kubernetes/kube-view.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
-import { buildCommand, components, type InitDocuments, stackedDataDir, stackedFlags, stackedTag } from './config.ts';
+import {
+  buildCommand,
+  components,
+  type InitDocuments,
+  stackedEtcdDataDir,
+  stackedEtcdFlags,
+  stackedEtcdImageTag,
+} from './config.ts';
 import { KubeadmError } from './error.ts';
 import { buildPodManifest } from './node.ts';
 import { buildEtcdManifest } from './stacked-etcd.ts';
@@ -32,14 +39,14 @@ export async function controlPlanePhase(
 export async function etcdPhase(call: Call, { nodeRegistration, cluster }: InitDocuments): Promise<void> {
   const { machine } = call;
   const { etcd } = cluster;
-  const dataDir = stackedDataDir(etcd);
+  const dataDir = stackedEtcdDataDir(etcd);
   if (dataDir === undefined)
     throw new KubeadmError('etcd static pod manifest cannot be generated for cluster using external etcd');
   await simulateDelay(call, 300);
   machine.files.write(
     etcdManifest,
     0o600,
-    buildEtcdManifest(machine, nodeRegistration.name, dataDir, [], stackedFlags(etcd), stackedTag(cluster)),
+    buildEtcdManifest(machine, nodeRegistration.name, dataDir, [], stackedEtcdFlags(etcd), stackedEtcdImageTag(cluster)),
   );
   machine.touch();
   call.cluster.notify();

@@ -2,7 +2,7 @@ import { layout } from '../../../../shared/model/layout.ts';
 import type { Etcd, InitialMember } from '../cluster/etcd.ts';
 import { listRunningMembers } from '../etcd/members.ts';
 import type { Machine } from '../machine/machine.ts';
-import { type ClusterDocument, stackedFlags, stackedTag } from './config.ts';
+import { type ClusterDocument, stackedEtcdFlags, stackedEtcdImageTag } from './config.ts';
 import { KubeadmError } from './error.ts';
 import { buildPodManifest, writeStaticPod } from './node.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
@@ -62,7 +62,7 @@ export function writeEtcdPod(
   writeStaticPod(
     call,
     'etcd',
-    buildEtcdManifest(call.machine, name, dataDir, others, stackedFlags(document.etcd), stackedTag(document)),
+    buildEtcdManifest(call.machine, name, dataDir, others, stackedEtcdFlags(document.etcd), stackedEtcdImageTag(document)),
   );
 }
 

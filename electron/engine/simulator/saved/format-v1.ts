@@ -11,7 +11,7 @@ import {
   parseJoinDocument,
   buildLabelsAndTaints,
   type Registration,
-  stackedDataDir,
+  stackedEtcdDataDir,
   type UploadedConfig,
 } from '../kubeadm/config.ts';
 import { buildEtcdManifest } from '../kubeadm/stacked-etcd.ts';
@@ -85,7 +85,9 @@ function findStackedMembers(cluster: PracticeCluster, hostnames: readonly string
   const machines = hostnames.flatMap(
     (hostname) => [...cluster.machines.values()].find((machine) => machine.hostname === hostname) ?? [],
   );
-  const dataDir = machines.flatMap((machine) => stackedDataDir(readInitDocuments(machine)?.cluster.etcd ?? external) ?? [])[0];
+  const dataDir = machines.flatMap(
+    (machine) => stackedEtcdDataDir(readInitDocuments(machine)?.cluster.etcd ?? external) ?? [],
+  )[0];
   return machines.flatMap((machine, i) => {
     const others = machines
       .slice(0, i)

@@ -82,7 +82,7 @@ export async function readBackupKey({ vault }: Workspace, name: string): Promise
 }
 
 /** The key that encrypts a backup, created if there is none. It is in the vault and synced before it is used. */
-export async function ensureKey(workspace: Workspace, name: string): Promise<Buffer> {
+export async function ensureBackupKey(workspace: Workspace, name: string): Promise<Buffer> {
   const storedKey = await readBackupKey(workspace, name);
   if (storedKey) return storedKey;
   const key = randomBytes(32);

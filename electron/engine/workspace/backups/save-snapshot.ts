@@ -20,11 +20,11 @@ import type { ResourceContext } from '../../resources/context.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { readRecordAt } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
-import { ensureKey, backupFolder, saveBackupMetadata, readBackup, snapshotFile } from './backups.ts';
+import { ensureBackupKey, backupFolder, saveBackupMetadata, readBackup, snapshotFile } from './backups.ts';
 import { decryptChunks, DecryptionError, sealedChunkSize, type SealedFile, SealedWriter } from './sealed-file.ts';
 import { SnapshotChecksums } from './snapshot-checksums.ts';
 import { querySnapshotSource } from './snapshot-source.ts';
-import { SecretsScan } from './secrets-scan.ts';
+import { EncryptionKeyScanner } from './secrets-scan.ts';
 import { testRestoreDirectory } from '../../../../shared/operations/planner/snapshot/test-restore.ts';
 
 type SaveSnapshot = NonNullable<ResourceContext['saveBackup']>;
@@ -107,7 +107,7 @@ async function saveSnapshot(
     const { digest, size } = entry;
     await makeOwnedDirectory(workspace.dir, backupFolder(workspace, name));
     await requireDiskSpace(workspace, size);
-    const file = snapshotFile(workspace, name, await ensureKey(workspace, name), { digest, size });
+    const file = snapshotFile(workspace, name, await ensureBackupKey(workspace, name), { digest, size });
     if (!(await download(node, path, file, signal, progress(size)))) throw damaged([]);
     const keys = await verifyBackupFile(file, signal);
     const { version, revision } = origin.etcd;
@@ -132,7 +132,7 @@ async function saveSnapshot(
  * @throws {ProblemError} `backup.unreadable`
  */
 export async function verifyBackupFile(file: SealedFile, signal: AbortSignal): Promise<string[]> {
-  const [sums, scan] = [new SnapshotChecksums(file.size), new SecretsScan()];
+  const [sums, scan] = [new SnapshotChecksums(file.size), new EncryptionKeyScanner()];
   try {
     for await (const content of decryptChunks(file)) {
       signal.throwIfAborted();

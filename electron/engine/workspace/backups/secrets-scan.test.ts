@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SecretsScan } from './secrets-scan.ts';
+import { EncryptionKeyScanner } from './secrets-scan.ts';
 
 const findKeys = (bytes: Buffer, chunkSize: number) => {
-  const scan = new SecretsScan();
+  const scan = new EncryptionKeyScanner();
   for (let at = 0; at < bytes.length; at += chunkSize) scan.add(bytes.subarray(at, at + chunkSize));
   return scan.keys;
 };

@@ -11,7 +11,7 @@ const maxKeys = 20;
  * Finds the names of the encryption-at-rest keys in an etcd snapshot, chunk by chunk. Earlier revisions and freed pages count
  * too, so the scan may report a key that is not needed any more, but never misses one.
  */
-export class SecretsScan {
+export class EncryptionKeyScanner {
   readonly #keys = new Set<string>();
   #tail: Buffer = Buffer.alloc(0);
 

@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { parseJson, writeDurably } from '../../util/durable-file.ts';
 import { readOwnedFile } from '../../util/owned-file.ts';
-import { hasEndedCluster, isSynced } from '../record.ts';
+import { hasResetCluster, isSynced } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
 import { readLegacyDeployment, legacyRunRequest, convertLegacyRequest } from './legacy-requests.ts';
 import { readJournalEnds } from './journal-ends.ts';
@@ -110,7 +110,7 @@ export async function* listPastRuns(workspace: Workspace): AsyncGenerator<PastRu
       isOutdated ||= await isSynced(workspace, run);
       continue;
     }
-    if (await hasEndedCluster(workspace, run)) return undefined;
+    if (await hasResetCluster(workspace, run)) return undefined;
     const stored = await readRunRequest(workspace, run);
     const request = stored ?? legacyRequest;
     if (request === undefined) continue;

@@ -1,6 +1,6 @@
 import { isDeployed } from '../../../../shared/cluster/record.ts';
 import { readHandoverMarker } from '../handover-marker.ts';
-import { hasEndedCluster, hasDeploymentStarted, readRecord } from '../record.ts';
+import { hasResetCluster, hasDeploymentStarted, readRecord } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
 import { readJournalEnds } from './journal-ends.ts';
 
@@ -14,7 +14,7 @@ export async function wasDeployed(workspace: Workspace): Promise<boolean> {
   if (isDeployed(await readRecord(workspace.dir))) return true;
   let hasRuns = false;
   for (const run of (await workspace.runs()).toReversed()) {
-    if (await hasEndedCluster(workspace, run)) return false;
+    if (await hasResetCluster(workspace, run)) return false;
     const ends = await readJournalEnds(workspace.journalOf(run));
     if (ends?.end?.outcome === 'success') return true;
     hasRuns ||= ends !== undefined;

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { buildTestRecord } from '../../../../test/fixtures/cluster.ts';
 import { clusterUid, buildTestSpec } from '../../../../test/fixtures/site.ts';
 import type { Backup } from '../../../../shared/cluster/backups/backup.ts';
-import { ensureKey, backupFolder, saveBackupMetadata, listBackups, snapshotFile } from '../backups/backups.ts';
+import { ensureBackupKey, backupFolder, saveBackupMetadata, listBackups, snapshotFile } from '../backups/backups.ts';
 import { sealedChunkSize, SealedWriter } from '../backups/sealed-file.ts';
 import { snapshotBlobs } from '../backups/snapshot-blobs.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
@@ -68,7 +68,7 @@ describe('handing a workspace over to another operator', () => {
     const snapshot = { digest: `sha256:${createHash('sha256').update(content).digest('hex')}`, size: content.length } as const;
     await mkdir(backupFolder(workspace, name), { recursive: true, mode: 0o700 });
     const writer = await SealedWriter.open(
-      snapshotFile(workspace, name, await ensureKey(workspace, name), snapshot),
+      snapshotFile(workspace, name, await ensureBackupKey(workspace, name), snapshot),
       () => undefined,
     );
     while (!writer.complete) await writer.write(content.subarray(writer.written, writer.written + sealedChunkSize));

@@ -24,7 +24,7 @@ export const directorSysctls = [
 ] as const;
 
 /** The addresses of a director's backends and VRRP peers. */
-export interface Members {
+export interface DirectorMembers {
   readonly masters: readonly string[];
   readonly directors: readonly string[];
   /** Whether VRRP advertisements from hosts outside `directors` are ignored. */
@@ -41,7 +41,7 @@ export interface Members {
  * - `rr`: least-connections scheduling would send all new connections to a master that was just lost.
  * - `lvs_flush` removes what a killed Keepalived has left. A reload keeps the table and its connections.
  */
-export function directorConfiguration(service: VirtualService, members: Members, node: ComponentNode): Configuration {
+export function directorConfiguration(service: VirtualService, members: DirectorMembers, node: ComponentNode): Configuration {
   const { address, port, virtualRouterId } = service;
   const { nic } = node;
   if (!nic) throw new Error(`cannot configure Keepalived on ${node.name}: no NIC has its address`);

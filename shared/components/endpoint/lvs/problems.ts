@@ -2,7 +2,7 @@ import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { finding } from '../../../health/problems/define.ts';
 
 /** A prerequisite of a director host; `nat` stands for iptables or nft. */
-export type DirectorNeed = 'ip_vs' | 'tar' | 'nat' | 'systemd';
+export type DirectorPrerequisite = 'ip_vs' | 'tar' | 'nat' | 'systemd';
 
 /** Problems with LVS directors: the dedicated load balancer hosts in front of the API servers. */
 export const lvsProblems = {
@@ -38,7 +38,7 @@ export const lvsProblems = {
     ],
   ),
   // `need`: the missing prerequisite.
-  'check.director-lacks': kind<{ need: DirectorNeed }>({
+  'check.director-lacks': kind<{ need: DirectorPrerequisite }>({
     retry: false,
     en: (p) => ({
       what: 'This host cannot be an LVS director',

@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import type { Peer } from '../../component.ts';
 import type { Balancer, Configuration } from '../balancer-pod.ts';
-import { haproxyConfiguration, haproxyIsReady, haproxyServers } from '../haproxy.ts';
+import { haproxyConfiguration, haproxyReadinessScript, haproxyServers } from '../haproxy.ts';
 
 /** HAProxy on a worker. */
 export const balancer: Balancer = {
@@ -11,7 +11,7 @@ export const balancer: Balancer = {
 };
 
 /** HAProxy's readiness probe. The probe also records which revision of the configuration is loaded. */
-export const readinessScript = haproxyIsReady(balancer);
+export const readinessScript = haproxyReadinessScript(balancer);
 
 /**
  * haproxy.cfg: spreads a worker's connections over all masters.

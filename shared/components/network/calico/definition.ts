@@ -81,7 +81,7 @@ export const calico = network({
     traces: [
       { kind: 'cleared', what: 'cards', of: ['vxlan.calico'] },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration, 'calico-kubeconfig'] },
-      ...calicoTraces,
+      ...calicoCleanupResources,
     ],
     ...fromBundle(podNetwork, {
       file: 'calico-vxlan.yaml',
@@ -111,7 +111,7 @@ export const keepCniPlugins = (daemonSet: string): ManifestChange =>
  * What calico-node leaves on a host, to be removed when the host leaves the cluster. In clusters of earlier Barque releases,
  * Calico's installer has also replaced common CNI plugins.
  */
-export const calicoTraces: readonly ClearedResource[] = [
+export const calicoCleanupResources: readonly ClearedResource[] = [
   // Calico's iptables chains, and its commented rules in other chains
   { kind: 'cleared', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
   {

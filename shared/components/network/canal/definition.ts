@@ -5,7 +5,7 @@ import type { StepKind } from '../../../plan/step-kind.ts';
 import { withContainer, withData } from '../../bundled-manifest.ts';
 import {
   calicoRequirements,
-  calicoTraces,
+  calicoCleanupResources,
   keepCniPlugins,
   mtuPatternVariable,
   addApiEndpointConfig,
@@ -50,7 +50,7 @@ export const canal = network({
       { kind: 'cleared', what: 'cards', of: ['flannel.1'] },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
-      ...calicoTraces,
+      ...calicoCleanupResources,
     ],
     ...fromBundle(podNetwork, {
       file: 'canal.yaml',

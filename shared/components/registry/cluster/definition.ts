@@ -13,7 +13,14 @@ import { stepId } from '../../../plan/step-draft.ts';
 import { notVerified, type StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentNode } from '../../component.ts';
 import { registry } from '../registry.ts';
-import { registryPathPrefix, registryConfig, registryFiles, registryPair, registryRoot, registryUnit } from './distribution.ts';
+import {
+  registryPathPrefix,
+  registryConfig,
+  registryFiles,
+  registryTlsPaths,
+  registryRoot,
+  registryUnit,
+} from './distribution.ts';
 
 const installStep: StepKind = {
   title: 'registry',
@@ -32,7 +39,7 @@ const verifyStep: StepKind = {
 const binary = `${layout.bin}/${registryBinaryName}`;
 const unit = unitPath(layout.registryUnit);
 const config = `${layout.registry}/config.yaml`;
-const { certificate: certificatePath, key } = registryPair;
+const { certificate: certificatePath, key } = registryTlsPaths;
 
 const portPurpose = { en: 'images from the registry on the masters', zh: '从 master 上的镜像仓库拉取镜像' };
 
@@ -113,7 +120,7 @@ export const cluster = registry({
       }));
     },
     tls: {
-      ...registryPair,
+      ...registryTlsPaths,
       // nodes use another master's registry while this one restarts
       afterRenewal: (node) => [service(port, node), registryHealthCheck(port, node, '')],
     },

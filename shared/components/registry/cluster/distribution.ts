@@ -9,7 +9,7 @@ import { pathEnvironment, requiresMounts } from '../../../model/text/unit.ts';
 /** The directory of the registry's content on a master. */
 export const registryRoot = `${layout.state}/registry`;
 /** The paths of the certificate and key for TLS. */
-export const registryPair = { certificate: `${layout.registry}/tls.crt`, key: `${layout.registry}/tls.key` } as const;
+export const registryTlsPaths = { certificate: `${layout.registry}/tls.crt`, key: `${layout.registry}/tls.key` } as const;
 
 /** The configuration of the registry (CNCF Distribution). It is read-only, so the content stays the same on each master. */
 export const registryConfig = (port: number): string =>
@@ -21,7 +21,7 @@ export const registryConfig = (port: number): string =>
       cache: { blobdescriptor: 'inmemory' },
       maintenance: { uploadpurging: { enabled: false }, readonly: { enabled: true } },
     },
-    http: { addr: `:${port}`, tls: { ...registryPair, minimumtls: 'tls1.2' } },
+    http: { addr: `:${port}`, tls: { ...registryTlsPaths, minimumtls: 'tls1.2' } },
   });
 
 /** The registry's systemd unit. It runs as root to read its TLS key, with no capability but CAP_NET_BIND_SERVICE. */

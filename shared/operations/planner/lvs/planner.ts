@@ -2,9 +2,9 @@ import { archOf, requireImage } from '../../../bundle/resources.ts';
 import {
   isUpdatable,
   removedEndpointHosts,
-  lostEndpointHosts,
+  unreachableRemovedEndpointHosts,
   ownedEndpointHosts,
-  wantedEndpointHosts,
+  desiredEndpointHosts,
 } from '../../../cluster/endpoint-hosts.ts';
 import type { EndpointHost, Site } from '../../../cluster/site.ts';
 import { resolveHardening } from '../../../components/chosen.ts';
@@ -16,7 +16,7 @@ import {
   directorScript,
   directorSysctls,
   directorUnitText,
-  type Members,
+  type DirectorMembers,
 } from '../../../components/endpoint/lvs/director.ts';
 import type { Rule } from '../../../components/firewall/firewall.ts';
 import { firewallPaths, firewallUnit, firewallResources } from '../../../components/firewall/resources.ts';
@@ -41,7 +41,7 @@ import { removalPhase } from '../../../plan/phases.ts';
  */
 function reconcile(site: Site): StepDraft[] {
   const { cluster } = site;
-  const [desiredDirectors, removedDirectors] = [wantedEndpointHosts(site), removedEndpointHosts(site)];
+  const [desiredDirectors, removedDirectors] = [desiredEndpointHosts(site), removedEndpointHosts(site)];
   const running = [...removedDirectors, ...desiredDirectors].filter((host) => isUpdatable(host, cluster));
   const joining = desiredDirectors.filter((host) => !running.includes(host));
   const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
@@ -80,7 +80,7 @@ const reset: EndpointHostPlanner['reset'] = (site) =>
 
 function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters, first } = site;
-  const hosts = wantedEndpointHosts(site).map(({ name }) => name);
+  const hosts = desiredEndpointHosts(site).map(({ name }) => name);
   if (hosts.length === 0) return [];
   const { address, port } = spec.endpoint;
   const checks: HealthCheck[] = [
@@ -138,13 +138,13 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
   const { endpoint: virtualService } = spec;
   if (virtualService.kind !== 'lvs') return [];
   const addresses = (hosts: readonly { readonly nodeAddress: string }[]): string[] => hosts.map(({ nodeAddress }) => nodeAddress);
-  const members: Members = {
+  const members: DirectorMembers = {
     masters: addresses([...masters, ...unreachable.filter(({ master }) => master)]),
     directors: [
       ...new Set([
         ...endpointHostAddresses(spec),
         ...addresses(removedDirectors),
-        ...addresses(lostEndpointHosts(site)),
+        ...addresses(unreachableRemovedEndpointHosts(site)),
         ...removedAddresses,
       ]),
     ],
@@ -172,7 +172,7 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
 
 function firewallRules(
   { port }: VirtualService,
-  { masters, directors: all }: Members,
+  { masters, directors: all }: DirectorMembers,
   { nodeAddress, facts }: EndpointHost,
 ): Rule[] {
   const peers = aggregateCidrs(all.filter((address) => address !== nodeAddress));
